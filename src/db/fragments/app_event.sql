@@ -5,9 +5,8 @@
 -- - `o`, the mail, and `l`, its content.
 -- - `r`, the provider's report that caused the event, if any. `e.receipt_id` refers to it.
 e.seq, e.outbox_id,
--- The event type, or else the new state. `id_status` is the combined state of a mail and an operator's resends of it.
-coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
-e.news IS NOT NULL AS is_provider_event, e.cause,
+-- {event_type} is the columns that say what happened, such as 'sent' or 'bounced'.
+{event_type}, e.cause,
 coalesce(r.at, e.at) AS at,
 -- {stored_mail} is the mail's id, template and other columns needed to display it.
 r.recipient_hash, r.details, {stored_mail}, o.created_at,

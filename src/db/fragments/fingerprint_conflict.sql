@@ -6,4 +6,7 @@
 --
 -- - {fingerprint_differs} is true if `j` and `existing` differ in recipient, content, attachments or sending window.
 -- - {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-coalesce((SELECT {fingerprint_differs} FROM outbox existing WHERE existing.id = {mail_by_key}), j.value ->> 'contradicts')
+coalesce(
+  (SELECT {fingerprint_differs} FROM outbox existing WHERE existing.id = {mail_by_key}),
+  j.value ->> 'contradicts'
+)

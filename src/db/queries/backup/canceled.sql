@@ -3,7 +3,8 @@
 --
 -- `is_purged`: the mail was canceled only by an operator's mass cancellation (a purge).
 SELECT o.id, o.cause = 'purged' AND o.called_off_at IS NULL AS is_purged
-FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
+FROM json_each(:ids) j
+CROSS JOIN outbox o ON o.id = j.value
 WHERE o.status = 'canceled' OR o.called_off_at IS NOT NULL
   -- A canceled mail that may already have been sent has the status 'unknown'. The "producer" is the app.
   OR o.cause IN ('canceled_by_producer', 'canceled_by_operator')

@@ -2,5 +2,6 @@
 -- rows from its copy, and inserts the current version of those that still exist.
 --
 -- The batch runs from the cursor :after to `read_until`, which next_changes.sql has just set.
-SELECT DISTINCT name, key FROM outbox_changes
+SELECT DISTINCT name, key
+FROM outbox_changes
 WHERE seq > :after AND seq <= (SELECT read_until FROM outbox_backup WHERE id = 1)

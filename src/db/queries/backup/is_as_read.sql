@@ -7,5 +7,6 @@
 -- - `restored`: the backups that are outdated, because the database has been open for mail since.
 -- - `moves`: the transfers of the data to another database.
 INSERT INTO guards (broken)
-SELECT 'backup' FROM outbox_backup
+SELECT 'backup'
+FROM outbox_backup
 WHERE id = 1 AND (closed_by IS NOT :closed_by OR loading IS NOT :loading OR restored <> :restored OR moves <> :moves)

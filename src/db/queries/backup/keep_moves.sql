@@ -3,4 +3,6 @@
 -- It also stops a running restore: `loading`, the id of the backup being restored, becomes :no_backup, which matches
 -- none. The restore's next step then fails, and since `loading` is not NULL, the database still counts as partly
 -- loaded.
-UPDATE outbox_backup SET moves = :moves, loading = iif(loading IS NULL, NULL, :no_backup) WHERE id = 1
+UPDATE outbox_backup
+SET moves = :moves, loading = iif(loading IS NULL, NULL, :no_backup)
+WHERE id = 1

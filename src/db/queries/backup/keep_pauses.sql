@@ -4,6 +4,7 @@
 -- - A family is a kind of mail, such as a password reset.
 -- - {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
 INSERT OR REPLACE INTO pauses_behind (scope, reason, until, created_at)
-SELECT scope, reason, until, created_at FROM pauses
+SELECT scope, reason, until, created_at
+FROM pauses
 -- `strikes` is 0 for a pause that has been lifted.
 WHERE until > :now AND strikes > 0 AND reason <> 'restored' AND (set_by = 'operator' OR reason IN {rate_reasons})

@@ -5,4 +5,5 @@
 --
 -- {holds_data} is true if there is any mail, mail request, blocked address, form or unsubscribe link.
 INSERT INTO guards (broken)
-SELECT 'in use' WHERE (SELECT serves_from FROM schema_migrations WHERE version = 1) <> :closed AND {holds_data}
+SELECT 'in use'
+WHERE (SELECT serves_from FROM schema_migrations WHERE version = 1) <> :closed AND {holds_data}

@@ -5,6 +5,7 @@
 -- {restore_pauses} lists the families whose pause from the restore is ending.
 INSERT OR REPLACE INTO pauses (scope, reason, until, strikes, set_by, created_at)
 -- SQLite takes the other columns from the row with max(until). A `strikes` of 1 marks the pause as not lifted.
-SELECT scope, reason, max(until), 1, 'operator', created_at FROM pauses_behind
+SELECT scope, reason, max(until), 1, 'operator', created_at
+FROM pauses_behind
 WHERE scope IN {restore_pauses} AND until > :now
 GROUP BY scope

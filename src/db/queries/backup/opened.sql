@@ -3,4 +3,6 @@
 --
 -- `loading` is the backup that was being restored, `closed_by` the one that made the database refuse mail, and `moves`
 -- lists the transfers of its data to another database.
-UPDATE outbox_backup SET loading = NULL, closed_by = NULL, moves = '[]', restored = :restored WHERE id = 1
+UPDATE outbox_backup
+SET loading = NULL, closed_by = NULL, moves = '[]', restored = :restored
+WHERE id = 1

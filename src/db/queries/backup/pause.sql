@@ -4,6 +4,9 @@
 INSERT OR REPLACE INTO pauses (scope, reason, until, strikes, set_by, created_at)
 -- A `strikes` of 1 marks the pause as not lifted.
 SELECT value, 'restored', :until, 1, 'operator', :now
-FROM (SELECT value FROM json_each(:families)
+FROM (
+  SELECT value FROM json_each(:families)
+  UNION
   -- `relay_at` is set on every mail that is still waiting.
-  UNION SELECT family FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL)
+  SELECT family FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL
+)

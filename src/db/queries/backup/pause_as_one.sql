@@ -5,6 +5,7 @@
 -- {restore_pauses} lists the families that a restore paused. It is empty if all mail ('*') was paused later, because
 -- the operator then means that pause.
 INSERT OR REPLACE INTO pauses (scope, reason, until, strikes, set_by, created_at)
-SELECT '*', reason, until, 1, set_by, created_at FROM pauses
+SELECT '*', reason, until, 1, set_by, created_at
+FROM pauses
 WHERE scope IN {restore_pauses} AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*' AND strikes > 0)
 LIMIT 1

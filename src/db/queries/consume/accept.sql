@@ -13,9 +13,10 @@ SET
     coalesce((SELECT a.provider FROM attempts a WHERE a.id = c.value ->> 'attempt'), provider)
   ),
   settled_at = coalesce(settled_at, :now),
-  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
-  dead_class = NULL, last_error = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,
-  lone_deaths = 0, next_attempt_at = NULL, relay_at = NULL,
+  -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
+  dead_class = NULL, last_error = NULL, {stop_sending},
+  -- Reset the count of Worker crashes that this mail has caused.
+  lone_deaths = 0,
   -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
   attempt_count = attempt_count + (c.value ->> 'counts_as_try'),
   -- `doubts` counts the attempts with an unknown outcome, which includes this one unless it is closed or marked as

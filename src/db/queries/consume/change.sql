@@ -33,9 +33,12 @@ FROM (
     -- A mail that may have been accepted must not be reported as unsent. Unless it is retried, it becomes 'unknown',
     -- which means that it may or may not have gone out.
     iif(o.doubts > 0 AND c.value ->> 'status' <> 'retry', 'unknown', c.value ->> 'status') AS status,
-    c.value ->> 'cause' AS cause, c.value ->> 'error' AS error, c.value ->> 'dead_class' AS dead_class,
+    c.value ->> 'cause' AS cause,
+    c.value ->> 'error' AS error,
+    c.value ->> 'dead_class' AS dead_class,
     c.value ->> 'next_attempt_at' AS next_attempt_at,
-    c.value ->> 'relay_at' AS relay_at, c.value ->> 'counts_as_try' AS counts_as_try,
+    c.value ->> 'relay_at' AS relay_at,
+    c.value ->> 'counts_as_try' AS counts_as_try,
     c.value ->> 'template_version' AS template_version,
     c.value ->> 'refusals' AS refusals,
     EXISTS (SELECT 1 FROM attempts a WHERE a.id = c.value ->> 'attempt') AS was_opened

@@ -53,7 +53,12 @@ WITH mails AS MATERIALIZED (
     WHERE relay_at IS NOT NULL
       AND +request_id IS NULL
       AND goes_alone = 0
-      AND batch_of IN (SELECT requested.batch_of FROM json_each(:ids) j JOIN outbox requested ON requested.id = j.value WHERE NOT :alone)
+      AND batch_of IN (
+        SELECT requested.batch_of
+        FROM json_each(:ids) j
+        JOIN outbox requested ON requested.id = j.value
+        WHERE NOT :alone
+      )
   ) AS candidate
   JOIN outbox o ON o.id = candidate.id
   WHERE o.relay_at IS NOT NULL

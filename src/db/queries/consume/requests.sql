@@ -18,7 +18,7 @@ FROM (
   FROM outbox
   -- Skip a mail that has crashed too many Workers while processed alone (`lone_deaths`): reading it may be the cause.
   WHERE claim_token = :token AND lone_deaths < :isolated_crashes_max
-) claimed
-JOIN provider_requests r ON r.id = claimed.request_id
+) needed
+JOIN provider_requests r ON r.id = needed.request_id
 JOIN outbox m ON m.request_id = r.id
 GROUP BY r.id

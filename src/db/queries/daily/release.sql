@@ -5,8 +5,7 @@
 -- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. The view `outbox_over_limit`
 -- lists the waiting mails by app (`owner`).
 --
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH owners AS MATERIALIZED (
   -- Step 1: each app with waiting mails, its usage, and the recipients that were released earlier but are not yet
   -- counted in that usage (`reserved`). Outside the subquery for `reserved`, `o` is the app's first waiting mail.
@@ -58,7 +57,8 @@ candidates AS (
   WHERE coalesce(first_ceiling > used + reserved, has_token)
 )
 UPDATE outbox
-SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
+-- {make_due} makes a mail due now, so that the next periodic check queues it.
+SET cause = 'released', {make_due}
 -- The first condition skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   AND seq IN (SELECT seq FROM candidates WHERE coalesce(ahead, 0) < free_quota)

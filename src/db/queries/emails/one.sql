@@ -2,8 +2,7 @@
 -- (`via_emails`), belongs to the app with these :names, and still has its content.
 --
 -- - {email} is the list of columns that this API shows, from `o` and `reported`.
--- - {reported_mail_seq} picks `reported`, the mail whose state is reported: `o`, or one that an operator sent in its
---   place.
+-- - {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
 -- - `letters` holds each mail's content.
 SELECT {email}, l.body AS content
 FROM outbox o

@@ -1,12 +1,6 @@
--- Reads one application that a person has submitted through a form to join a programme, with the state of the mail `o`
--- that notifies them of the latest decision. `round` counts the decisions made about it.
+-- Reads one application that a person has submitted through a form to join a programme, with the state of the mail
+-- that notifies them of the latest decision.
 --
--- {reported_mail_seq} picks `reported`, the mail whose state is reported: `o`, or one that an operator sent in its
--- place.
-SELECT
-  a.seq, a.id, a.email, a.name, a.programme, a.message, a.received_at, a.decision, a.round, a.decided_at,
-  a.outbox_id, o.seq AS mail_seq, reported.status, reported.delivery
-FROM applications a
-LEFT JOIN outbox o ON o.id = a.outbox_id
-LEFT JOIN outbox reported ON reported.seq = {reported_mail_seq}
+-- {applications_with_state} selects the applications `a`, each with the state of that mail.
+{applications_with_state}
 WHERE a.id = :id

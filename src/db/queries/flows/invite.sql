@@ -12,6 +12,5 @@ JOIN intent_keys known ON known.key = j.value ->> 'key'
 WHERE true
 ON CONFLICT (id) DO UPDATE
 SET outbox_id = excluded.outbox_id
-WHERE (SELECT seq FROM outbox WHERE id = excluded.outbox_id) > (
-  SELECT seq FROM outbox WHERE id = invitations.outbox_id
-)
+WHERE (SELECT seq FROM outbox WHERE id = excluded.outbox_id)
+  > (SELECT seq FROM outbox WHERE id = invitations.outbox_id)

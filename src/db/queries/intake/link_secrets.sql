@@ -3,8 +3,7 @@
 -- the secret.
 --
 -- Each item `j` of the JSON list :intents is one requested mail. Its `facts` are hashes of its key that are the same
--- for the original and all corrections. `letter_secrets` maps those hashes to mails, and `letters` holds each mail's
--- content.
+-- for the original and all corrections. `letter_secrets` maps those hashes to mails.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT k.value, inserted.id
 FROM json_each(:intents) j
@@ -16,15 +15,8 @@ WHERE inserted.claim_count = 0
     -- The mail will inherit a secret: its recipient has got, or may still get, a mail `o` with one under this key.
     OR EXISTS (
       SELECT 1
-      FROM json_each(j.value, '$.facts') h
-      JOIN letter_secrets secret_link ON secret_link.fact = h.value
-      JOIN letters l ON l.outbox_id = secret_link.outbox_id
-      JOIN outbox o ON o.id = secret_link.outbox_id
-      WHERE o.recipient_hash = j.value ->> 'recipient_hash'
-        -- A mail in one of these states was not sent. An operator's resend counts in any state, because its original
-        -- may have arrived.
-        AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
-        AND l.body -> '$.secret' IS NOT NULL
+      -- {mails_with_secret} is the FROM and WHERE that find such mails `o`, with their content `l`.
+      {mails_with_secret}
     )
   )
 ON CONFLICT (fact, outbox_id) DO NOTHING

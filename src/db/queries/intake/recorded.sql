@@ -25,28 +25,8 @@ SELECT
       )
   END AS secret
 FROM json_each(:intents) j
--- Find the mail by its key, or else by `send_id`, an optional label that merges a request into a waiting mail.
-JOIN outbox o
-  ON o.id = coalesce(
-    {mail_by_key},
-    (
-      -- The oldest unfinished mail (`relay_at` is set) with that label.
-      SELECT unfinished.id
-      FROM outbox unfinished
-      WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
-      ORDER BY unfinished.seq
-      LIMIT 1
-    ),
-    (
-      -- Or a mail of this request that has already ended, preferably one that was sendable when it was stored.
-      SELECT inserted.id
-      FROM json_each(:intents) item
-      JOIN outbox inserted ON inserted.id = item.value ->> 'id'
-      WHERE inserted.send_id = j.value ->> 'send_id'
-      ORDER BY item.value ->> 'relay_at' IS NULL, item.key
-      LIMIT 1
-    )
-  )
+-- {resulting_mail} is the id of the mail that was inserted for `j`, or of the mail that `j` duplicates.
+JOIN outbox o ON o.id = {resulting_mail}
 -- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
 CROSS JOIN outbox reported ON reported.seq = {reported_mail_seq}
 ORDER BY j.key

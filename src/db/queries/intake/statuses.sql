@@ -5,8 +5,7 @@
 -- a row later gets its mail's id (`outbox_id`) or an error code (`refused`). Its `secret` shows whether the mail has
 -- the row's own one-time code or an earlier one.
 --
--- {reported_mail_seq} picks `reported`, the mail whose state is reported: `o`, or one that an operator sent in its
--- place.
+-- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   j.value AS asked, o.id, o.family, reported.status,
   coalesce(reported.cause, l.refused) AS cause,

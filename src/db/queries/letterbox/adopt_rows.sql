@@ -17,30 +17,8 @@ SET
 FROM (
   SELECT
     l.value ->> 'letter' AS letter, j.value ->> 'secret' AS own_secret,
-    -- Find the mail by its deduplication key, or else by `send_id`, an optional label that merges a request into a
-    -- waiting mail with the same label.
-    coalesce(
-      -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-      {mail_by_key},
-      (
-        -- The oldest unfinished mail (`relay_at` is set) with that label.
-        SELECT unfinished.id
-        FROM outbox unfinished
-        WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
-        ORDER BY unfinished.seq
-        LIMIT 1
-      ),
-      (
-        -- Or a mail with that label that was stored for another item `item` of :intents and has already ended. Prefer
-        -- one that was stored as waiting (with a `relay_at`), and then the first in the list.
-        SELECT inserted.id
-        FROM json_each(:intents) item
-        JOIN outbox inserted ON inserted.id = item.value ->> 'id'
-        WHERE inserted.send_id = j.value ->> 'send_id'
-        ORDER BY item.value ->> 'relay_at' IS NULL, item.key
-        LIMIT 1
-      )
-    ) AS id
+    -- {resulting_mail} is the id of the mail that was inserted for `j`, or of the mail that `j` duplicates.
+    {resulting_mail} AS id
   FROM json_each(:letters) l
   JOIN json_each(:intents) j ON j.key = l.value ->> 'position'
   -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.

@@ -86,13 +86,8 @@ SELECT
   ) AS caused_by,
   coalesce(until <= :now, 0) AS has_run_out,
   -- Whether a provider has responded to another mail since the last of these failed.
-  max(failed_at) < (
-    SELECT at
-    FROM events INDEXED BY events_settled
-    WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
-    ORDER BY seq DESC
-    LIMIT 1
-  ) AS responds_again
+  -- {last_settled_at} is when an attempt last ended a mail as sent or failed.
+  max(failed_at) < {last_settled_at} AS responds_again
 FROM affected
 GROUP BY category, cause, scope
 ORDER BY since, cause, scope

@@ -67,12 +67,8 @@ WITH measured (code, figure) AS MATERIALIZED (
         SELECT 1
         FROM relay_health
         WHERE broker_error IS NOT NULL
-          AND EXISTS (
-            SELECT 1
-            FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
-            -- A 'held' mail waits because its kind of mail (family) is switched off, not for the queue.
-            WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
-          )
+          -- {mail_waits_for_queue} is true if a due mail has yet to be put into the queue.
+          AND {mail_waits_for_queue}
       )
     UNION ALL
     -- Mails have failed three times with provider errors, and no mail was sent or refused in the last minute. With
@@ -90,16 +86,8 @@ WITH measured (code, figure) AS MATERIALIZED (
           LIMIT 1000
         )
         WHERE :several_providers
-          OR coalesce(
-            (
-              SELECT at
-              FROM events INDEXED BY events_settled
-              WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
-              ORDER BY seq DESC
-              LIMIT 1
-            ),
-            0
-          ) < :now - 60000
+          -- {last_settled_at} is when an attempt last ended a mail as sent or failed.
+          OR coalesce({last_settled_at}, 0) < :now - 60000
       )
     UNION ALL
     -- Pauses of sending that Sealpost set itself after failures. A provider's pause counts if it began by :down_since,
@@ -117,13 +105,10 @@ WITH measured (code, figure) AS MATERIALIZED (
     UNION ALL
     SELECT *
     FROM (
-      -- Mails that may or may not have been sent, and that no operator has resolved.
       SELECT
         'outcomes_unknown',
-        (
-          SELECT count(*)
-          FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000)
-        )
+        -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
+        (SELECT count(*) FROM ({unresolved_mails} LIMIT 1000))
       UNION ALL
       SELECT
         'input_parked',

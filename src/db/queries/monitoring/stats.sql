@@ -4,15 +4,12 @@
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `owed_since` is when a mail became due.
 SELECT
   open.*, dead.*, suppressed.*,
-  (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_owed_at,
-  (
-    SELECT count(*)
-    -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
-    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
-  ) AS unknown,
+  -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
+  {earliest_due_at} AS oldest_owed_at,
+  -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
+  (SELECT count(*) FROM ({unresolved_mails} LIMIT :rows_max)) AS unknown,
   -- Entries from the outbox are dead letters (unsent mails that wait for an operator), which are counted below.
   (
     SELECT count(*)
@@ -45,6 +42,7 @@ FROM
       count(*) AS dead,
       count(*) FILTER (WHERE dead_class = 'pipeline') AS dead_pipeline,
       count(*) FILTER (WHERE dead_class = 'recipient') AS dead_recipient
+    -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   ) AS dead,
   (

@@ -1,12 +1,11 @@
 -- Runs every minute to update a sample: one point of the dashboard's chart, which covers the ten minutes from :at. The
 -- sample keeps the longest delay seen (`late_ms`), and adds up the mails sent. Two simultaneous runs may count a mail
 -- twice, which is good enough for a chart.
---
--- `owed_mails` lists the unsent mails that are not held back on purpose, and `owed_since` is when each became due.
 INSERT INTO samples (at, seen_at, late_ms, sent)
 SELECT
   :at, :now,
-  coalesce(:now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1), 0),
+  -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
+  coalesce(:now - {earliest_due_at}, 0),
   (
     SELECT count(*)
     FROM outbox

@@ -4,10 +4,8 @@
 -- The single row `feed` has two positions in `events`: apps can fetch the events after `kept_after`, and those up to
 -- `webhook_after` have been scheduled for the webhook. A scheduled event has a row `d` until the app accepts it.
 SELECT
-  -- The type of a provider event or unsubscription (`news`), or else the new state: that of the mail and its resends
-  -- together (`id_status`) if it is set, otherwise the mail's own.
-  coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
-  e.news IS NOT NULL AS is_provider_event, e.at,
+  -- {event_type} is the columns that say what happened, such as 'sent' or 'bounced'.
+  {event_type}, e.at,
   -- A webhook is configured, and already was when the event happened.
   coalesce(e.at >= feed.webhook_since AND feed.webhook_after IS NOT NULL, 0) AS is_for_webhook,
   coalesce(e.seq <= feed.webhook_after AND d.event_seq IS NULL, 0) AS is_done,

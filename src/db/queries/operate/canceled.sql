@@ -12,7 +12,7 @@ SELECT
   reported.status AS id_status, reported.cause AS id_cause
 FROM mail
 CROSS JOIN outbox o ON o.id = mail.id
--- {reported_mail_seq} picks the mail (`reported`) whose state is reported for `o`: itself, or one that an operator sent
+-- {reported_mail_seq} picks the mail whose state is reported for `o`: itself, or one that an operator sent
 -- in its place.
 CROSS JOIN outbox reported ON reported.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
 -- The caller bases its response on the last row. This order makes that a mail that is still unfinished (`relay_at` is

@@ -2,10 +2,9 @@
 -- redundant `state <> 'parked'` selects a partial index.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
-SELECT
-  -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
-  hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
-  last_seen_at, state, closed_at
+--
+-- {quarantine_entry} is the columns that describe an entry to an operator, without its body.
+SELECT {quarantine_entry}
 FROM parking
 WHERE state <> 'parked' AND state = :state AND (closed_at, hash) > (:after, :hash)
 ORDER BY closed_at, hash

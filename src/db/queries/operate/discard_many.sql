@@ -2,13 +2,9 @@
 -- with the same selection.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+--
+-- {entries_to_discard} lists the hashes of the oldest open entries that match the filter, up to :rows_max.
 UPDATE parking
 SET state = 'discarded', closed_at = :now, body = ''
-WHERE hash IN (
-  SELECT hash
-  FROM parking
-  WHERE state = 'parked' AND (:source IS NULL OR source = :source) AND (:reason IS NULL OR reason = :reason)
-  ORDER BY first_seen_at, hash
-  LIMIT :rows_max
-)
+WHERE hash IN {entries_to_discard}
 RETURNING hash

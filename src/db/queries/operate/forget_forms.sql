@@ -2,9 +2,8 @@
 -- `sealpost forget`, which erases one person's data. It runs after the statements that find applications and pledges
 -- through these rows.
 --
--- The indexed column `email` has the normalised address (:counted_as), which several addresses can share. The submitted
--- `fields` are therefore compared with the exact one (:email).
+-- {forms_of_person} lists the ids of the form submissions with the person's exact address.
 DELETE FROM form_submissions
-WHERE id IN (SELECT id FROM form_submissions WHERE email = :counted_as AND lower(fields ->> '$.email') = :email)
+WHERE id IN {forms_of_person}
   AND (:keeps_pledges = 0 OR form <> 'pledge')
 RETURNING 1

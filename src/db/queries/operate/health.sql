@@ -5,15 +5,8 @@
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
-WITH RECURSIVE waiting (family) AS (
-  -- The families with bulk mails waiting to be queued, found by stepping through the index.
-  -- {bulk_by_domain} selects the bulk mails (mass mailings) that wait to be queued.
-  SELECT (SELECT min(family) FROM {bulk_by_domain})
-  UNION ALL
-  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
-  FROM waiting
-  WHERE waiting.family IS NOT NULL
-)
+-- - {bulk_families} defines the table `waiting`: the families with bulk mails (mass mailings) waiting to be queued.
+WITH RECURSIVE {bulk_families}
 SELECT
   (SELECT max(version) FROM schema_migrations) AS schema_version,
   -- Releases with a schema version below this may not write to the database.
@@ -26,12 +19,8 @@ SELECT
     FROM relay_health
     WHERE id = 1
       AND broker_error IS NOT NULL
-      AND EXISTS (
-        SELECT 1
-        FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
-        -- A 'held' mail waits because its family is switched off, not for the queue.
-        WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
-      )
+      -- {mail_waits_for_queue} is true if a due mail has yet to be put into the queue.
+      AND {mail_waits_for_queue}
   ) AS broker_error,
   -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
   {oldest_due} AS oldest_due_at,
@@ -40,6 +29,7 @@ SELECT
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting
   ) AS bulk_due_at,
+  -- {bulk_by_domain} selects the bulk mails that wait to be queued.
   -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
   -- The pause of all mail ('*'), if one is in force.
@@ -64,8 +54,5 @@ SELECT
     -- Entries from 'outbox' stand for unsent mails, not for input.
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)
   ) AS quarantined,
-  (
-    SELECT count(*)
-    -- Mails that may or may not have been sent, and wait for an operator's decision.
-    FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000)
-  ) AS unknown
+  -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
+  (SELECT count(*) FROM ({unresolved_mails} LIMIT 1000)) AS unknown

@@ -21,7 +21,7 @@ SELECT
   -- {limited_people} lists the recipients whom the limit `max_per_recipient` excluded.
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
   -- `state_of` is NULL unless the reported state is that of another mail.
-  -- {reported_mail_seq} picks the mail (`reported`) whose state is reported for `o`: itself, or one that an operator
+  -- {reported_mail_seq} picks the mail whose state is reported for `o`: itself, or one that an operator
   -- sent in its place.
   (SELECT reported.id FROM outbox reported WHERE reported.seq = nullif({reported_mail_seq}, o.seq)) AS state_of,
   -- `doubts` counts the attempts that the provider may have accepted. `first_copy_provider` is set if the mail is sent

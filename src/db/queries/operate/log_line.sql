@@ -14,4 +14,3 @@ SELECT
     (SELECT status FROM outbox WHERE id = :subject)
   ),
   :result, :note
-WHERE 1

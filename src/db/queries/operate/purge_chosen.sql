@@ -6,7 +6,6 @@
 -- accepted. They are separate so that each can use its own index. Each stops at :counted_max.
 --
 -- - A family is a kind of mail, such as a password reset.
--- - `doubts` counts the attempts that the provider may have accepted.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH matching AS MATERIALIZED (
   SELECT *
@@ -17,14 +16,8 @@ WITH matching AS MATERIALIZED (
     WHERE :waiting
       AND :family IS NULL
       AND relay_at IS NOT NULL
-      AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
-      AND doubts = 0
-      -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
-      AND {may_end_alone}
-      AND created_at <= :recorded_until
-      AND created_at >= :recorded_from
-      -- {is_of_app} applies the operator's filter by app, if there is one.
-      AND {is_of_app}
+      -- {matches_purge} is true if the mail can be canceled safely, and passes the filters by time and app.
+      AND {matches_purge}
     ORDER BY relay_at, seq
     LIMIT :counted_max
   )
@@ -35,17 +28,12 @@ WITH matching AS MATERIALIZED (
     SELECT id, seq, relay_at, not_before
     FROM outbox o INDEXED BY outbox_due_single
     WHERE relay_at IS NOT NULL
-      -- The condition of the partial index, which leaves out bulk mails (mass mailings) that wait to be queued.
-      AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
+      -- {skips_bulk_admission} is the index's condition. It leaves out mass mailings that wait to be queued.
+      AND {skips_bulk_admission}
       AND :waiting
       AND :family IS NOT NULL
       AND family = :family
-      AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
-      AND doubts = 0
-      AND {may_end_alone}
-      AND created_at <= :recorded_until
-      AND created_at >= :recorded_from
-      AND {is_of_app}
+      AND {matches_purge}
     ORDER BY relay_at, seq
     LIMIT :counted_max
   )
@@ -57,12 +45,7 @@ WITH matching AS MATERIALIZED (
     FROM bulk_waiting o
     WHERE :waiting
       AND family = :family
-      AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
-      AND doubts = 0
-      AND {may_end_alone}
-      AND created_at <= :recorded_until
-      AND created_at >= :recorded_from
-      AND {is_of_app}
+      AND {matches_purge}
     ORDER BY relay_at, seq
     LIMIT :counted_max
   )
@@ -79,12 +62,7 @@ WITH matching AS MATERIALIZED (
       AND (:family IS NULL OR family = :family)
       -- :class filters by where the fault lies: 'pipeline' (in Sealpost) or 'recipient'.
       AND (:class IS NULL OR dead_class = :class)
-      AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
-      AND doubts = 0
-      AND {may_end_alone}
-      AND created_at <= :recorded_until
-      AND created_at >= :recorded_from
-      AND {is_of_app}
+      AND {matches_purge}
     ORDER BY relay_at, seq
     LIMIT :counted_max
   )

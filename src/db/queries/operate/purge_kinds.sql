@@ -2,17 +2,8 @@
 -- The flags :waiting and :dead say whether to include waiting mails and dead letters (unsent mails that wait for an
 -- operator).
 --
--- `doubts` counts the attempts that the provider may have accepted.
+-- {mails_to_purge} lists those of :ids that the flags include, and that can still be canceled safely.
 SELECT family, iif(status = 'dead_letter', status, 'waiting') AS was, count(*) AS count
-FROM (
-  SELECT o.id, o.status, o.family
-  FROM json_each(:ids) j
-  CROSS JOIN outbox o ON o.id = j.value
-  WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter')
-    AND doubts = 0
-    -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
-    AND {may_end_alone}
-    AND iif(status = 'dead_letter', :dead, :waiting)
-)
+FROM {mails_to_purge}
 GROUP BY 1, 2
 ORDER BY count DESC, 1, 2

@@ -3,12 +3,12 @@
 --
 -- `parking` is the quarantine for unreadable input. For an entry from `letterbox`, `origin` is the id of its row there.
 SELECT
-  -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
-  hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
-  last_seen_at, state, closed_at,
+  -- {quarantine_entry} is the columns that describe an entry to an operator, without its body.
+  {quarantine_entry},
   CAST(
-    CASE
-      source WHEN 'letterbox' THEN coalesce((SELECT intent FROM letterbox WHERE id = parking.origin), '') ELSE body
+    CASE source
+      WHEN 'letterbox' THEN coalesce((SELECT intent FROM letterbox WHERE id = parking.origin), '')
+      ELSE body
     END AS BLOB
   ) AS body
 FROM parking

@@ -1,10 +1,9 @@
 -- Lists a page of the open quarantine entries, without their bodies, the oldest first.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
-SELECT
-  -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
-  hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
-  last_seen_at, state, closed_at
+--
+-- {quarantine_entry} is the columns that describe an entry to an operator, without its body.
+SELECT {quarantine_entry}
 FROM parking
 WHERE state = 'parked' AND (first_seen_at, hash) > (:after, :hash)
 ORDER BY first_seen_at, hash

@@ -2,10 +2,9 @@
 -- message's mail :id exists.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+--
+-- {quarantine_entry} is the columns that describe an entry to an operator, without its body.
 UPDATE parking
 SET state = 'replayed', closed_at = :now, body = '', origin = :id
 WHERE hash = :hash AND state = 'parked' AND EXISTS (SELECT 1 FROM outbox WHERE id = :id)
-RETURNING
-  -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
-  hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
-  last_seen_at, state, closed_at
+RETURNING {quarantine_entry}

@@ -1,16 +1,9 @@
--- Counts the mails that `sealpost try-now` has yet to make due, after try_now.sql has handled one page. Mails scheduled
--- for later (`not_before`) are skipped. So are those whose reason for waiting is in :kept_back, because they would only
--- have to wait again.
+-- Counts the mails that `sealpost try-now` has yet to make due, after try_now.sql has handled one page. Mails that are
+-- scheduled for later, or would only have to wait again, are skipped.
+--
+-- {mails_to_try_now} is the rest of the SELECT: the next :rows_max such mails that pass the operator's filters.
 SELECT count(*) AS remaining
 FROM (
   SELECT 1
-  FROM outbox INDEXED BY outbox_tries
-  WHERE status = 'retry'
-    AND next_attempt_at > :now
-    AND coalesce(not_before, 0) <= :now
-    AND cause NOT IN (SELECT value FROM json_each(:kept_back))
-    AND (:family IS NULL OR family = :family)
-    AND (:ids IS NULL OR id IN (SELECT value FROM json_each(:ids)))
-  ORDER BY next_attempt_at
-  LIMIT :rows_max
+  {mails_to_try_now}
 )

@@ -1,19 +1,12 @@
 -- Makes mails that wait for their next attempt due now, for `sealpost try-now`. Mails that share a provider request
--- (`request_id`) with them become due too. Mails scheduled for later (`not_before`) are skipped. So are those whose
--- reason for waiting is in :kept_back, because they would only have to wait again.
+-- (`request_id`) with them become due too. Mails that are scheduled for later, or would only have to wait again, are
+-- skipped.
 --
 -- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH chosen AS MATERIALIZED (
   SELECT id, request_id
-  FROM outbox INDEXED BY outbox_tries
-  WHERE status = 'retry'
-    AND next_attempt_at > :now
-    AND coalesce(not_before, 0) <= :now
-    AND cause NOT IN (SELECT value FROM json_each(:kept_back))
-    AND (:family IS NULL OR family = :family)
-    AND (:ids IS NULL OR id IN (SELECT value FROM json_each(:ids)))
-  ORDER BY next_attempt_at
-  LIMIT :rows_max
+  -- {mails_to_try_now} is the rest of the SELECT: the next :rows_max such mails that pass the operator's filters.
+  {mails_to_try_now}
 )
 UPDATE outbox
 SET

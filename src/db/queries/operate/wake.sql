@@ -4,30 +4,18 @@
 -- A pause's scope is a family (kind of mail), or '*' for all mail. :lifted is the scope that an operator has just
 -- lifted, or NULL. An automatic pause that expires keeps its row until a probe (a test send) succeeds.
 --
--- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
-WITH RECURSIVE paused_families (family) AS (
-  -- The families that have paused mails. Stepping through the index costs one lookup for each family, however many
-  -- mails it has.
-  SELECT min(family)
-  FROM paused_mails
-  UNION ALL
-  SELECT (SELECT min(family) FROM paused_mails WHERE family > paused_families.family)
-  FROM paused_families
-  WHERE family IS NOT NULL
-),
+-- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+--
+-- {paused_families} defines a table of that name: the families that have paused mails, and a final NULL.
+WITH RECURSIVE {paused_families},
 resumed_families (family) AS MATERIALIZED (
   -- The families among them that no full pause holds, the most urgent first.
   SELECT family
   FROM paused_families
   WHERE family IS NOT NULL
     AND coalesce(:lifted, '*') IN ('*', family)
-    AND NOT EXISTS (
-      SELECT 1
-      FROM pauses p
-      -- {is_partial_pause} is true for a pause that holds only mass mailings and retries.
-      WHERE p.scope IN ('*', paused_families.family) AND p.until > :now AND NOT {is_partial_pause}
-    )
+    -- {family_is_paused} is true if a pause still holds all mail of the family.
+    AND NOT {family_is_paused}
   ORDER BY (SELECT priority FROM paused_mails WHERE family = paused_families.family ORDER BY seq LIMIT 1), family
   LIMIT 1000
 )
@@ -40,9 +28,8 @@ SET
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope IN ('*', outbox.family)) THEN 'pause_ran_out'
     ELSE 'pause_lifted'
   END,
-  next_attempt_at = :now,
-  relay_at = min(relay_at, :now),
-  updated_at = :now
+  -- {make_due} makes a mail due now, so that the next periodic check queues it.
+  {make_due}
 WHERE seq IN (
   SELECT o.seq
   FROM resumed_families

@@ -16,9 +16,8 @@ WITH mail AS MATERIALIZED (
       FROM possible_attempts a
       WHERE a.outbox_id = o.id
     ) AS last_at
-  FROM json_each(:ids) j
-  JOIN outbox o ON o.id = j.value
-  WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)
+  -- {mails_to_look_up} is the FROM and WHERE that find those of :ids (`j`) whose mail `o` still needs a look-up.
+  {mails_to_look_up}
 )
 SELECT
   id, family, template, template_version, revision, left_out, content, provider, look_ups, last_at,
@@ -52,7 +51,8 @@ SELECT
       AND candidate.cause <> 'verdict_sent'
       AND candidate.provider = mail.provider
       AND candidate.provider_scope = mail.provider_scope
-      AND (SELECT min(attempt.opened_at) FROM attempts attempt WHERE attempt.outbox_id = candidate.id) > :call_ms + mail.last_at
+      AND (SELECT min(attempt.opened_at) FROM attempts attempt WHERE attempt.outbox_id = candidate.id)
+        > :call_ms + mail.last_at
     ORDER BY candidate.settled_at
     LIMIT 1
   ) AS cursor

@@ -4,7 +4,6 @@ UPDATE outbox
 SET look_up_at = :look_up_at
 WHERE id IN (
   SELECT o.id
-  FROM json_each(:ids) j
-  JOIN outbox o ON o.id = j.value
-  WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)
+  -- {mails_to_look_up} is the FROM and WHERE that find those of :ids (`j`) whose mail `o` still needs a look-up.
+  {mails_to_look_up}
 )

@@ -8,7 +8,7 @@
 -- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
+-- - `lone_deaths` counts the Worker crashes that a mail has caused.
 UPDATE OR IGNORE outbox
 SET
   status = 'sent',
@@ -19,8 +19,8 @@ SET
   provider = coalesce(iif(first_copy_provider IS NULL, outbox.provider, NULL), proof.provider),
   provider_scope = coalesce(outbox.provider_scope, proof.provider_scope),
   settled_at = coalesce(settled_at, :now),
-  dead_class = NULL, last_error = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,
-  lone_deaths = 0, next_attempt_at = NULL, relay_at = NULL, updated_at = :now
+  -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
+  dead_class = NULL, last_error = NULL, {stop_sending}, lone_deaths = 0, updated_at = :now
 FROM (
   SELECT
     r.outbox_id AS id,

@@ -45,8 +45,9 @@ FROM (
     AND received_at = :now
     AND iif(
       iif(
-        news = 'complained', tagged_id NOT NULL OR is_exact,
-        tagged_id NOT NULL AND is_exact AND detail = 'permanent'
+        news = 'complained',
+        tagged_id IS NOT NULL OR is_exact,
+        tagged_id IS NOT NULL AND is_exact AND detail = 'permanent'
       ),
       -- Such an event can concern one of our mails only if that mail is gone. So old mails must have been deleted, or a
       -- possibly outdated backup restored (result 'paused'). The range matches the backup ids ('bkp_...') in the

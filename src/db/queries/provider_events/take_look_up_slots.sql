@@ -10,9 +10,8 @@ FROM (
   -- {look_up_provider} is the name of the provider to query about the mail `o`. Only Resend offers look-ups, so min()
   -- merely reduces the rows to one name.
   SELECT min({look_up_provider}) AS provider, count(*) * :calls_max AS calls
-  FROM json_each(:ids) j
-  JOIN outbox o ON o.id = j.value
-  WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)
+  -- {mails_to_look_up} is the FROM and WHERE that find those of :ids (`j`) whose mail `o` still needs a look-up.
+  {mails_to_look_up}
 ) AS needed
 LEFT JOIN pace p ON p.name = needed.provider
 WHERE needed.calls > 0

@@ -15,7 +15,8 @@ WHERE seq IN (
   FROM (
     SELECT seq
     FROM outbox INDEXED BY outbox_due_single
-    WHERE relay_at <= :now AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
+    -- {skips_bulk_admission} is the index's condition. It leaves out mass mailings that wait to be queued.
+    WHERE relay_at <= :now AND {skips_bulk_admission}
     ORDER BY relay_at, seq
     LIMIT :rows_max
   )

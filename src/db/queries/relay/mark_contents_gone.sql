@@ -3,12 +3,8 @@
 --
 -- A mail is resolved when its outcome is unknown and an operator has sent it again. Its retention counts from then, and
 -- is over if that was by :settled_until.
+--
+-- {resolved_mails_to_prune} lists the ids of the oldest such mails that still have content, up to :rows_max.
 UPDATE outbox
 SET letter_gone = 1
-WHERE id IN (
-  SELECT id
-  FROM outbox
-  WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL AND letter_gone = 0
-  ORDER BY resolved_at
-  LIMIT :rows_max
-)
+WHERE id IN {resolved_mails_to_prune}

@@ -1,10 +1,6 @@
 -- Deletes the attachments of old mails. This is a step of pruning, which removes the personal data of mails that ended
 -- by :settled_until.
+--
+-- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
 DELETE FROM attachments
-WHERE outbox_id IN (
-  SELECT id
-  FROM outbox
-  WHERE settled_at <= :settled_until AND pruned_at IS NULL
-  ORDER BY settled_at
-  LIMIT :rows_max
-)
+WHERE outbox_id IN {mails_to_prune}

@@ -2,11 +2,7 @@
 -- :settled_until.
 --
 -- `letters` holds each mail's content.
+--
+-- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
 DELETE FROM letters
-WHERE outbox_id IN (
-  SELECT id
-  FROM outbox
-  WHERE settled_at <= :settled_until AND pruned_at IS NULL
-  ORDER BY settled_at
-  LIMIT :rows_max
-)
+WHERE outbox_id IN {mails_to_prune}

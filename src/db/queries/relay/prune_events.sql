@@ -5,13 +5,8 @@
 -- - The feed is the part of `events` that apps can still fetch: the rows after `kept_after`.
 DELETE FROM events
 WHERE
-  outbox_id IN (
-    SELECT id
-    FROM outbox
-    WHERE settled_at <= :settled_until AND pruned_at IS NULL
-    ORDER BY settled_at
-    LIMIT :rows_max
-  )
+  -- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
+  outbox_id IN {mails_to_prune}
   -- The last change of state stays, because it records the final state.
   AND seq < (
     SELECT max(later.seq)

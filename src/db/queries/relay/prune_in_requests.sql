@@ -4,10 +4,6 @@
 --
 -- {erase_from_requests} is the UPDATE that blanks each mail of `mail` in its batch's JSON body, provided that the batch
 -- will never be sent again.
-WITH mail (id) AS (
-  SELECT id
-  FROM outbox
-  WHERE settled_at <= :settled_until AND pruned_at IS NULL
-  ORDER BY settled_at
-  LIMIT :rows_max
-) {erase_from_requests}
+--
+-- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
+WITH mail (id) AS {mails_to_prune} {erase_from_requests}

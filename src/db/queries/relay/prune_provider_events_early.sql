@@ -4,14 +4,8 @@
 -- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 DELETE FROM receipts
 WHERE
-  outbox_id IN (
-    SELECT id
-    FROM outbox
-    -- `settled_at` is when a mail finished, and `pruned_at` is set once its content has been deleted.
-    WHERE settled_at <= :settled_until AND pruned_at IS NULL
-    ORDER BY settled_at
-    LIMIT :rows_max
-  )
+  -- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
+  outbox_id IN {mails_to_prune}
   AND processed_at IS NOT NULL
   AND NOT EXISTS (
     SELECT 1

@@ -1,12 +1,6 @@
 -- Deletes the attachments of resolved mails after the retention period. A mail is resolved when its outcome is unknown
 -- and an operator has sent it again. Its retention counts from then, and is over if that was by :settled_until.
 --
--- `letter_gone` is 1 once the content of a resolved mail has been deleted.
+-- {resolved_mails_to_prune} lists the ids of the oldest such mails that still have content, up to :rows_max.
 DELETE FROM attachments
-WHERE outbox_id IN (
-  SELECT id
-  FROM outbox
-  WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL AND letter_gone = 0
-  ORDER BY resolved_at
-  LIMIT :rows_max
-)
+WHERE outbox_id IN {resolved_mails_to_prune}

@@ -4,12 +4,6 @@
 --
 -- - `letter_secrets` records which mails carry one-time codes or links, so that a corrected version of such a mail
 --   can repeat them.
--- - `letter_gone` is 1 once the content of a resolved mail has been deleted.
+-- - {resolved_mails_to_prune} lists the ids of the oldest such mails that still have content, up to :rows_max.
 DELETE FROM letter_secrets
-WHERE outbox_id IN (
-  SELECT id
-  FROM outbox
-  WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL AND letter_gone = 0
-  ORDER BY resolved_at
-  LIMIT :rows_max
-)
+WHERE outbox_id IN {resolved_mails_to_prune}

@@ -3,11 +3,7 @@
 --
 -- `letter_secrets` records which mail holds the one-time codes or links of a request, so that a corrected version of
 -- that mail can repeat them.
+--
+-- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
 DELETE FROM letter_secrets
-WHERE outbox_id IN (
-  SELECT id
-  FROM outbox
-  WHERE settled_at <= :settled_until AND pruned_at IS NULL
-  ORDER BY settled_at
-  LIMIT :rows_max
-)
+WHERE outbox_id IN {mails_to_prune}

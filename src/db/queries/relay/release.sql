@@ -1,9 +1,8 @@
 -- Runs every minute, and resumes the mails that were waiting for a change of the settings. It searches by family (kind
 -- of mail) and by provider account, so mails that still have to wait cost nothing.
---
--- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 UPDATE outbox
-SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
+-- {make_due} makes a mail due now, so that the next periodic check queues it.
+SET cause = 'released', {make_due}
 WHERE seq IN (
   SELECT seq
   FROM (

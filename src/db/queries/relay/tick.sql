@@ -2,8 +2,7 @@
 -- still due. The count stops at 1000, which is enough to show a backlog, and leaves out bulk mails that wait to be
 -- queued.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
+-- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 INSERT INTO relay_health (id, last_tick_at, published, settled, remaining, broker_error)
 SELECT
   -- :published counts the mails that this run queued, and :moved (stored as `settled`) those whose state it changed
@@ -15,8 +14,8 @@ SELECT
       SELECT 1
       FROM outbox INDEXED BY outbox_due_single
       WHERE relay_at IS NOT NULL
-        -- The condition of the partial index, which leaves out bulk mails (mass mailings) that wait to be queued.
-        AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
+        -- {skips_bulk_admission} is the index's condition. It leaves out mass mailings that wait to be queued.
+        AND {skips_bulk_admission}
         AND relay_at <= :now
       LIMIT 1000
     )

@@ -15,14 +15,8 @@ LEFT JOIN outbox o
     -- {mail_by_shared_key} finds the mail for `j` by the hash that its key had while the app shared keys with other
     -- apps.
     {mail_by_key}, {mail_by_shared_key},
-    (
-      -- Or an unfinished mail (`relay_at` is set) with the same `send_id`, an optional label that merges requests.
-      SELECT unfinished.id
-      FROM outbox unfinished
-      WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
-      ORDER BY unfinished.seq
-      LIMIT 1
-    ),
+    -- {mail_by_send_id} is the oldest unfinished mail with the same `send_id` as `j`, a label that merges requests.
+    {mail_by_send_id},
     -- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.
     ({mail_by_former_send_id})
   )

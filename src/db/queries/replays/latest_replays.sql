@@ -2,16 +2,10 @@
 -- app submits a backlog of mails in several requests under one name (`batch`). Its `mode` is 'send', or 'backfill' if
 -- another system has already sent them.
 --
--- `replays` has a row for each request. `fresh` counts new mails, `known` duplicates, and `changed` those that reuse a
--- deduplication key with different content.
-SELECT
-  batch, mode,
-  count(*) AS requests,
-  sum(fresh) AS fresh,
-  sum(known) AS known,
-  sum(changed) AS changed,
-  min(at) AS first_at,
-  max(at) AS last_at
+-- `replays` has a row for each request.
+--
+-- {replay_sums} is the name, the mode, the counts of requests and mails, and the first and last time.
+SELECT {replay_sums}
 FROM replays
 WHERE seq > (SELECT max(seq) FROM replays) - :requests_max
 GROUP BY batch, mode

@@ -10,8 +10,8 @@ WITH RECURSIVE {known_mails}
 UPDATE outbox
 SET
   status = 'external', cause = 'backfilled', last_error = NULL, dead_class = NULL, settled_at = :now,
-  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
-  claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL, relay_at = NULL,
+  -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
+  {stop_sending},
   updated_at = :now
 WHERE id IN (
   SELECT o.id

@@ -1,0 +1,14 @@
+-- The FROM and WHERE that find the mails `o` whose secret (a one-time code or link) the requested mail `j` must repeat.
+-- They have the same deduplication key, and the same recipient has got or may still get them.
+--
+-- `facts` lists hashes of the key that are the same for an original and all its corrections. `letter_secrets` maps
+-- those hashes to mails, and `letters` holds each mail's content.
+FROM json_each(j.value, '$.facts') h
+JOIN letter_secrets secret_link ON secret_link.fact = h.value
+JOIN letters l ON l.outbox_id = secret_link.outbox_id
+JOIN outbox o ON o.id = secret_link.outbox_id
+WHERE o.recipient_hash = j.value ->> 'recipient_hash'
+  -- Skip mails that ended unsent (`shadowed` means recorded only as a trial). An operator's resend counts in any
+  -- state, because its original may have arrived.
+  AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
+  AND l.body -> '$.secret' IS NOT NULL
