@@ -14,8 +14,7 @@
 
 use sealpost::ports::CallResult;
 
-use super::full_messages::in_sql;
-use super::{BASE, Planted};
+use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
 
 /// The fifth of an app's daily limit that bulk mail must leave for other mail.
@@ -45,6 +44,7 @@ pub static ALL: [Planted; 11] = [
         },
         ..BASE
     },
+    // Bulk mail may use up the app's whole daily limit.
     in_sql(
         "bystander: a mailing takes the whole day",
         B1,

@@ -6,8 +6,7 @@
 //!
 //! - I2: One business event causes at most one mail.
 
-use super::Planted;
-use super::full_messages::in_sql;
+use super::{Planted, in_sql};
 use crate::report::Invariant::I2;
 
 /// Disables the consumer's own check for copies, which would hide both bugs in nearly every run.

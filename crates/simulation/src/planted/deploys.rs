@@ -13,8 +13,7 @@
 //! - D1: A repeated request gets its first response, whatever was deployed since.
 //! - D2: A waiting mail that the app has replaced by a correction does not go out, whatever was deployed since.
 
-use super::Planted;
-use super::full_messages::in_sql;
+use super::{Planted, in_sql};
 use crate::report::Invariant::{D1, D2, I2, I5};
 
 /// The join condition that matches a submitted mail's key with a stored one.

@@ -1,8 +1,10 @@
 //! Planted bugs in the events, such as `email.sent`, that apps receive by webhook or by polling a paged list (the
-//! feed).
+//! feed). Both are read from the log of all changes to mails. A "delivery" is an event that has yet to be posted to a
+//! webhook endpoint.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. `schema` lists such replacements in
+//! triggers and views. The invariants are:
 //!
 //! - I8: An event's personal details are deleted with the mail's content.
 //! - E1: Each event reaches its endpoint, or is retried for a day.
@@ -12,24 +14,25 @@
 //! - E5: No rows are written for a webhook or feed that is not used.
 //! - E6: Polling and events agree on one truthful state for a mail id.
 
-use super::full_messages::in_sql;
-use super::{BASE, Planted};
+use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
 
-/// The condition that selects an endpoint's due deliveries.
-const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
+/// The condition in `app_events/lease.sql` that selects an endpoint's due deliveries.
+const DELIVERY_IS_DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
 
 pub static ALL: [Planted; 13] = [
-    // A delivery that a crashed webhook run had leased is never retried.
+    // A webhook run leases the deliveries that it posts, and another run takes over once the lease expires. The bug
+    // skips every delivery that has a lease, so those of a crashed run are never retried.
     in_sql(
         "apps: the lease of a dead run never ends",
         E1,
         &[(
-            DUE,
+            DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND lease_token IS NULL",
         )],
     ),
-    // Backdates each delivery by six hours, so that its retries end too early.
+    // A delivery is retried for a day from its creation time, the third value in `create_deliveries.sql`. The bug
+    // backdates that time by six hours, so the retries end too early.
     in_sql(
         "apps: an event is given up after 20 hours",
         E1,
@@ -38,7 +41,8 @@ pub static ALL: [Planted; 13] = [
             "SELECT seq, endpoint, :now - 21600000, 0",
         )],
     ),
-    // The events of an isolated app go to the endpoint that the other apps share.
+    // Apps without a webhook endpoint of their own share a common one, except the isolated apps in `:kept_apart`. The
+    // bug makes that exception always false, so an isolated app's events reach the other apps.
     in_sql(
         "apps: the common endpoint hears of an app kept apart",
         E2,
@@ -47,39 +51,45 @@ pub static ALL: [Planted; 13] = [
             "OR :kept_apart IS NULL",
         )],
     ),
+    // An operator's resend must be reported under the id of the original mail (`first_id`), which is the only id that
+    // the app has. The bug reports the resend's id.
     in_sql(
         "apps: a mail that is sent again has an id of its own",
         E2,
         &[("coalesce(o.first_id, o.id) AS email_id", "o.id AS email_id")],
     ),
-    // A mail and its resend share one id, which shows the highest-ranking state. With `unknown` ranked lowest, a failed
-    // resend hides that the original may have gone out.
+    // A mail and its resends report one state: the one that the view `outbox_weights` ranks highest. The bug ranks
+    // `unknown` (possibly sent) lowest, so a failed resend hides that the original may have gone out.
     Planted {
         name: "apps: the end of a resend outweighs an unknown mail",
         breaks: E6,
         schema: &[("WHEN status = 'unknown' THEN 4", "WHEN status = 'unknown' THEN 0")],
         ..BASE
     },
-    // A resend's events report its own state instead of the shared one.
+    // The trigger that logs a change of state writes '' for a mail with resends, which hides the entry from apps unless
+    // their combined state changes too. The bug writes NULL, as for a lone mail, so every change is reported.
     Planted {
         name: "apps: each resend tells its own state",
         breaks: E6,
         schema: &[("iif(NEW.first_id IS NULL, NULL, '')", "NULL")],
         ..BASE
     },
-    // A log entry that changes no state, such as a delivery, is reported as another `email.sent`.
+    // A log entry is reported as a state only if the state changed. The bug drops that test, so an entry that notes the
+    // arrival of a sent mail becomes a second `email.sent`.
     in_sql(
         "apps: news of a sent mail says sent once more",
         E2,
         &[("(e.from_status IS NOT e.to_status", "(true")],
     ),
-    // The feed's first use does not import the provider events that are already stored.
+    // When the feed has just been created (`changes() > 0`), `add_earlier.sql` copies the stored provider events, such
+    // as bounces, into it. The bug never copies them.
     in_sql(
         "apps: a new feed leaves out the provider's events",
         E3,
         &[("FROM outbox_feed WHERE changes() > 0", "FROM outbox_feed WHERE false")],
     ),
-    // Two guards are removed: the update of where the feed begins, and the condition that keeps the feed's events.
+    // The feed promises all events after the position `kept_after`. With the first replacement, that position never
+    // advances. With the second, the cleanup deletes events after it, so an app misses them without an error.
     in_sql(
         "apps: retention leaves a gap, and the feed is silent",
         E3,
@@ -88,33 +98,38 @@ pub static ALL: [Planted; 13] = [
             ("(e.seq > feed.kept_after OR", "(false OR"),
         ],
     ),
+    // Deliveries must not depend on each other. With the bug, an event that got HTTP 400 blocks all later events.
     in_sql(
         "apps: events wait behind one that is refused",
         E4,
         &[(
-            DUE,
+            DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND event_seq <= coalesce(
                (SELECT min(event_seq) FROM outbox_deliveries WHERE last_error = 'http_400'), event_seq)",
         )],
     ),
-    // No delivery is due while another endpoint has one that was leased at least a second earlier.
+    // Endpoints must not depend on each other. With the bug, nothing is due while a post to another endpoint has been
+    // running for a second, that is, while its lease ends at least 1000 ms before a new one would (`:until`).
     in_sql(
         "apps: events wait behind another endpoint that hangs",
         E4,
         &[(
-            DUE,
+            DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
                WHERE other.endpoint <> :endpoint AND other.lease_token IS NOT NULL
                  AND other.next_try_at BETWEEN :now AND :until - 1000)",
         )],
     ),
+    // The triggers that copy events for apps run only once the feed or a webhook is in use, which gives `outbox_feed`
+    // its row. The bug removes that condition.
     Planted {
         name: "apps: rows are written although nobody listens",
         breaks: E5,
         schema: &[("  AND EXISTS (SELECT 1 FROM outbox_feed)\nBEGIN", "BEGIN")],
         ..BASE
     },
-    // Disables the trigger that clears the details when the mail's content is deleted.
+    // When a mail's content is deleted, a trigger clears its events' `details`, such as a bounce message that quotes
+    // the address. The bug makes that UPDATE match no row.
     Planted {
         name: "apps: an event's details outlive the letter",
         breaks: I8,

@@ -15,8 +15,7 @@
 //! - A2: An SMTP mail counts as possibly sent from the handover (just before the final dot), and no earlier.
 //! - A3: A mail that was certainly not accepted goes out soon if any provider would accept it.
 
-use super::Planted;
-use super::full_messages::in_sql;
+use super::{Planted, in_sql};
 use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
 
 pub static ALL: [Planted; 16] = [
@@ -36,6 +35,7 @@ pub static ALL: [Planted; 16] = [
             ],
         )
     },
+    // Where a consumer stores its results, a retry after the fallback's refusal is rewritten as a final failure.
     in_sql(
         "fallback: its refusal fails the mail",
         F1,
@@ -46,6 +46,7 @@ pub static ALL: [Planted; 16] = [
               FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
         )],
     ),
+    // The last check before a call covers pauses of all mail and of the mail's kind, but not of its provider.
     in_sql(
         "fallback: attempts are opened in a provider's pause",
         P3,
@@ -54,6 +55,7 @@ pub static ALL: [Planted; 16] = [
             "p.scope IN ('*', o.family)",
         )],
     ),
+    // The statement that deletes a pause after a successful probe skips the pauses of providers.
     in_sql(
         "fallback: a good answer does not end the pause",
         F3,
@@ -88,6 +90,7 @@ pub static ALL: [Planted; 16] = [
         F3,
         &[("iif(strikes = 0, 0, mail_probes_at)", "NULL")],
     ),
+    // `is_proof` is whether a passing health check may end the pause. The bug makes it always true.
     in_sql(
         "fallback: a blind health check ends the pause",
         F2,
@@ -99,6 +102,7 @@ pub static ALL: [Planted; 16] = [
         P3,
         &[("(probe_token = :token OR (until", "(true OR (until")],
     ),
+    // The list of providers that have refused a mail is never updated, although it decides where the mail goes next.
     in_sql(
         "fallback: a mail forgets who has refused it",
         A3,

@@ -12,19 +12,8 @@
 //! - I7: Mail is withheld from exactly the addresses that should be blocked.
 //! - I8: Personal data is neither exposed nor kept after it should be deleted.
 
-use super::{BASE, Planted};
-use crate::report::Invariant::{self, I1, I2, I7, I8};
-use crate::store::Rewrites;
-
-/// Builds a bug that only replaces text in SQL statements.
-pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
-    Planted {
-        name,
-        breaks,
-        sql,
-        ..BASE
-    }
-}
+use super::{BASE, Planted, in_sql};
+use crate::report::Invariant::{I1, I2, I7, I8};
 
 /// The sweep's condition that no attachment refers to a stored file.
 const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
@@ -32,12 +21,14 @@ const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.o
 const EXEMPTS_REQUESTED: &str = "iif(min(report.complained), 0, NULL)";
 
 pub static ALL: [Planted; 13] = [
+    // With this bug every stored file looks unreferenced, and with the next none does.
     in_sql(
         "the sweep deletes files that rows name",
         I1,
         &[(IS_UNREFERENCED, "true")],
     ),
     in_sql("the sweep deletes no file", I8, &[(IS_UNREFERENCED, "false")]),
+    // Attachments survive the deletion of their mail's content.
     in_sql(
         "retention leaves the files",
         I8,
@@ -52,6 +43,7 @@ pub static ALL: [Planted; 13] = [
         I8,
         &[("AND position > 0", "AND false")],
     ),
+    // Suppressions are looked up for the mail's first address (`o`), instead of for each recipient (`r`).
     in_sql(
         "only the first recipient's suppression counts",
         I7,
@@ -69,11 +61,13 @@ pub static ALL: [Planted; 13] = [
         I7,
         &[("(r.is_exact OR ", "(")],
     ),
+    // The expression is the time from which requested mail is exempt: 0 for at once, and NULL for never.
     in_sql(
         "every complaint stops requested mail",
         I7,
         &[(EXEMPTS_REQUESTED, "NULL")],
     ),
+    // A bounce must block all mail. The bug gives it the exemption too, with an empty list of blocked families.
     in_sql(
         "a bounce spares requested mail",
         I7,
@@ -103,6 +97,7 @@ pub static ALL: [Planted; 13] = [
         request: |key, body, _| (key.to_owned(), body.replace("\"bcc\":", "\"cc\":")),
         ..BASE
     },
+    // The Worker ignores the setting that restricts the addresses to which it may send.
     Planted {
         name: "the allow list is not read",
         breaks: I7,

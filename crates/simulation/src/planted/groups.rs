@@ -11,8 +11,7 @@
 
 use sealpost::ports::database::DatabaseError;
 
-use super::full_messages::in_sql;
-use super::{BASE, Planted};
+use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{G1, I1, I2, I7};
 
 pub static ALL: [Planted; 6] = [
@@ -52,6 +51,7 @@ pub static ALL: [Planted; 6] = [
             "SELECT (j.key + 1) % json_array_length(:intents) AS position, o.id, o.seq,",
         )],
     ),
+    // Of the provider events that a group names in `:event_ids`, only the first has its mail's delivery status updated.
     in_sql(
         "groups: only the first event changes a delivery",
         I1,

@@ -58,26 +58,30 @@ fn remembered_seed(bug: &Planted) -> Option<u64> {
 pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
     // `parallel_map` takes a job count, a constructor of per-thread state (none here), and the job.
-    let mut lines = parallel_map(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
+    let mut results = parallel_map(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
     // A seed that also fails without the bug proves nothing.
-    let seeds: BTreeSet<u64> = lines.iter().filter(|line| line.caught).map(|line| line.seed).collect();
+    let seeds: BTreeSet<u64> = results
+        .iter()
+        .filter(|result| result.caught)
+        .map(|result| result.seed)
+        .collect();
     let seeds: Vec<u64> = seeds.into_iter().collect();
     let passes = parallel_map(
         seeds.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| violations(seeds[at], store, &NOTHING).is_empty(),
     );
-    for line in lines.iter_mut().filter(|line| line.caught) {
+    for result in results.iter_mut().filter(|result| result.caught) {
         if !seeds
             .iter()
             .zip(&passes)
-            .any(|(seed, passes)| *passes && *seed == line.seed)
+            .any(|(seed, passes)| *passes && *seed == result.seed)
         {
-            line.caught = false;
-            line.what = format!("the program itself fails seed {}", line.seed);
+            result.caught = false;
+            result.what = format!("the program itself fails seed {}", result.seed);
         }
     }
-    lines
+    results
 }
 
 fn violations(seed: u64, store: &Rc<Store>, planted: &'static Planted) -> Vec<Violation> {
@@ -87,7 +91,7 @@ fn violations(seed: u64, store: &Rc<Store>, planted: &'static Planted) -> Vec<Vi
 fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
     let store = Rc::new(Store::open(bug.schema, bug.sql));
     let mut other_invariants = BTreeSet::new();
-    let mut line = SearchResult {
+    let mut result = SearchResult {
         name: bug.name,
         invariant: bug.breaks,
         seed: 0,
@@ -101,20 +105,20 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
             .iter()
             .find(|violation| violation.invariant == bug.breaks && violation.what != run::NEVER_ENDS);
         if let Some(expected_violation) = expected_violation {
-            line.caught = true;
-            line.seed = seed;
-            line.what.clone_from(&expected_violation.what);
+            result.caught = true;
+            result.seed = seed;
+            result.what.clone_from(&expected_violation.what);
             break;
         }
         other_invariants.extend(violations.into_iter().map(|violation| violation.invariant));
     }
     if let Some(missing) = store.missing_piece() {
-        line.caught = false;
-        line.what = format!("no statement has the text {missing:?}");
-    } else if !line.caught {
-        line.what = format!("broken instead: {other_invariants:?}");
+        result.caught = false;
+        result.what = format!("no statement has the text {missing:?}");
+    } else if !result.caught {
+        result.what = format!("broken instead: {other_invariants:?}");
     }
-    line
+    result
 }
 
 /// Checks, without running a seed, that each piece of SQL that a bug replaces exists, and that the changed statements

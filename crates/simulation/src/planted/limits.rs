@@ -11,16 +11,17 @@
 //! - L4: No mail waits for `per_day` while its app has quota.
 //! - L5: A family is paused exactly when enough of its own mails bounce, and not twice for the same ones.
 
-use super::full_messages::in_sql;
-use super::{BASE, Planted};
+use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{L1, L2, L3, L4, L5};
 
 pub static ALL: [Planted; 15] = [
+    // `mails` is the number of mails that `max_per_recipient` allows in one window.
     in_sql(
         "limits: one mail more for a person",
         L1,
         &[("j.value ->> 'mails',", "(j.value ->> 'mails') + 1,")],
     ),
+    // A mail must count at its sending time (`due_at`), and not when the app submits it.
     in_sql(
         "limits: a scheduled mail counts when it is recorded",
         L2,
@@ -37,6 +38,7 @@ pub static ALL: [Planted; 15] = [
         L2,
         &[("j.value ->> 'window_ms'", "2 * (j.value ->> 'window_ms')")],
     ),
+    // A mail that ends unsent must stop counting against its recipient. The bug omits one of those states.
     Planted {
         name: "limits: a canceled mail keeps its place",
         breaks: L2,
@@ -46,6 +48,7 @@ pub static ALL: [Planted; 15] = [
         )],
         ..BASE
     },
+    // The trigger that counts a recipient's recent mails no longer filters them by family.
     Planted {
         name: "limits: two families share a count",
         breaks: L2,
@@ -59,6 +62,8 @@ pub static ALL: [Planted; 15] = [
         L3,
         &[("o.claim_token <> :token AND o.doubts = 0", "false")],
     ),
+    // The quota must be charged for each recipient. This bug charges one for each mail, and the next charges only for
+    // the largest of the mails that are sent together.
     in_sql(
         "limits: several recipients count as one",
         L3,
@@ -75,6 +80,7 @@ pub static ALL: [Planted; 15] = [
         L4,
         &[("IS NULL GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key")],
     ),
+    // The app's usage is read from earlier days too, so its quota is not renewed at midnight.
     in_sql(
         "limits: yesterday counts today",
         L4,
@@ -92,11 +98,13 @@ pub static ALL: [Planted; 15] = [
         L5,
         &[("l.subject = f.value AND l.action = 'pause_lifted'", "false")],
     ),
+    // The bounce rate is computed over the mails of all families.
     in_sql(
         "limits: another family's mails count for a pause",
         L5,
         &[("AND o.family = p.family", "")],
     ),
+    // No mail counts as reported for spam, so only bounces can pause a family.
     in_sql(
         "limits: complaints pause nothing",
         L5,

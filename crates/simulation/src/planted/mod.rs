@@ -3,6 +3,9 @@
 //! The Worker's source is not changed. A bug replaces text in its SQL, or alters data at a port (the traits for the
 //! database, queue and provider). If a second safeguard would hide the bug, the bug removes that one too. The
 //! submodules define the bugs by topic, and `hunt.rs` searches for a seed at which each one violates its invariant.
+//!
+//! Replacements apply to statements as they are sent: on one line, without comments, and with the files of
+//! `src/db/fragments` spliced in.
 
 mod batches;
 mod bystander;
@@ -124,6 +127,16 @@ const BASE: Planted = Planted {
     intake_sleep: |ms| ms,
     replayed: |_, _| {},
 };
+
+/// Builds a bug that only replaces text in SQL statements.
+const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
+    Planted {
+        name,
+        breaks,
+        sql,
+        ..BASE
+    }
+}
 
 /// No bug: the Worker runs unchanged.
 pub static NOTHING: Planted = BASE;

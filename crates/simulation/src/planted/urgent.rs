@@ -8,8 +8,7 @@
 //! - P5: Urgent mails leave at once, and do not starve the others.
 //! - P6: Refusing or stopping one mail of a batch does not stop the others.
 
-use super::full_messages::in_sql;
-use super::{BASE, Planted};
+use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{P1, P5, P6};
 
 /// Starts the check for free rate limit slots that a consumer makes when it claims (leases) mails. A null `:slot_by`
@@ -17,6 +16,7 @@ use crate::report::Invariant::{P1, P5, P6};
 const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
 pub static ALL: [Planted; 7] = [
+    // Urgent calls are not charged to their rate limit (the bucket `urgent:…`), so Workers reuse each other's slots.
     in_sql(
         "urgent: the slots of their lane are not taken",
         P1,
@@ -25,6 +25,7 @@ pub static ALL: [Planted; 7] = [
             "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'urgent:%' GROUP BY",
         )],
     ),
+    // No part of the rate limit is reserved, so urgent mails wait behind all others.
     Planted {
         name: "urgent: no slots are kept for them",
         breaks: P5,
