@@ -53,7 +53,7 @@ SELECT
   ) AS earlier_was_sent,
   -- How many of the recipients have got, or may still get, an operator's copy of this mail.
   (
-    -- `recipient` is a recipient of this mail. A sole recipient has no such row, and counts as position 0.
+    -- A sole recipient has no row in `outbox_recipients`, and counts as position 0.
     SELECT count(DISTINCT coalesce(recipient.position, 0))
     FROM (
       SELECT recipient_hash
