@@ -10,10 +10,10 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds};
+use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds, required};
 use super::{Done, OwedMail, build_mail_results, parse_drafts, record_form, text, without_nulls};
 use crate::config::Config;
-use crate::db::flows::applications::{Application, Decided, Decision, application, decide};
+use crate::db::flows::applications::{Application, Decision, application, decide};
 use crate::db::flows::forms::{Fact, Submission};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
@@ -59,15 +59,19 @@ flow_request! {
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
-    Verdict(Decision) -> Decision = |member, problems| member.required(problems, decision);
-    MailId(String) -> String = |member, problems| member.required(problems, text::id);
+    Verdict(Decision) -> Decision = required(decision);
+    MailId(String) -> String = required(text::id);
 }
 
 /// Records an application. No mail is sent until it is decided.
 pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
-    let request = ApplicationRequest::parse(form)?;
-    let (Form { id, name, email, .. }, programme, message) = (request.form, request.programme, request.message);
+    let ApplicationRequest {
+        form,
+        programme,
+        message,
+    } = ApplicationRequest::parse(form)?;
+    let Form { id, name, email, .. } = form;
     // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
         "name": text::for_comparison(&name),
@@ -91,7 +95,6 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
 }
 
 /// The result of a request to decide.
-#[derive(Clone, Debug)]
 pub enum Outcome {
     /// The decision is in force.
     Decided {
@@ -126,22 +129,8 @@ pub async fn decide_application<W: World>(
         let Some(current) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
-        // Match on the current decision, and on its mail as `(id, sequence number, status)`.
-        match (current.decision, current.mail()) {
-            // The earlier mail never reached the applicant and the caller asks to replace it, so a new mail is sent.
-            (Some(earlier_decision), Some((mail, _, status)))
-                if earlier_decision == request.decision
-                    && status.reached_nobody()
-                    && request.replaces.as_ref() == Some(&mail) => {}
-            (Some(earlier_decision), Some(mail)) if earlier_decision == request.decision => {
-                return Ok(repeated_decision(earlier_decision, mail));
-            }
-            // Changing a decision requires the id of its mail (`outbox_id`) in `replaces`.
-            (Some(earlier_decision), _) if request.replaces != current.outbox_id => {
-                return Ok(Outcome::Otherwise(earlier_decision, current.outbox_id));
-            }
-            // The first decision, or a valid replacement.
-            (_, _) => {}
+        if let Some(outcome) = outcome_without_writing(&current, &request) {
+            return Ok(outcome);
         }
         if let Some(outcome) = decide_once(world, config, &current, &request).await? {
             return Ok(outcome);
@@ -150,8 +139,22 @@ pub async fn decide_application<W: World>(
     Err(IntakeError::Database(DatabaseError::Busy))
 }
 
-/// The outcome of a repeated decision: nothing is written, and the earlier mail is returned.
-fn repeated_decision(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outcome {
+/// Returns the outcome of a request that repeats or contradicts the current decision. Returns `None` for a first
+/// decision or a valid replacement, which must be written.
+fn outcome_without_writing(current: &Application, request: &DecisionRequest) -> Option<Outcome> {
+    let decision = current.decision?;
+    let replaces_current_mail = request.replaces == current.outbox_id;
+    if decision == request.decision
+        && let (Some(id), Some(seq), Some(status)) = (&current.outbox_id, current.mail_seq, current.status)
+    {
+        let needs_new_mail = replaces_current_mail && status.reached_nobody();
+        return (!needs_new_mail).then(|| repeated_decision(decision, id.clone(), seq, status));
+    }
+    (!replaces_current_mail).then(|| Outcome::Otherwise(decision, current.outbox_id.clone()))
+}
+
+/// The outcome of a repeated decision, with the id, sequence number and status of its earlier mail.
+fn repeated_decision(decision: Decision, id: String, seq: i64, status: Status) -> Outcome {
     Outcome::Decided {
         decision,
         mail: OwedMail {
@@ -204,19 +207,14 @@ async fn decide_once<W: World>(
     let new = new_intents(world, config, &intents, now);
     // Fail if the current settings reject the mail, unless it is already recorded.
     refuse_unless_duplicate(world, &intents, &new).await?;
-    let Some(intent) = new.first() else {
-        return Err(IntakeError::Database(DatabaseError::Shape));
+    let intent = new.first().ok_or(DatabaseError::Shape)?;
+    let Some(recorded) = decide(world.database(), current, request.decision, intent, now).await? else {
+        return Ok(None);
     };
-    match decide(world.database(), current, request.decision, intent, now).await? {
-        Decided::Changed => Ok(None),
-        Decided::Committed(recorded) => {
-            let (mails, to_publish) = build_mail_results(&new, &[recorded], config, now)?;
-            let mail = mails.into_iter().next();
-            Ok(mail.map(|mail| Outcome::Decided {
-                decision: request.decision,
-                mail,
-                to_publish,
-            }))
-        }
-    }
+    let (mut mails, to_publish) = build_mail_results(&new, &[recorded], config, now)?;
+    Ok(mails.pop().map(|mail| Outcome::Decided {
+        decision: request.decision,
+        mail,
+        to_publish,
+    }))
 }

@@ -7,11 +7,11 @@
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::request::{Id, Kind, Line, Message, flow_request, kinds};
+use super::request::{Id, Kind, Line, Message, flow_request, kinds, required};
 use super::{build_mail_results, parse_drafts, text, without_nulls};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
-use crate::db::intake::record::NewIntent;
+use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::intent::{self, Intent};
@@ -47,7 +47,7 @@ const SAMPLE_ID: &str = "00000000000000000000000000000000";
 const REVISION_MAX: u32 = 100;
 
 /// The result for one colleague.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "Colleague"))]
 #[serde(tag = "result", rename_all = "snake_case")]
 pub enum Item {
@@ -63,7 +63,7 @@ pub enum Item {
 }
 
 /// An invitation with its mail.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Serialize)]
 #[cfg_attr(
     feature = "schemas",
     derive(schemars::JsonSchema),
@@ -79,7 +79,6 @@ pub struct Invitation {
 }
 
 /// The result of a request.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// One for each colleague, in the order of the request.
     pub items: Vec<Item>,
@@ -112,9 +111,9 @@ flow_request! {
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`. With `BLANK_IS_ABSENT =
 // false`, an empty string is validated instead of counting as an omitted field.
 kinds! {
-    AcceptUrl(String) -> String = |member, problems| member.required(problems, accept_url);
+    AcceptUrl(String) -> String = required(accept_url);
     #[schemars(range(max = REVISION_MAX))]
-    Reminder(u32) -> u32 = |member, problems| member.required(problems, reminder), BLANK_IS_ABSENT = false;
+    Reminder(u32) -> u32 = required(reminder), BLANK_IS_ABSENT = false;
     #[schemars(length(min = 1, max = COLLEAGUES_MAX))]
     Colleagues(Vec<Address>) -> Vec<Result<Address, FieldError>> =
         |member, problems| Some(member.entries(COLLEAGUES_MAX, COLLEAGUES_EXPECTED, problems).map(address).collect());
@@ -123,10 +122,16 @@ kinds! {
 /// A colleague who can be invited.
 struct Colleague {
     invitation_id: String,
-    email: String,
-    name: Option<String>,
+    address: Address,
     /// The ids and mail keys that this invitation would have had in former key spaces.
     former: Vec<FormerInvitation>,
+}
+
+/// A valid entry of the request's list, which may name a colleague more than once.
+struct Mention {
+    /// The position among the distinct colleagues.
+    position: usize,
+    is_first: bool,
 }
 
 /// The data to record. Each list has one entry for each colleague, in the same order.
@@ -152,8 +157,8 @@ impl Rows {
         let new = new_intents(world, config, &intents, now);
         let invited = colleagues.iter().zip(&new).map(|(colleague, intent)| Invited {
             id: colleague.invitation_id.clone(),
-            email: colleague.email.to_ascii_lowercase(),
-            name: colleague.name.clone(),
+            email: colleague.address.email.to_ascii_lowercase(),
+            name: colleague.address.name.clone(),
             key: intent.key().to_owned(),
             former: colleague.former.clone(),
         });
@@ -173,83 +178,87 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     // The programme's id within the app's current key space.
     let scoped_programme_id = owners.key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
-    // For each entry, the colleague's position and whether it is their first mention, or the error.
-    let mut mentions = Vec::with_capacity(request.colleagues.len());
+    let mut mentions = Vec::new();
     for entry in &request.colleagues {
         mentions.push(entry.clone().map(|address| {
-            let found = Colleague {
-                invitation_id: invitation_id(&config.recipient_secret, &scoped_programme_id, &address),
-                former: former_invitations(config, &owners, &request, &address),
-                email: address.email,
-                name: address.name,
+            let invitation_id = invitation_id(&config.recipient_secret, &scoped_programme_id, &address);
+            let earlier = colleagues.iter().position(|other| other.invitation_id == invitation_id);
+            let mention = Mention {
+                position: earlier.unwrap_or(colleagues.len()),
+                is_first: earlier.is_none(),
             };
-            let earlier_position = colleagues
-                .iter()
-                .position(|other| other.invitation_id == found.invitation_id);
-            match earlier_position {
-                Some(position) => (position, false),
-                None => {
-                    colleagues.push(found);
-                    (colleagues.len().saturating_sub(1), true)
-                }
+            if mention.is_first {
+                let former = former_invitations(config, &owners, &request, &address);
+                colleagues.push(Colleague {
+                    invitation_id,
+                    address,
+                    former,
+                });
             }
+            mention
         }));
     }
     let programme = Programme {
         id: &request.programme_id,
-        own_id: &scoped_programme_id,
+        scoped_id: &scoped_programme_id,
         name: &request.programme,
         inviter: &request.inviter_name,
     };
+    let (new, recorded) = record(world, config, &request, programme, &mut colleagues, now).await?;
+    let (mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
+    let items = mentions.into_iter().filter_map(|entry| {
+        let Mention { position, is_first } = match entry {
+            Ok(mention) => mention,
+            Err(error) => return Some(Item::Refused { error }),
+        };
+        let mut invitation = Invitation {
+            invitation_id: colleagues.get(position)?.invitation_id.clone(),
+            accepted_intent: mails.get(position)?.accepted_intent.clone(),
+        };
+        if is_first && !invitation.accepted_intent.duplicate {
+            return Some(Item::Invited(invitation));
+        }
+        invitation.accepted_intent.duplicate = true;
+        Some(Item::AlreadyInvited(invitation))
+    });
+    Ok(Done {
+        items: items.collect(),
+        to_publish,
+    })
+}
+
+/// Records the invitations, and returns their mails as submitted and as stored.
+///
+/// A colleague who was invited under a former id gets that id back, because it is in their link and in the
+/// deduplication key of their mail.
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    request: &InvitationsRequest,
+    programme: Programme<'_>,
+    colleagues: &mut [Colleague],
+    now: Millis,
+) -> Result<(Vec<NewIntent>, Vec<RecordedIntent>), IntakeError> {
     let database = world.database();
-    let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
-    // `recorded` is `None` until the write has succeeded. Without any valid address, there is nothing to write.
-    let mut recorded = rows.new.is_empty().then(Vec::new);
-    // First try the usual case: write with the current ids. This is skipped if the deployment's settings reject one of
-    // the mails (`refusal`). `invite` returns `None` if a colleague was invited under a former id.
-    if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
-        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    let mut rows = Rows::of(world, config, request, colleagues, now)?;
+    if rows.new.is_empty() {
+        return Ok(Default::default());
     }
-    if recorded.is_none() {
-        // The first try was skipped or met a former id, so look up the ids and build the rows again. A colleague keeps
-        // the id of an earlier invitation, because it is in their link and in the deduplication key of their mail.
-        let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
-        colleagues
-            .iter_mut()
-            .zip(ids)
-            .for_each(|(colleague, id)| colleague.invitation_id = id);
-        rows = Rows::of(world, config, &request, &colleagues, now)?;
-        // Fail if the current settings reject a mail that is not already recorded.
-        refuse_unless_duplicate(world, &rows.intents, &rows.new).await?;
-        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    // Usually the settings refuse no mail, and nobody has a former id (for which `invite` returns `None`).
+    if rows.intents.iter().all(|intent| intent.refusal.is_none())
+        && let Some(recorded) = invite(database, programme, &rows.invited, &rows.new, now).await?
+    {
+        return Ok((rows.new, recorded));
     }
-    // Still `None`: a concurrent request has changed the ids in use. The caller may retry.
-    let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
-    let (mails, to_publish) = build_mail_results(&rows.new, &recorded, config, now)?;
-    let items = mentions
-        .into_iter()
-        .filter_map(|entry| {
-            let (position, is_first_mention) = match entry {
-                Ok(found) => found,
-                Err(error) => return Some(Item::Refused { error }),
-            };
-            let accepted_intent = mails.get(position)?.accepted_intent.clone();
-            let is_new = is_first_mention && !accepted_intent.duplicate;
-            let invitation = Invitation {
-                invitation_id: colleagues.get(position)?.invitation_id.clone(),
-                accepted_intent: AcceptedIntent {
-                    duplicate: !is_new,
-                    ..accepted_intent
-                },
-            };
-            Some(if is_new {
-                Item::Invited(invitation)
-            } else {
-                Item::AlreadyInvited(invitation)
-            })
-        })
-        .collect();
-    Ok(Done { items, to_publish })
+    let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
+    for (colleague, id) in colleagues.iter_mut().zip(ids) {
+        colleague.invitation_id = id;
+    }
+    rows = Rows::of(world, config, request, colleagues, now)?;
+    refuse_unless_duplicate(world, &rows.intents, &rows.new).await?;
+    let recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    // `None` now means that a concurrent request has changed the ids in use. The caller may retry.
+    Ok((rows.new, recorded.ok_or(DatabaseError::Busy)?))
 }
 
 /// Returns the id that a colleague's invitation would have in each former key space, with the deduplication keys of its
@@ -306,12 +315,12 @@ fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
         "family": FAMILY,
         "key": { KEY_FIELD: colleague.invitation_id },
         "revision": request.revision.unwrap_or(0),
-        "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
+        "to": { "email": colleague.address.email, "name": colleague.address.name.as_deref().unwrap_or_default() },
         "data": without_nulls(json!({
             "inviterName": request.inviter_name,
             "programme": request.programme,
             "acceptUrl": request.accept_url.replace(ID_PLACEHOLDER, &colleague.invitation_id),
-            "recipientName": colleague.name,
+            "recipientName": colleague.address.name,
             "note": request.note,
             "expiresOn": request.expires_on,
         })),

@@ -26,7 +26,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::config::{Config, Owners};
-use crate::db::flows::forms::{Fact, Submission, Submitted, is_recorded, submit};
+use crate::db::flows::forms::{Fact, OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
@@ -39,8 +39,8 @@ use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
 /// A mail that a flow has recorded.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[derive(Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "OwedMail"))]
 pub struct OwedMail {
     /// Its family.
     pub family: String,
@@ -50,7 +50,6 @@ pub struct OwedMail {
 }
 
 /// The result of a form.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// The id that the page gave the form.
     pub id: String,
@@ -63,7 +62,7 @@ pub struct Done {
 }
 
 /// An object without the members that are null.
-fn without_nulls(mut object: Value) -> Value {
+pub(crate) fn without_nulls(mut object: Value) -> Value {
     if let Value::Object(members) = &mut object {
         members.retain(|_, value| !value.is_null());
     }
@@ -135,19 +134,18 @@ async fn record_form<W: World>(
         .iter()
         .map(|intent| other_submitters_keys(config, intent))
         .collect();
-    let submitted = submit(world.database(), submission, fact, &new, &all_keys, now).await?;
-    match submitted {
-        Submitted::Committed { duplicate, mails } => {
-            let (mails, to_publish) = build_mail_results(&new, &mails, config, now)?;
-            Ok(Done {
-                id: submission.id.to_owned(),
-                duplicate,
-                mails,
-                to_publish,
-            })
-        }
-        Submitted::TooMany => Err(Problem::new(RefusalCode::TooManyForAddress).into()),
+    let result = submit(world.database(), submission, fact, &new, &all_keys, now).await;
+    let submitted = result.map_err(|error| match error.refused_by() {
+        Some(TOO_MANY) => Problem::new(RefusalCode::TooManyForAddress).into(),
         // The form's id was submitted before with different field values.
-        Submitted::OtherFingerprint => Err(Problem::new(RefusalCode::FormKnownWithOtherWords).into()),
-    }
+        Some(OTHER_SUBMISSION) => Problem::new(RefusalCode::FormKnownWithOtherWords).into(),
+        _ => IntakeError::Database(error),
+    })?;
+    let (mails, to_publish) = build_mail_results(&new, &submitted.mails, config, now)?;
+    Ok(Done {
+        id: submission.id.to_owned(),
+        duplicate: submitted.duplicate,
+        mails,
+        to_publish,
+    })
 }

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Kind, Name, flow_request, kinds};
+use super::request::{Form, Kind, Name, flow_request, kinds, required};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{Fact, Submission};
@@ -20,6 +20,8 @@ use crate::ports::{Clock as _, World};
 const WHOLE_DIGITS_MAX: usize = 9;
 /// Digits after it: no currency has more.
 const FRACTION_DIGITS_MAX: usize = 3;
+/// Either may mark thousands or the fraction, depending on the country.
+const SEPARATORS: [char; 2] = ['.', ','];
 
 const AMOUNT_INVALID: Fault = Fault::new(
     FieldCode::AmountInvalid,
@@ -54,7 +56,7 @@ flow_request! {
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
     ClearAmount(String) -> String = validate_amount;
-    Currency(String) -> String = |member, problems| member.required(problems, currency);
+    Currency(String) -> String = required(currency);
 }
 
 /// Records a pledge and its receipt mail.
@@ -130,56 +132,46 @@ enum Amount {
     Ambiguous([String; 2]),
 }
 
-/// Reads digits with the separators of any country: `1,250.50`, `1.250,50`, `1 250`, `1'250`. With one separator and three
-/// digits after it, nobody can tell thousands from a fraction.
+/// Reads digits with the separators of any country: `1,250.50`, `1.250,50`, `1 250`, `1'250`. With one separator and
+/// three digits after it, nobody can tell thousands from a fraction.
 fn amount(text: &str) -> Option<Amount> {
     let between_thousands = |c: char| c.is_whitespace() || matches!(c, '\'' | '\u{2019}');
     let text = text.trim().replace(between_thousands, "");
-    let last = text.rfind(['.', ',']);
-    let (whole, fraction) = last.map_or((text.as_str(), None), |at| {
-        let (whole, rest) = text.split_at(at);
-        (whole, rest.get(1..))
-    });
-    let mark = last.and_then(|at| text.get(at..=at));
-    // Whether the digits are grouped by thousands: one to three, and then groups of exactly three.
-    let is_grouped_by_thousands = |text: &str| {
-        let mut parts = text.split(['.', ',']);
-        let first = parts.next().is_some_and(|first| (1..=3).contains(&first.len()));
-        first && parts.all(|part| part.len() == 3)
+    let Some(last_separator) = text.chars().rfind(|c| SEPARATORS.contains(c)) else {
+        return normalise_amount(&text, None).map(Amount::Unambiguous);
     };
-    match (fraction, mark) {
-        (None, _) | (_, None) => normalise_amount(whole, None),
+    let (whole, fraction) = text.rsplit_once(last_separator)?;
+    let amount = if whole.contains(last_separator) {
         // A repeated separator marks thousands, so there is no fraction.
-        (Some(_), Some(mark)) if whole.contains(mark) => {
-            let has_one_separator_kind = text.matches(['.', ',']).all(|other| other == mark);
-            (has_one_separator_kind && is_grouped_by_thousands(&text))
-                .then(|| normalise_amount(&text.replace(mark, ""), None))?
-        }
-        // Two different separators, as in `1.250,50`: the last one is the decimal mark.
-        (Some(fraction), _) if whole.contains(['.', ',']) => {
-            is_grouped_by_thousands(whole).then(|| normalise_amount(&whole.replace(['.', ','], ""), Some(fraction)))?
-        }
-        // One separator before three digits, as in `1.250`, is ambiguous.
-        (Some(fraction), _) if fraction.len() == 3 && (1..=3).contains(&whole.len()) && !whole.starts_with('0') => {
-            match (
-                normalise_amount(&format!("{whole}{fraction}"), None)?,
-                normalise_amount(whole, Some(fraction))?,
-            ) {
-                (Amount::Unambiguous(thousands), Amount::Unambiguous(fraction)) => {
-                    // The suggestion must not have three decimals again, so drop a zero (`1.25`) or add one (`1.0050`).
-                    let short = fraction.strip_suffix('0').map(str::to_owned);
-                    Some(Amount::Ambiguous([thousands, short.unwrap_or(format!("{fraction}0"))]))
-                }
-                _ => None,
-            }
-        }
-        (Some(fraction), _) => normalise_amount(whole, Some(fraction)),
-    }
+        normalise_amount(&without_grouping(&text, &[last_separator])?, None)
+    } else if whole.contains(SEPARATORS) {
+        // Of two different separators, as in `1.250,50`, the last one is the decimal mark.
+        normalise_amount(&without_grouping(whole, &SEPARATORS)?, Some(fraction))
+    } else if !whole.starts_with('0')
+        && let Some(digits) = without_grouping(&text, &SEPARATORS)
+    {
+        // One separator before three digits, as in `1.250`, is ambiguous. The suggested fraction must not have three
+        // digits again, so it loses a zero (`1.25`) or gains one (`1.0050`).
+        let decimal = normalise_amount(whole, Some(fraction))?;
+        let decimal = decimal.strip_suffix('0').map_or(format!("{decimal}0"), str::to_owned);
+        return Some(Amount::Ambiguous([normalise_amount(&digits, None)?, decimal]));
+    } else {
+        normalise_amount(whole, Some(fraction))
+    };
+    amount.map(Amount::Unambiguous)
+}
+
+/// Removes the separators between thousands. `None` unless the first group has one to three digits, and the others
+/// three.
+fn without_grouping(text: &str, separators: &[char]) -> Option<String> {
+    let mut groups = text.split(separators);
+    let is_grouped = (1..=3).contains(&groups.next()?.len()) && groups.all(|group| group.len() == 3);
+    is_grouped.then(|| text.replace(separators, ""))
 }
 
 /// Validates and normalises the digits before and after the decimal point; `None` if they are invalid or the amount is
 /// zero.
-fn normalise_amount(whole: &str, fraction: Option<&str>) -> Option<Amount> {
+fn normalise_amount(whole: &str, fraction: Option<&str>) -> Option<String> {
     // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
         Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
@@ -199,11 +191,9 @@ fn normalise_amount(whole: &str, fraction: Option<&str>) -> Option<Amount> {
     } else {
         significant_digits
     };
-    (is_amount && is_above_zero).then(|| {
-        Amount::Unambiguous(match fraction {
-            Some(fraction) => format!("{whole}.{fraction}"),
-            None => whole.to_owned(),
-        })
+    (is_amount && is_above_zero).then(|| match fraction {
+        Some(fraction) => format!("{whole}.{fraction}"),
+        None => whole.to_owned(),
     })
 }
 

@@ -7,9 +7,9 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Kind, Line, Link, Person, flow_request, kinds};
+use super::request::{Kind, Line, Link, Person, flow_request, kinds, required};
 use super::{parse_drafts, text, without_nulls};
-use crate::config::{Config, Owners};
+use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
 use crate::mail::intent::{Intent, revision};
@@ -81,34 +81,34 @@ kinds! {
     };
     // A blank string is an invalid revision, whereas other optional fields treat it as absent.
     #[schemars(range(max = u32::MAX))]
-    Revision(u32) -> u32 = |member, problems| member.required(problems, revision), BLANK_IS_ABSENT = false;
+    Revision(u32) -> u32 = required(revision), BLANK_IS_ABSENT = false;
     #[schemars(extend("format" = "date-time"))]
     WrittenTime(String) -> (Millis, String) =
-        |member, problems| member.required(problems, |value| Ok((fields::time(value)?, fields::text(value)?.to_owned())));
+        required(|value| Ok((fields::time(value)?, fields::text(value)?.to_owned())));
 }
 
-/// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
-/// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
+/// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request,
+/// because a correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
 pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let NoticesRequest { notices } = NoticesRequest::parse(request)?;
     let mut intents = Vec::with_capacity(notices.len());
     for (index, notice) in notices.iter().enumerate() {
         let (at, written) = &notice.charge_at;
         let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));
-        let parsed = parse_drafts(world, config, &[draft(notice)]);
-        let parsed = parsed.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
-        for mut intent in parsed {
+        let in_this_notice = |problem| with_paths_in_notice(problem, index);
+        for mut intent in parse_drafts(world, config, &[draft(notice)]).map_err(in_this_notice)? {
             // `refusal` is an error that is reported later, and only if the notice is not a duplicate.
-            intent.refusal = intent
-                .refusal
-                .map(|problem| with_paths_of_notices(problem, Some(index)));
+            intent.refusal = intent.refusal.map(in_this_notice);
             intents.push(with_local_date(intent, &day));
         }
     }
-    match record_parsed(world, config, &intents, &revision_keys(config, &intents)).await {
-        Err(IntakeError::Request(problem)) => Err(with_paths_of_notices(problem, None).into()),
-        recorded => recorded,
+    let mut result = record_parsed(world, config, &intents, &revision_keys(config, &intents)).await;
+    if let Err(IntakeError::Request(problem)) = &mut result {
+        for error in &mut problem.errors {
+            error.path = error.path.replacen("/intents/", "/notices/", 1);
+        }
     }
+    result
 }
 
 /// Returns all hashes under which revisions of these notices may be stored.
@@ -118,70 +118,66 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
-    let mut notice_keys: Vec<Option<String>> = Vec::with_capacity(intents.len());
-    for Intent {
-        family,
-        identity,
-        revision,
-        ..
-    } in intents
-    {
-        let spaces = owners.key_spaces(family);
-        let notice_key = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
+    let mut notice_keys = Vec::new();
+    for intent in intents {
+        let spaces = owners.key_spaces(&intent.family);
+        let notice_key = facts_for(&config.keys, &spaces.current, &intent.identity)
+            .into_iter()
+            .next();
         // Revisions of the same notice share a number: the position of the first in the request.
         let notice_number = notice_keys
             .iter()
             .position(|other| *other == notice_key)
             .unwrap_or(notice_keys.len());
         notice_keys.push(notice_key);
-        // The range starts at 1 or above, because revision 0 is always added below.
-        let recent_revisions = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
         for space in spaces.former().chain([spaces.current.as_str()]) {
-            // Fact keys are written to some spaces, and only looked up in the others. The shared space is the one that
-            // the app used before it got a private one.
-            let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
-            let is_shared = spaces.shared.as_deref() == Some(space);
-            let key_of = |key, secret_id| RevisionKey {
-                fact: notice_number,
-                key,
-                secret_id,
-                is_shared,
-            };
-            // Add the business key of revision 0, and the fact key. The fields that identify a notice are hashed both
-            // normalised and, if that differs, as the app wrote them. Both lists are ordered by secret and then by
-            // those two forms, so they can be zipped. A `secret_id` marks a fact key that is to be stored.
-            let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
-            for secret in config.keys.accepted() {
-                for (revision_zero_key, fact_key) in business_keys(secret, space, identity, 0)
-                    .into_iter()
-                    .zip(&mut fact_keys)
-                {
-                    keys.extend([
-                        key_of(revision_zero_key, None),
-                        key_of(fact_key, is_stored.then(|| secret.id().to_owned())),
-                    ]);
-                }
-                let recent_keys = recent_revisions
-                    .clone()
-                    .flat_map(|revision| business_keys(secret, space, identity, revision));
-                keys.extend(recent_keys.map(|key| key_of(key, None)));
-            }
+            keys.extend(keys_in_space(config, intent, notice_number, &spaces, space));
         }
     }
     keys
 }
 
-/// Rewrites error paths so that they point into the request's `notices`, keeping the field's name. Without `index`, the
-/// path already has the position in the list.
-fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
+/// Returns a notice's hashes in one of its key spaces: its fact keys, and the business keys of revision 0 and of the
+/// recent revisions.
+fn keys_in_space(
+    config: &Config,
+    intent: &Intent,
+    notice_number: usize,
+    spaces: &KeySpaces,
+    space: &str,
+) -> Vec<RevisionKey> {
+    let stores_fact_keys = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
+    // A key with a `secret_id` is stored. One without is only looked up.
+    let revision_key = |key, secret_id| RevisionKey {
+        fact: notice_number,
+        key,
+        secret_id,
+        is_shared: spaces.shared.as_deref() == Some(space),
+    };
+    let mut keys = Vec::new();
+    let mut fact_keys = facts_for(&config.keys, space, &intent.identity).into_iter();
+    for secret in config.keys.accepted() {
+        let keys_of_revision = |revision| business_keys(secret, space, &intent.identity, revision);
+        // Each secret has as many fact keys as business keys: one for each spelling of the notice's identifying fields.
+        for (business_key, fact_key) in keys_of_revision(0).into_iter().zip(&mut fact_keys) {
+            keys.push(revision_key(business_key, None));
+            keys.push(revision_key(fact_key, stores_fact_keys.then(|| secret.id().to_owned())));
+        }
+        let recent_revisions = intent.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=intent.revision;
+        keys.extend(
+            recent_revisions
+                .flat_map(keys_of_revision)
+                .map(|key| revision_key(key, None)),
+        );
+    }
+    keys
+}
+
+/// Rewrites the error paths of an intent so that they point into the notice at `index`, keeping the field's name.
+fn with_paths_in_notice(mut problem: Problem, index: usize) -> Problem {
     for error in &mut problem.errors {
-        error.path = match index {
-            Some(index) => {
-                let name = error.path.rsplit('/').next().unwrap_or_default();
-                format!("/notices/{index}/{name}")
-            }
-            None => error.path.replacen("/intents/", "/notices/", 1),
-        };
+        let name = error.path.rsplit('/').next().unwrap_or_default();
+        error.path = format!("/notices/{index}/{name}");
     }
     problem
 }

@@ -11,7 +11,7 @@ use super::text;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
-use crate::mail::problem::{Problem, Problems};
+use crate::mail::problem::{Fault, Problem, Problems};
 
 /// A validation rule for one member of a request.
 pub(crate) trait Kind {
@@ -36,9 +36,11 @@ impl<K: Kind> Kind for Option<K> {
 
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked> {
         let is_blank = |value: &Value| K::BLANK_IS_ABSENT && value.as_str().is_some_and(|text| text.trim().is_empty());
-        let sent = member.get().filter(|value| !is_blank(value));
+        if member.get().is_none_or(is_blank) {
+            return Some(None);
+        }
         // An invalid value also gives `Some(None)`, but its error in `problems` fails the request.
-        Some(sent.and_then(|_| K::check(member, problems)))
+        Some(K::check(member, problems))
     }
 }
 
@@ -50,7 +52,12 @@ impl Kind for Address {
     }
 }
 
-/// Declares validation rules, each as `Name(JSON type) -> validated type = validation function;`.
+/// Turns a function that checks one JSON value into the validator of a member that must be present.
+pub(super) fn required<T>(check: fn(&Value) -> Result<T, Fault>) -> impl Fn(&Member<'_>, &mut Problems) -> Option<T> {
+    move |member, problems| member.required(problems, check)
+}
+
+/// Declares validation rules, each as `Name(JSON type) -> validated type = validator;`.
 macro_rules! kinds {
     ($(
         $(#[$meta:meta])*
@@ -64,7 +71,7 @@ macro_rules! kinds {
             $(const BLANK_IS_ABSENT: bool = $blank;)?
 
             fn check(member: &Member<'_>, problems: &mut Problems) -> Option<$checked> {
-                let check: fn(&Member<'_>, &mut Problems) -> Option<$checked> = $check;
+                let check: &dyn Fn(&Member<'_>, &mut Problems) -> Option<$checked> = &$check;
                 check(member, problems)
             }
         }
@@ -131,16 +138,16 @@ pub(super) use flow_request;
 // must also be free of links and telephone numbers. `TextOrIgnored` never reports an error.
 kinds! {
     #[schemars(length(min = text::ID_CHARS_MIN, max = text::ID_CHARS_MAX), pattern("^[A-Za-z0-9_-]+$"))]
-    Id(String) -> String = |member, problems| member.required(problems, text::id);
+    Id(String) -> String = required(text::id);
     #[schemars(length(max = text::NAME_CHARS_MAX))]
-    Line(String) -> String = |member, problems| member.required(problems, text::line);
+    Line(String) -> String = required(text::line);
     #[schemars(length(max = text::NAME_CHARS_MAX))]
-    Person(String) -> String = |member, problems| member.required(problems, text::person);
+    Person(String) -> String = required(text::person);
     #[schemars(length(max = text::NAME_CHARS_MAX))]
-    Name(String) -> String = |member, problems| member.required(problems, text::name);
+    Name(String) -> String = required(text::name);
     #[schemars(length(max = text::MESSAGE_CHARS_MAX))]
-    Message(String) -> String = |member, problems| member.required(problems, text::message);
-    Link(String) -> String = |member, problems| member.required(problems, text::link);
+    Message(String) -> String = required(text::message);
+    Link(String) -> String = required(text::link);
     TextOrIgnored(Value) -> String = |member, _| member.get()?.as_str().filter(|text| !text.is_empty()).map(str::to_owned),
         BLANK_IS_ABSENT = false;
 }

@@ -1,7 +1,6 @@
 //! Reads people's applications to a programme, and stores decisions about them. A decision and the mail that announces
 //! it are written in one transaction, so neither can exist without the other.
 
-use super::forms::first_mail_key;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::cancel_replaced_mail;
 use crate::db::row::{derive_with, row, words};
@@ -53,7 +52,6 @@ impl Decision {
 words!(Decision);
 
 /// An application. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of applications, documented in the migrations"
@@ -80,21 +78,12 @@ pub struct Application {
     pub delivery: Option<String>,
 }
 
-impl Application {
-    /// The last decision's mail: its id, sequence number and state.
-    pub fn mail(&self) -> Option<(String, i64, Status)> {
-        Some((self.outbox_id.clone()?, self.mail_seq?, self.status?))
-    }
-}
-
 /// Reads one application.
 pub async fn application(database: &impl Database, id: &str) -> Result<Option<Application>, DatabaseError> {
-    let statement = query!("flows/application", id = id);
-    read_first(database, statement).await
+    read_first(database, query!("flows/application", id = id)).await
 }
 
 /// Which applications are listed.
-#[derive(Clone, Copy, Debug)]
 pub enum Listed {
     /// Decided or not.
     All,
@@ -116,16 +105,8 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// The result of `decide`.
-#[derive(Clone, Debug)]
-pub enum Decided {
-    /// The decision is stored, and its mail is recorded.
-    Committed(RecordedIntent),
-    /// The application is no longer as it was read. Nothing was written.
-    Changed,
-}
-
-/// Stores a decision together with its mail (`intent`), unless the application has changed since it was read as `seen`.
+/// Stores a decision together with its mail (`intent`). Returns `None` and writes nothing if the application has
+/// changed since it was read as `seen`.
 ///
 /// The mail of an earlier decision is canceled if it is still waiting. If it is being sent, it is canceled should that
 /// attempt fail.
@@ -138,7 +119,7 @@ pub async fn decide(
     decision: Decision,
     intent: &NewIntent,
     now: Millis,
-) -> Result<Decided, DatabaseError> {
+) -> Result<Option<RecordedIntent>, DatabaseError> {
     let intents = core::slice::from_ref(intent);
     let mut transaction = TransactionBuilder::write();
     transaction.guard(
@@ -156,15 +137,11 @@ pub async fn decide(
         id = &seen.id,
         decision = decision.as_str(),
         now = now,
-        key = first_mail_key(intents)
+        key = intent.key()
     ));
     match recording.commit(transaction, database).await {
-        Ok((mails, _)) => mails
-            .into_iter()
-            .next()
-            .map(Decided::Committed)
-            .ok_or(DatabaseError::Shape),
-        Err(error) if error.refused_by() == Some(CHANGED_SINCE_READ) => Ok(Decided::Changed),
+        Ok((mails, _)) => mails.into_iter().next().map(Some).ok_or(DatabaseError::Shape),
+        Err(error) if error.refused_by() == Some(CHANGED_SINCE_READ) => Ok(None),
         Err(error) => Err(error),
     }
 }

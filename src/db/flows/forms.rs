@@ -1,8 +1,6 @@
 //! Stores a submitted web form: a demo request, an application or a pledge. The submission, the business record that it
 //! creates and its mails are written in one transaction.
 
-use libsql::Value;
-
 use crate::db::intake::former::owners;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
@@ -12,12 +10,18 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
 /// Aborts the transaction if the id was already used for a different submission.
-const OTHER_SUBMISSION: Guard = Guard("other_submission");
-/// Refuses a form whose address has reached [`HOURLY_MAX`].
-const TOO_MANY: Guard = Guard("too_many_forms");
+pub const OTHER_SUBMISSION: Guard = Guard("other_submission");
+/// Aborts the transaction if so many recent forms name the address that somebody may be flooding it.
+pub const TOO_MANY: Guard = Guard("too_many_forms");
+
+/// The period in which forms are counted, in ms.
+const HOUR_MS: i64 = 3_600_000;
+
+/// How many forms with mails may name one address in that period, whoever submits them. It is more than one person
+/// needs, and too few to flood somebody.
+const HOURLY_MAX: i64 = 5;
 
 /// The data that every submitted form has.
-#[derive(Clone, Copy, Debug)]
 pub struct Submission<'a> {
     /// The id that the web page generated. A repeated id marks a duplicate, such as a double click.
     pub id: &'a str,
@@ -32,7 +36,6 @@ pub struct Submission<'a> {
 }
 
 /// The business record that a form creates.
-#[derive(Clone, Copy, Debug)]
 pub enum Fact<'a> {
     /// Somebody wants to see a demo.
     Lead {
@@ -59,20 +62,12 @@ pub enum Fact<'a> {
     },
 }
 
-/// The result of `submit`.
-#[derive(Clone, Debug)]
-pub enum Submitted {
-    /// It is recorded, with its mails.
-    Committed {
-        /// Whether it was recorded before.
-        duplicate: bool,
-        /// In the order of the intents.
-        mails: Vec<RecordedIntent>,
-    },
-    /// The id is known with another form, or with other fields. Nothing was written.
-    OtherFingerprint,
-    /// So many recent forms name this address that somebody may be flooding it. Nothing was written.
-    TooMany,
+/// A form that is recorded.
+pub struct Submitted {
+    /// Whether it was recorded before.
+    pub duplicate: bool,
+    /// Its mails, in the order of the intents.
+    pub mails: Vec<RecordedIntent>,
 }
 
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
@@ -155,15 +150,11 @@ pub async fn submit(
     if let Some(row) = insert_business_record(submission, fact, intents, now) {
         transaction.add(row);
     }
-    match recording.commit(transaction, database).await {
-        Ok((mails, results)) => Ok(Submitted::Committed {
-            duplicate: results.first(&duplicate)?.unwrap_or(false),
-            mails,
-        }),
-        Err(error) if error.refused_by() == Some(OTHER_SUBMISSION) => Ok(Submitted::OtherFingerprint),
-        Err(error) if error.refused_by() == Some(TOO_MANY) => Ok(Submitted::TooMany),
-        Err(error) => Err(error),
-    }
+    let (mails, results) = recording.commit(transaction, database).await?;
+    Ok(Submitted {
+        duplicate: results.first(&duplicate)?.unwrap_or(false),
+        mails,
+    })
 }
 
 /// Whether a form was recorded under this id.
@@ -172,13 +163,6 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
         .await?
         .is_some())
 }
-
-/// The period in which forms are counted, in ms.
-const HOUR_MS: i64 = 3_600_000;
-
-/// How many forms with mails may name one address in that period, whoever submits them. It is more than one person
-/// needs, and too few to flood somebody.
-const HOURLY_MAX: i64 = 5;
 
 /// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
 /// `hash_input` is the address in lower case.
@@ -199,7 +183,7 @@ fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement 
     )
 }
 
-/// The statement that stores the form's application or pledge.
+/// The statement that stores the form's application or pledge. A pledge finds its mail by the deduplication key.
 fn insert_business_record(
     submission: &Submission<'_>,
     fact: &Fact<'_>,
@@ -231,14 +215,7 @@ fn insert_business_record(
             amount = *amount,
             currency = *currency,
             beneficiary = *beneficiary,
-            key = first_mail_key(intents)
+            key = intents.first().map(NewIntent::key)
         )),
     }
-}
-
-/// The deduplication key of the first intent, by which SQL finds the recorded mail.
-pub(in crate::db) fn first_mail_key(intents: &[NewIntent]) -> Value {
-    intents
-        .first()
-        .map_or(Value::Null, |intent| Value::Text(intent.key().to_owned()))
 }

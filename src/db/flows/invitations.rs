@@ -20,7 +20,7 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 const UNDER_OTHER_ID: Guard = Guard("invited_under_other_id");
 
 /// A person to invite. It has no `Debug`, because it is personal data.
-#[derive(Clone, Serialize)]
+#[derive(Serialize)]
 pub struct Invited {
     /// A keyed hash of programme and address.
     pub id: String,
@@ -49,7 +49,7 @@ pub struct Programme<'a> {
     /// The programme's id as the app sent it.
     pub id: &'a str,
     /// The programme's id within the app's namespace, which is what is stored.
-    pub own_id: &'a str,
+    pub scoped_id: &'a str,
     /// Its name.
     pub name: &'a str,
     /// Who invites.
@@ -89,7 +89,7 @@ pub async fn invite(
     transaction.add(query!(
         "flows/invite",
         invited = json(&invited),
-        programme_id = programme.own_id,
+        programme_id = programme.scoped_id,
         programme = programme.name,
         inviter = programme.inviter,
         now = now
@@ -120,7 +120,6 @@ pub async fn ids_in_use(
 }
 
 /// An invitation with its mail. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of invitations, documented in the migrations"
