@@ -62,16 +62,18 @@ pub struct BodyReader {
 impl BodyReader {
     /// Creates a reader with the limits for this request's endpoint and caller.
     pub fn new(config: &Config, request: &Request<'_>) -> Self {
-        let found = endpoint(request.method, request.path)
-            .filter(|_| matches!(request.method, "POST" | "PATCH" | "PUT" | "DELETE"));
-        let endpoint = found.map(|(endpoint, _)| endpoint);
+        let endpoint = match request.method {
+            "POST" | "PATCH" | "PUT" | "DELETE" => endpoint(request.method, request.path).map(|(endpoint, _)| endpoint),
+            _ => None,
+        };
         let text_bytes_max = endpoint
             .as_ref()
             .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
         // The number is the depth in the JSON at which a mail's members are found: 1 for a single mail, 2 for a list of
         // mails, and 3 for `{"intents": [...]}`. `Strict` accepts files only as base64; `Lenient` also accepts the
         // other encodings that Resend's SDKs use.
-        let extractor = match endpoint.filter(|_| text_bytes_max > 0) {
+        let extractor = match endpoint {
+            _ if text_bytes_max == 0 => None,
             Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, FileForms::Lenient)),
             Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, FileForms::Lenient)),
             Some(Endpoint::RecordIntents | Endpoint::RecordReplay) => Some(Extractor::new(3, FileForms::Strict)),
@@ -95,7 +97,7 @@ impl BodyReader {
     }
 
     /// Returns the bytes of text and of files kept so far, or `None` if the body was too long and has been discarded.
-    pub(super) fn kept_bytes(&self) -> Option<(usize, usize)> {
+    pub(super) fn buffered_bytes(&self) -> Option<(usize, usize)> {
         let files = self.extractor.as_ref().map_or(0, Extractor::file_bytes);
         Some((self.text.as_ref()?.len(), files))
     }
@@ -130,33 +132,20 @@ impl BodyReader {
 fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
     let is_app = auth::app(&config.producers, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();
-    match endpoint {
-        Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_app => {
-            BODY_BYTES_MAX
-        }
-        Endpoint::Emails(_) | Endpoint::ResendProxy(_) if is_app => emails::BODY_BYTES_MAX,
-        // These callers need no token: a public form (`Flow`, when no app calls it) is checked by its origin, a
-        // provider event or an unsubscribe link by its signature, and the dashboard by its cookie.
+    let (is_read, bytes_max) = match endpoint {
+        Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake => (is_app, BODY_BYTES_MAX),
+        Endpoint::Emails(_) | Endpoint::ResendProxy(_) => (is_app, emails::BODY_BYTES_MAX),
+        Endpoint::Flow(_) if is_app => (true, BODY_BYTES_MAX),
+        // These callers need no token: a public form is checked by its origin, a provider event or an unsubscribe link
+        // by its signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::ProviderEvents(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
-            SMALL_BYTES_MAX
+            (true, SMALL_BYTES_MAX)
         }
-        Endpoint::Operation(operation, _) if is_operator || (is_app && operation.for_apps) => SMALL_BYTES_MAX,
-        Endpoint::Resubscribe if is_app => SMALL_BYTES_MAX,
-        Endpoint::Mcp if is_operator => SMALL_BYTES_MAX,
-        Endpoint::Backup(_) if is_operator => backup::BODY_BYTES_MAX,
-        Endpoint::Backup(_)
-        | Endpoint::Emails(_)
-        | Endpoint::Health
-        | Endpoint::Mcp
-        | Endpoint::Metrics
-        | Endpoint::Operation(..)
-        | Endpoint::ResendProxy(_)
-        | Endpoint::Preflight
-        | Endpoint::RecordIntents
-        | Endpoint::RecordReplay
-        | Endpoint::Resubscribe
-        | Endpoint::Statuses
-        | Endpoint::Events
-        | Endpoint::Wake => 0,
-    }
+        Endpoint::Operation(operation, _) => (is_operator || (is_app && operation.for_apps), SMALL_BYTES_MAX),
+        Endpoint::Resubscribe => (is_app, SMALL_BYTES_MAX),
+        Endpoint::Mcp => (is_operator, SMALL_BYTES_MAX),
+        Endpoint::Backup(_) => (is_operator, backup::BODY_BYTES_MAX),
+        Endpoint::Health | Endpoint::Metrics | Endpoint::Preflight | Endpoint::Statuses | Endpoint::Events => return 0,
+    };
+    if is_read { bytes_max } else { 0 }
 }

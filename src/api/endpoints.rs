@@ -224,21 +224,21 @@ impl Route {
 }
 
 /// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
-pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+pub(super) fn endpoint<'a>(method: &str, mut path: &'a str) -> Option<(Endpoint<'a>, Access)> {
     // `Target::of` recognises the paths of Resend's API that Sealpost does not serve itself, such as `/contacts`.
     if let Some(target) = Target::of(path) {
         return Some((Endpoint::ResendProxy(target), Producer));
     }
     // Resend's SDKs append their path to a base URL that may end in a slash.
-    let path = path
-        .strip_prefix('/')
-        .filter(|rest| rest.starts_with("/emails"))
-        .unwrap_or(path);
+    if let Some(rest) = path.strip_prefix('/')
+        && rest.starts_with("/emails")
+    {
+        path = rest;
+    }
     // The two endpoints that send mail also accept a trailing slash.
-    let without_trailing_slash = path
-        .strip_suffix('/')
-        .filter(|bare| method == "POST" && matches!(*bare, "/emails" | "/emails/batch"));
-    let path = without_trailing_slash.unwrap_or(path);
+    if method == "POST" && matches!(path, "/emails/" | "/emails/batch/") {
+        path = path.trim_end_matches('/');
+    }
     if let Some((operation, value)) = Operation::at(method, path) {
         return Some((Endpoint::Operation(operation, value), ByHandler));
     }

@@ -27,15 +27,16 @@ responses! {
 /// Returns the events after the cursor that the calling app may see.
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     let page = Page::of(request)?;
-    let after = page
-        .after
-        .as_ref()
-        .map(|cursor| cursor.parse().ok().filter(|seq| *seq >= 0).ok_or_else(query_invalid));
+    let after = match page.after.map(|cursor| cursor.parse()) {
+        None => None,
+        Some(Ok(seq @ 0..)) => Some(seq),
+        Some(_) => return Ok(query_invalid()),
+    };
     // An app can be isolated with the rule `mails=own`. It then sees only the events of its own mails (`owner` is set),
     // and no other app sees those (`kept_apart`). `families` is set if it is restricted to some kinds of mail.
     let owner = config.owner();
     let request = FeedRequest {
-        after: after.transpose()?,
+        after,
         limit: page.limit,
         owner: owner.as_deref(),
         families: config.caller.as_ref().and_then(App::families),
@@ -50,7 +51,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
                 next: next.to_string(),
                 has_more,
             };
-            Response::json(200, page).with_header("cache-control", "no-store")
+            Response::json(200, page).uncached()
         }
         Feed::Expired => Response::problem(
             RefusalCode::CursorExpired,

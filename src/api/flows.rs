@@ -1,13 +1,12 @@
 //! The handlers of `/v1/flows/...`. A flow is a ready-made endpoint that stores a record, such as an invitation,
 //! together with its mails. This file converts between HTTP and the logic in `crate::flows`.
 //!
-//! An *application* here is a person's application to a programme; the calling software is the *app*. A response's
-//! `to_publish` lists the new mails, which are queued once the response has been sent.
+//! An *application* here is a person's application to a programme; the calling software is the *app*.
 
 use serde_json::Value;
 
 use super::endpoints::Flow;
-use super::forms::receive;
+use super::forms::{json_invalid, receive};
 use crate::config::{Config, Owners};
 use crate::db::flows::applications::{self, Application};
 use crate::db::flows::invitations::{self, Invitation};
@@ -18,29 +17,33 @@ use crate::flows::pledges::pledge;
 use crate::flows::renewals::record_notices;
 use crate::flows::{Done, OwedMail};
 use crate::http::lists::{Page, query_invalid};
-use crate::http::message::{Request, Response, is_json};
+use crate::http::message::{Request, Response};
 use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
-use crate::operate::failure::database_failed;
+use crate::operate::handler::Failure;
 use crate::operate::story::time;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
-use crate::ports::database::DatabaseError;
 
 /// Handles a request for a flow. Unless the flow is a public form, the router has already checked the app's token.
-pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
+pub(super) async fn respond<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    flow: Flow<'_>,
+) -> Result<Response, Failure> {
     // An app can be restricted to certain families (kinds of mail).
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
-    let result = match flow {
+    let response = match flow {
         // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
         // data, so it may not access them.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
             if config.owner().is_some() || !may_use("application_decision") =>
         {
-            return Response::not_allowed();
+            return Ok(Response::not_allowed());
         }
-        Flow::ListInvitations | Flow::ShowInvitation(_) if !may_use("invitation") => return Response::not_allowed(),
+        Flow::ListInvitations | Flow::ShowInvitation(_) if !may_use("invitation") => return Ok(Response::not_allowed()),
         Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
         Flow::Pledge => return public_form(world, config, request, pledge).await,
         Flow::Apply => return public_form(world, config, request, apply).await,
@@ -52,11 +55,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         Flow::Invite => with_json(request, async |body| invite(world, config, body).await).await,
         Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
     };
-    match result {
-        Ok(response) => response.with_header("cache-control", "no-store"),
-        Err(IntakeError::Request(problem)) => Response::refused(&problem),
-        Err(IntakeError::Database(error)) => database_failed(world, &error),
-    }
+    Ok(response?.uncached())
 }
 
 /// Checks a public form and its sender, and passes its fields to `record`.
@@ -65,14 +64,10 @@ async fn public_form<W: World>(
     config: &Config,
     request: &Request<'_>,
     record: impl AsyncFnOnce(&W, &Config, &Value) -> Result<Done, IntakeError>,
-) -> Response {
-    match receive(world, config, request).await {
-        Ok(form) => {
-            let done = record(world, config, &form.fields).await;
-            form.respond(world, done)
-        }
-        Err(refusal) => refusal,
-    }
+) -> Result<Response, Failure> {
+    let form = receive(world, config, request).await?;
+    let done = record(world, config, &form.fields).await;
+    Ok(form.respond(world, done))
 }
 
 /// Parses the request's body and passes it to `handle`.
@@ -80,19 +75,15 @@ async fn with_json(
     request: &Request<'_>,
     handle: impl AsyncFnOnce(&Value) -> Result<Response, IntakeError>,
 ) -> Result<Response, IntakeError> {
-    if !is_json(request.content_type) {
-        return Ok(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
-    }
-    let Some(body) = request.body else {
-        return Ok(Response::problem(RefusalCode::BodyTooLarge, "Send at most 4 MiB."));
-    };
-    match crate::mail::json::read(body) {
+    match read_json(request) {
         Ok(body) => handle(&body).await,
-        Err(_) => Ok(Response::problem(
-            RefusalCode::JsonInvalid,
-            "Send one JSON object, each name once.",
-        )),
+        Err(refusal) => Ok(refusal),
     }
+}
+
+fn read_json(request: &Request<'_>) -> Result<Value, Response> {
+    request.require_json("Send application/json.")?;
+    crate::mail::json::read(request.require_body("Send at most 4 MiB.")?).map_err(|_| json_invalid())
 }
 
 async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
@@ -104,23 +95,13 @@ async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Re
         refused: count(|item| matches!(item, Item::Refused { .. })),
         colleagues: &done.items,
     };
-    Ok(Response {
-        to_publish: done.to_publish,
-        ..Response::json(202, response)
-    })
+    Ok(Response::json(202, response).then_publish(done.to_publish))
 }
 
 async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
     let accepted = record_notices(world, config, body).await?;
-    Ok(Response {
-        to_publish: accepted.to_publish,
-        ..Response::json(
-            202,
-            NoticesRecorded {
-                notices: &accepted.mails,
-            },
-        )
-    })
+    let notices = &accepted.mails;
+    Ok(Response::json(202, NoticesRecorded { notices }).then_publish(accepted.to_publish))
 }
 
 /// Records the decision about an application, unless a different decision already exists.
@@ -130,17 +111,10 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
             decision,
             mail,
             to_publish,
-        } => Response {
-            to_publish,
-            ..Response::json(
-                202,
-                Decided {
-                    id,
-                    decision: decision.as_str(),
-                    mail,
-                },
-            )
-        },
+        } => {
+            let decision = decision.as_str();
+            Response::json(202, Decided { id, decision, mail }).then_publish(to_publish)
+        }
         Outcome::Unknown => no_such_application(),
         Outcome::Otherwise(earlier_decision, mail) => {
             let problem = ProblemDocument::new(
@@ -157,30 +131,27 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
     })
 }
 
-/// Returns the sequence number below which this page begins, since the newest row comes first. `None` if the cursor is
-/// invalid.
-fn before(page: &Page) -> Option<i64> {
-    page.after
-        .as_deref()
-        .map_or(Some(i64::MAX), |cursor| cursor.parse().ok())
+/// Returns the page, and the sequence number below which it begins, since the newest row comes first. `None` if the
+/// query is invalid.
+fn requested_page(request: &Request<'_>) -> Option<(Page, i64)> {
+    let page = Page::of(request).ok()?;
+    let before = match &page.after {
+        Some(cursor) => cursor.parse().ok()?,
+        None => i64::MAX,
+    };
+    Some((page, before))
 }
 
 async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result<Response, IntakeError> {
-    let page = match Page::of(request) {
-        Ok(page) => page,
-        Err(refusal) => return Ok(refusal),
-    };
     let listed = match request.parameter("state").as_deref() {
         None | Some("all") => applications::Listed::All,
         Some("open") => applications::Listed::Open,
         Some(_) => return Ok(query_invalid()),
     };
-    let Some(before) = before(&page) else {
+    let Some((page, before)) = requested_page(request) else {
         return Ok(query_invalid());
     };
-    let rows = applications::list(world.database(), listed, before, page.rows_max())
-        .await
-        .map_err(IntakeError::Database)?;
+    let rows = applications::list(world.database(), listed, before, page.rows_max()).await?;
     Ok(Response::json(
         200,
         page.respond(&rows, |row| row.seq.to_string(), application),
@@ -192,8 +163,7 @@ fn no_such_application() -> Response {
 }
 
 async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, IntakeError> {
-    let found = applications::application(world.database(), id).await;
-    let found = found.map_err(IntakeError::Database)?;
+    let found = applications::application(world.database(), id).await?;
     Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
 }
 
@@ -221,19 +191,13 @@ async fn list_invitations<W: World>(
     config: &Config,
     request: &Request<'_>,
 ) -> Result<Response, IntakeError> {
-    let page = match Page::of(request) {
-        Ok(page) => page,
-        Err(refusal) => return Ok(refusal),
-    };
-    let (Some(before), Some(programme)) = (before(&page), request.parameter("programmeId")) else {
+    let (Some((page, before)), Some(programme)) = (requested_page(request), request.parameter("programmeId")) else {
         return Ok(query_invalid());
     };
     // `key_spaces` qualifies the programme's id with an isolated app's name, so that app lists only its own
     // invitations.
     let stored_programme_id = Owners::of_caller(config).key_spaces(&programme).current;
-    let rows = invitations::list(world.database(), &stored_programme_id, before, page.rows_max())
-        .await
-        .map_err(IntakeError::Database)?;
+    let rows = invitations::list(world.database(), &stored_programme_id, before, page.rows_max()).await?;
     Ok(Response::json(
         200,
         page.respond(&rows, |row| row.seq.to_string(), invitation),
@@ -257,9 +221,8 @@ fn invitation(row: &Invitation) -> ShownInvitation<'_> {
 }
 
 async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Result<Response, IntakeError> {
-    let found: Result<_, DatabaseError> =
-        invitations::invitation(world.database(), id, config.owner().as_deref()).await;
-    Ok(match found.map_err(IntakeError::Database)? {
+    let found = invitations::invitation(world.database(), id, config.owner().as_deref()).await?;
+    Ok(match found {
         Some(row) => Response::json(200, invitation(&row)),
         None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),
     })

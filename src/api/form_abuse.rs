@@ -16,25 +16,26 @@ const TOKEN_BYTES_MAX: usize = 2048;
 /// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
 const RETRY_AFTER_SECONDS: &str = "60";
 
-/// Returns a refusal, or `None` if the sender may submit the form. `visitor` is the sender's IP address, and `token`
-/// the Turnstile token.
+/// Checks that the sender may submit the form. `visitor` is the sender's IP address, and `token` the Turnstile token.
 pub(crate) async fn check_sender<W: World>(
     world: &W,
     config: &Config,
     visitor: Option<&str>,
     submission_id: &str,
     token: Option<String>,
-) -> Option<Response> {
+) -> Result<(), Response> {
     if let Some(visitor) = visitor
         && !world.gate().has_room(&rate_limit_key(visitor)).await
     {
         let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
-        return Some(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
+        return Err(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
     }
-    // Without a secret, Turnstile is switched off, and `?` lets the sender pass.
-    let secret = config.forms.turnstile_secret.as_deref()?;
+    let Some(secret) = &config.forms.turnstile_secret else {
+        // Turnstile is switched off.
+        return Ok(());
+    };
     // `is_human` is `None` if the check itself failed, for example because Turnstile did not respond.
-    let is_human = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
+    let mut is_human = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         None => Some(false),
         Some(token) => {
             // Turnstile accepts a token a second time only with the idempotency key of its first check. Deriving that
@@ -51,15 +52,14 @@ pub(crate) async fn check_sender<W: World>(
             world.gate().is_person(proof).await
         }
     };
-    let is_human = match is_human {
+    if is_human == Some(false) {
         // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
         // response. That records nothing, so it needs no valid token.
-        Some(false) => is_recorded(world.database(), submission_id).await.ok(),
-        Some(true) | None => is_human,
-    };
+        is_human = is_recorded(world.database(), submission_id).await.ok();
+    }
     match is_human {
-        Some(true) => None,
-        Some(false) => Some(Response::problem(
+        Some(true) => Ok(()),
+        Some(false) => Err(Response::problem(
             RefusalCode::TurnstileFailed,
             "Let the person pass the check again, then send the form.",
         )),
@@ -69,7 +69,7 @@ pub(crate) async fn check_sender<W: World>(
                 RefusalCode::CheckUnavailable,
                 "Nothing was written. Send the form again.",
             );
-            Some(refusal.with_header("retry-after", "5"))
+            Err(refusal.with_header("retry-after", "5"))
         }
     }
 }
@@ -87,21 +87,13 @@ fn rate_limit_key(visitor: &str) -> String {
 
 /// Derives a UUID from a text (RFC 9562, section 5.8).
 fn uuid_of(text: &str) -> String {
-    let hash = Sha256::digest(text.as_bytes());
-    let mut uuid = String::with_capacity(36);
-    for (position, byte) in hash.iter().take(16).enumerate() {
-        // Bytes 6 and 8 carry the UUID's version and variant.
-        let byte = match position {
-            6 => byte & 0x0f | 0x80,
-            8 => byte & 0x3f | 0x80,
-            _ => *byte,
-        };
-        if matches!(position, 4 | 6 | 8 | 10) {
-            uuid.push('-');
-        }
-        uuid.push_str(&format!("{byte:02x}"));
-    }
-    uuid
+    let mut hash: [u8; 32] = Sha256::digest(text).into();
+    // These two bytes carry the UUID's version and variant.
+    hash[6] = hash[6] & 0x0f | 0x80;
+    hash[8] = hash[8] & 0x3f | 0x80;
+    [&hash[..4], &hash[4..6], &hash[6..8], &hash[8..10], &hash[10..16]]
+        .map(hex::encode)
+        .join("-")
 }
 
 #[cfg(test)]

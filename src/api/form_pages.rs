@@ -3,85 +3,94 @@
 
 use maud::html;
 
-use super::page::page;
-use crate::http::message::{Request, Response};
+use crate::http::message::{Request, Response, has_media_type};
 use crate::mail::codes::RefusalCode;
 use crate::mail::problem::FieldError;
 
 /// The content types with which a browser submits a form, accepted or not. A caller that sends any other gets JSON.
 const ENCODINGS: [&str; 3] = ["application/x-www-form-urlencoded", "multipart/form-data", "text/plain"];
 
-/// The confirmation. `page!` builds a complete HTML document from a title and a body.
-pub(crate) const RECEIVED: &str = page!("Thank you", "<p>We have received what you sent.</p>");
-
-const NOT_RECEIVED: &str = page!(
-    "Please check what you entered",
-    "<p>Nothing was sent. Go back, correct the fields, and send the form again.</p>"
-);
-
-const HIDDEN_FIELD: &str = page!(
-    "Please send the form again",
-    "<p>Nothing was sent: your browser filled in a field that people do not see. Load the page of the form again, and type the fields yourself.</p>"
-);
-
-const TOO_LONG: &str = page!(
-    "This is too long",
-    "<p>Nothing was sent. Go back, write less, and send the form again.</p>"
-);
-
-const ARRIVED_BEFORE: &str = page!(
-    "This form arrived before",
-    "<p>It had different entries, which are kept. Load its page again to send another one.</p>"
-);
-
-const WAIT_A_MINUTE: &str = page!(
-    "Please wait a minute",
-    "<p>Many forms came from your connection, and this one was not sent. Go back in a minute, and send it again.</p>"
-);
-
-const WAIT_AN_HOUR: &str = page!(
-    "Please wait an hour",
-    "<p>Many forms have named this email address, and this one was not sent. Go back in an hour, and send it again.</p>"
-);
-
-const NOT_A_PERSON: &str = page!(
-    "Please pass the check again",
-    "<p>Nothing was sent, because the anti-spam check was not passed. Go back, pass it, and send the form again.</p>"
-);
-
-const NOT_SET_UP: &str = page!(
-    "This form cannot be sent",
-    "<p>Nothing was sent, and this is not your fault: the form is not set up correctly. Please tell the owner of the website.</p>"
-);
-
-const TRY_AGAIN: &str = page!(
-    "That did not work",
-    "<p>This is our fault. Go back and send the form again: it will count once.</p>"
-);
+/// The page that confirms a form.
+pub(crate) fn confirmation(status: u16) -> Response {
+    Response::page(status, page("Thank you", "We have received what you sent.", &[]))
+}
 
 /// Turns a refusal into a page if a browser submitted the form directly.
 pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response {
-    let media = request.content_type.and_then(|text| text.split(';').next());
-    let matches_media_type = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
-    let by_browser = ENCODINGS.iter().any(matches_media_type);
+    let by_browser = ENCODINGS
+        .iter()
+        .any(|encoding| has_media_type(request.content_type, encoding));
     // `content` is set if the response already is a page.
     if response.status < 400 || response.content.is_some() || !by_browser {
         return response;
     }
-    let page = match response.code() {
-        _ if response.status >= 500 => TRY_AGAIN,
-        Some(RefusalCode::FormInvalid) => NOT_RECEIVED,
-        Some(RefusalCode::HiddenFieldFilled) => HIDDEN_FIELD,
-        Some(RefusalCode::BodyTooLarge) => TOO_LONG,
-        Some(RefusalCode::FormKnownWithOtherWords) => ARRIVED_BEFORE,
-        Some(RefusalCode::TooManyForms) => WAIT_A_MINUTE,
-        Some(RefusalCode::TooManyForAddress) => WAIT_AN_HOUR,
-        Some(RefusalCode::TurnstileFailed) => NOT_A_PERSON,
-        _ => NOT_SET_UP,
+    let (title, text) = match response.code() {
+        _ if response.status >= 500 => (
+            "That did not work",
+            "This is our fault. Go back and send the form again: it will count once.",
+        ),
+        Some(RefusalCode::FormInvalid) => (
+            "Please check what you entered",
+            "Nothing was sent. Go back, correct the fields, and send the form again.",
+        ),
+        Some(RefusalCode::HiddenFieldFilled) => (
+            "Please send the form again",
+            "Nothing was sent: your browser filled in a field that people do not see. Load the page of the form again, and type the fields yourself.",
+        ),
+        Some(RefusalCode::BodyTooLarge) => (
+            "This is too long",
+            "Nothing was sent. Go back, write less, and send the form again.",
+        ),
+        Some(RefusalCode::FormKnownWithOtherWords) => (
+            "This form arrived before",
+            "It had different entries, which are kept. Load its page again to send another one.",
+        ),
+        Some(RefusalCode::TooManyForms) => (
+            "Please wait a minute",
+            "Many forms came from your connection, and this one was not sent. Go back in a minute, and send it again.",
+        ),
+        Some(RefusalCode::TooManyForAddress) => (
+            "Please wait an hour",
+            "Many forms have named this email address, and this one was not sent. Go back in an hour, and send it again.",
+        ),
+        Some(RefusalCode::TurnstileFailed) => (
+            "Please pass the check again",
+            "Nothing was sent, because the anti-spam check was not passed. Go back, pass it, and send the form again.",
+        ),
+        _ => (
+            "This form cannot be sent",
+            "Nothing was sent, and this is not your fault: the form is not set up correctly. Please tell the owner of the website.",
+        ),
     };
-
-    let page = page.replacen("</main>", &format!("{}</main>", reasons(response.errors())), 1);
+    let page = page(title, text, response.errors());
     response.with_page(page)
+}
+
+/// Builds an HTML document. The title and the text are not escaped, so they must be literals.
+fn page(title: &'static str, text: &'static str, errors: &[FieldError]) -> String {
+    format!(
+        r#"<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="robots" content="noindex">
+<title>{title}</title>
+<style>
+{style}</style>
+</head>
+<body>
+<main>
+<h1>{title}</h1>
+<p>{text}</p>
+{reasons}</main>
+</body>
+</html>
+"#,
+        style = include_str!("page.css"),
+        reasons = reasons(errors),
+    )
 }
 
 /// Lists each refused field with its advice.

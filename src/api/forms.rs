@@ -11,15 +11,15 @@ use serde_json::{Map, Value, json};
 
 use super::endpoints::is_public_form;
 use super::form_abuse::check_sender;
-use super::form_pages::{RECEIVED, for_browser};
+use super::form_pages::{confirmation, for_browser};
 use crate::config::Config;
 use crate::flows::request::PageMembers;
 use crate::flows::{Done, OwedMail};
 use crate::http::auth;
-use crate::http::message::{Request, Response, is_json};
+use crate::http::message::{Request, Response, has_media_type, is_json};
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::mail::problem::Problem;
+use crate::mail::problem::{FieldError, Problem};
 use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Field, Level, Log as _, World};
@@ -108,15 +108,16 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
             return Err(origin_refused());
         }
     }
-    let Some(body) = request.body.filter(|body| body.len() <= FORM_BYTES_MAX) else {
-        return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
-    };
+    let body = request.body_within(FORM_BYTES_MAX, "Send at most 64 KiB.")?;
     let is_json_body = is_json(request.content_type);
-    let fields = Value::Object(if is_json_body {
-        read_json(body)?
+    let fields = if is_json_body {
+        crate::mail::json::read(body)
+            .ok()
+            .filter(Value::is_object)
+            .ok_or_else(json_invalid)?
     } else {
         read_form(request, body)?
-    });
+    };
     // These fields control the submission: the redirect, the honeypot, and the Turnstile token under either of its
     // names.
     let controls =
@@ -133,47 +134,30 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         }
     };
     let form = Form { fields, reply };
-    let refused = match controls.leave_empty {
-        // This hidden field is a honeypot for bots. The form is refused openly instead of being dropped, because a
-        // browser's autofill may have filled the field for a real person.
-        Some(_) => Some(Response::problem(
-            RefusalCode::HiddenFieldFilled,
-            "Leave the hidden field empty: only programs fill it in.",
-        )),
-        None if is_app => None,
-        None => {
-            // The page gives each form an `id`, by which a repeat is recognised. `visitor` is the sender's IP address.
-            let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
-            check_sender(
-                world,
-                config,
-                request.visitor,
-                id,
-                controls.widget_token.or(controls.turnstile_token),
-            )
-            .await
-        }
-    };
-    match refused {
-        Some(response) => Err(form.refuse(&[], response)),
-        None => Ok(form),
+    // This hidden field is a honeypot for bots. The form is refused openly instead of being dropped, because a
+    // browser's autofill may have filled the field for a real person.
+    if controls.leave_empty.is_some() {
+        let advice = "Leave the hidden field empty: only programs fill it in.";
+        return Err(form.refuse(&[], Response::problem(RefusalCode::HiddenFieldFilled, advice)));
     }
+    if !is_app {
+        // The page gives each form an `id`, by which a repeat is recognised. `visitor` is the sender's IP address.
+        let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
+        let token = controls.widget_token.or(controls.turnstile_token);
+        check_sender(world, config, request.visitor, id, token)
+            .await
+            .map_err(|refusal| form.refuse(&[], refusal))?;
+    }
+    Ok(form)
 }
 
-fn read_json(body: &[u8]) -> Result<Map<String, Value>, Response> {
-    match crate::mail::json::read(body) {
-        Ok(Value::Object(fields)) => Ok(fields),
-        _ => Err(Response::problem(
-            RefusalCode::JsonInvalid,
-            "Send one JSON object, each name once.",
-        )),
-    }
+pub(super) fn json_invalid() -> Response {
+    Response::problem(RefusalCode::JsonInvalid, "Send one JSON object, each name once.")
 }
 
 /// Parses a URL-encoded form. If a name is repeated, its first value is used.
-fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, Response> {
-    let media = request.content_type.and_then(|text| text.split(';').next());
-    if !media.is_some_and(|media| media.trim().eq_ignore_ascii_case("application/x-www-form-urlencoded")) {
+fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Value, Response> {
+    if !has_media_type(request.content_type, "application/x-www-form-urlencoded") {
         return Err(Response::problem(
             RefusalCode::FormExpected,
             "Send the form as application/json or application/x-www-form-urlencoded.",
@@ -181,11 +165,9 @@ fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, R
     }
     let mut fields = Map::new();
     for (name, value) in form_urlencoded::parse(body) {
-        if !fields.contains_key(name.as_ref()) {
-            fields.insert(name.into_owned(), Value::String(value.into_owned()));
-        }
+        fields.entry(name).or_insert(value.into());
     }
-    Ok(fields)
+    Ok(fields.into())
 }
 
 /// Whether a URL lies within an allowed origin. Anything else would be an open redirect.
@@ -204,7 +186,6 @@ impl Form {
         let done = match done {
             Ok(done) => done,
             Err(IntakeError::Request(problem)) => {
-                let fields: Vec<&str> = problem.errors.iter().map(|error| error.path.as_str()).collect();
                 let response = match problem.code.status() {
                     409 => Response::problem(
                         problem.code,
@@ -217,7 +198,7 @@ impl Form {
                     .with_header("retry-after", "3600"),
                     _ => Response::refused(&problem),
                 };
-                return self.refuse(&fields, response);
+                return self.refuse(&problem.errors, response);
             }
             Err(IntakeError::Database(error)) => return self.refuse(&[], database_failed(world, &error)),
         };
@@ -240,23 +221,19 @@ impl Form {
                 )
             }
             Reply::Redirect(url) => redirect_back(&url, &[("submitted", &done.id)]),
-            Reply::Page => Response::page(200, RECEIVED),
+            Reply::Page => confirmation(200),
         };
-        Response {
-            // The new mails, which are queued after the response.
-            to_publish: done.to_publish,
-            ..response
-        }
+        response.then_publish(done.to_publish)
     }
 
     /// Returns the refusal as it is, or a redirect to the page with the code and the refused fields.
-    fn refuse(&self, fields: &[&str], response: Response) -> Response {
+    fn refuse(&self, errors: &[FieldError], response: Response) -> Response {
         match &self.reply {
             // After a server error the form may have been recorded, so there is no redirect. The reloaded page would
             // give the form a new `id`, and submitting it again would record it twice.
             Reply::Redirect(url) if response.status < 500 => {
                 let code = response.code().map_or("", RefusalCode::as_str);
-                let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();
+                let fields: Vec<&str> = errors.iter().map(|error| error.path.trim_start_matches('/')).collect();
                 redirect_back(url, &[("problem", code), ("fields", &fields.join(" "))])
             }
             Reply::Redirect(_) | Reply::Page | Reply::Data { .. } => response,
@@ -274,22 +251,14 @@ fn redirect_back(url: &str, parameters: &[(&str, &str)]) -> Response {
         pair.split_once('=')
             .is_some_and(|(name, _)| RESULT_PARAMETERS.contains(&name))
     };
-    let mut location = path.to_owned();
-    for pair in query
+    let other_pairs = query
         .split('&')
-        .filter(|pair| !pair.is_empty() && !is_result_parameter(pair))
-    {
-        location.push(if location.contains('?') { '&' } else { '?' });
-        location.push_str(pair);
-    }
-    for (name, value) in parameters.iter().filter(|(_, value)| !value.is_empty()) {
-        location.push(if location.contains('?') { '&' } else { '?' });
-        location.push_str(name);
-        location.push('=');
-        location.extend(form_urlencoded::byte_serialize(value.as_bytes()));
-    }
-    location.push_str(fragment);
-    Response::page(303, RECEIVED).with_header("location", location)
+        .filter(|pair| !pair.is_empty() && !is_result_parameter(pair));
+    let query = form_urlencoded::Serializer::new(Vec::from_iter(other_pairs).join("&"))
+        .extend_pairs(parameters.iter().filter(|(_, value)| !value.is_empty()))
+        .finish();
+    let separator = if query.is_empty() { "" } else { "?" };
+    confirmation(303).with_header("location", format!("{path}{separator}{query}{fragment}"))
 }
 
 responses! {

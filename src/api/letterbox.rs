@@ -14,11 +14,10 @@ use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
+use crate::operate::handler::Failure;
 use crate::operate::story::time;
-use crate::pipeline::intake::AcceptedIntent;
 use crate::pipeline::letterbox::{LETTERBOX_ROWS_MAX, RowSelection, adopt_letterbox_rows};
 use crate::ports::World;
-use crate::ports::database::DatabaseError;
 
 /// The most rounds of adoption in one request. Several may be needed, because rows are read in batches, and a row with
 /// the same idempotency key as an earlier row waits for the next round.
@@ -34,22 +33,13 @@ pub(super) struct WakeRequest {
 }
 
 /// Adopts the letterbox rows with the given ids, and returns their states.
-pub(crate) async fn wake<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-) -> Result<Response, DatabaseError> {
-    let body: WakeRequest = match request.json_body() {
-        Ok(body) => body,
-        Err(refusal) => return Ok(refusal),
-    };
+pub(crate) async fn wake<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+    let body: WakeRequest = request.json_body()?;
     let ids: Vec<&str> = body.ids.iter().map(String::as_str).collect();
-    if !are_ids(&ids) {
-        return Ok(ids_invalid());
-    }
+    check_ids(&ids)?;
     // The new mails, which are put into the queue after the response.
     let mut to_publish = Vec::new();
-    let mut remaining_ids: Vec<&str> = ids.clone();
+    let mut remaining_ids = ids.clone();
     for _ in 0..ROUNDS_MAX {
         let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&remaining_ids)).await?;
         to_publish.extend(adopted.to_publish);
@@ -61,37 +51,27 @@ pub(crate) async fn wake<W: World>(
     }
     // `None` applies no filter by app. The router refuses this endpoint to an app that may see only its own mails.
     let rows = states(world.database(), &ids, None).await?;
-    Ok(Response {
-        to_publish,
-        ..states_response(&rows)
-    })
+    Ok(states_response(&rows).then_publish(to_publish))
 }
 
 /// `GET /v1/intents?ids=...`
-pub(crate) async fn list<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-) -> Result<Response, DatabaseError> {
+pub(crate) async fn list<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     let text = request.parameter("ids").unwrap_or_default();
     let ids: Vec<&str> = text.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
-    if !are_ids(&ids) {
-        return Ok(ids_invalid());
-    }
+    check_ids(&ids)?;
     Ok(states_response(
         &states(world.database(), &ids, config.owner().as_deref()).await?,
     ))
 }
 
-fn are_ids(ids: &[&str]) -> bool {
-    (1..=LETTERBOX_ROWS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id))
-}
-
-fn ids_invalid() -> Response {
-    Response::problem(
+fn check_ids(ids: &[&str]) -> Result<(), Response> {
+    if (1..=LETTERBOX_ROWS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id)) {
+        return Ok(());
+    }
+    Err(Response::problem(
         RefusalCode::IdsInvalid,
         "Send 1 to 100 ids of intents or letterbox rows.",
-    )
+    ))
 }
 
 /// Builds the response of both endpoints.
@@ -116,13 +96,7 @@ fn states_response(rows: &[KnownStatus]) -> Response {
     Response::json(200, IntentStates { intents })
 }
 
-// `Recorded` is the response of a third endpoint, `POST /v1/intents`.
 responses! {
-    /// The result for each intent, in the order of the request.
-    struct Recorded<'a> {
-        intents: &'a [AcceptedIntent],
-    }
-
     /// The state of an intent or a letterbox row.
     #[serde(rename = "Standing")]
     struct IntentState<'a> {

@@ -4,10 +4,10 @@ use crate::config::Config;
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::operate::failure::database_failed;
+use crate::operate::handler::Failure;
 use crate::pipeline::app_events::forward::forward;
 use crate::pipeline::provider_events::receive;
-use crate::ports::{CallResult, Clock as _, Field, Level, Log as _, Mailer as _, World};
+use crate::ports::{CallResult, Clock as _, Log as _, Mailer as _, World};
 use crate::provider::Provider;
 use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
 
@@ -26,37 +26,30 @@ pub(crate) async fn respond<W: World>(
     config: &Config,
     provider: &dyn Provider,
     request: &Request<'_>,
-) -> Response {
-    let Some(body) = request.body.filter(|body| body.len() <= EVENT_BYTES_MAX) else {
-        return Response::problem(RefusalCode::BodyTooLarge, "Send at most 256 KiB.");
-    };
+) -> Result<Response, Failure> {
+    let body = request.body_within(EVENT_BYTES_MAX, "Send at most 256 KiB.")?;
     let webhook = Webhook {
         headers: request.headers,
         body,
     };
     let event = match verify(world, config, provider, webhook).await {
         Ok(Some(event)) => event,
-        Ok(None) => return Response::json(200, Received { result: "confirmed" }),
+        Ok(None) => return Ok(Response::json(200, Received { result: "confirmed" })),
         Err(refusal) => {
-            let fields = [("error", Field::Code(refusal.code.as_str()))];
-            world.log().write(Level::Warn, LogCode::ProviderEventRefused, &fields);
-            return Response::problem(refusal.code, refusal.detail);
+            world.log().warn(LogCode::ProviderEventRefused, refusal.code.as_str());
+            return Err(Failure::refused(refusal.code, refusal.detail));
         }
     };
-    let outcome = match receive(world, config, provider, &event, body).await {
-        Ok(outcome) => outcome,
-        Err(error) => return database_failed(world, &error),
-    };
+    let outcome = receive(world, config, provider, &event, body).await?;
     // An event that concerns none of Sealpost's mails may still matter to the app. If forwarding it fails, the error
     // makes the provider send it again.
-    if outcome.is_without_mail() {
-        match forward(world, config, provider, event.event_id(), body).await {
-            Ok(true) => {}
-            Ok(false) => return Response::problem(RefusalCode::EventNotForwarded, "Send the event again later."),
-            Err(error) => return database_failed(world, &error),
-        }
+    if outcome.is_without_mail() && !forward(world, config, provider, event.event_id(), body).await? {
+        return Err(Failure::refused(
+            RefusalCode::EventNotForwarded,
+            "Send the event again later.",
+        ));
     }
-    Response::json(200, Received { result: outcome.code() })
+    Ok(Response::json(200, Received { result: outcome.code() }))
 }
 
 /// Verifies a webhook request, and returns its event. If the request only asks to confirm a subscription, as Amazon SNS

@@ -37,7 +37,7 @@ pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str 
 pub(super) struct BodyLayout {
     pub(super) body_bytes_max: usize,
     /// The JSON pointer of the mail, or of the list of mails.
-    pub(super) list: &'static str,
+    pub(super) mails_pointer: &'static str,
     pub(super) family_of: fn(&Value) -> String,
 }
 
@@ -62,10 +62,12 @@ pub(super) async fn count_refused_mails<W: World>(
         return;
     }
     let document = read_document(request.body.unwrap_or_default(), layout.body_bytes_max).unwrap_or_default();
-    let list = document.pointer(layout.list).unwrap_or(&document);
-    let mails = list.as_array().filter(|mails| !mails.is_empty());
+    let list = document.pointer(layout.mails_pointer).unwrap_or(&document);
     // Anything but a non-empty list, even an unreadable body, counts as one mail.
-    let mails = mails.map_or(core::slice::from_ref(list), Vec::as_slice);
+    let mails = match list.as_array() {
+        Some(mails) if !mails.is_empty() => mails.as_slice(),
+        _ => core::slice::from_ref(list),
+    };
     let (mut refused, mut recipients_left) = (Vec::new(), NOTED_RECIPIENTS_MAX);
     for (position, mail) in mails.iter().enumerate() {
         let mail_code = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);

@@ -4,43 +4,29 @@
 //! A replay can span several requests, which share the name in `batch`. Each mail is counted as `new`, as `known`, or
 //! as `changed` if its key is known with different content.
 
+use super::intents::TOO_LARGE;
 use crate::config::Config;
-use crate::http::message::{Request, Response, is_json};
+use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
-use crate::mail::codes::RefusalCode;
 use crate::mail::intent::ReplayMode;
-use crate::operate::failure::database_failed;
-use crate::pipeline::intake::IntakeError;
+use crate::operate::handler::Failure;
 use crate::pipeline::replay::{Forecast, Item, Outcome, Responded, replay};
 use crate::ports::World;
 
 /// Runs the replay or its dry run for an authenticated app.
-pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
-    if !is_json(request.content_type) {
-        return Response::problem(RefusalCode::JsonExpected, "Send the replay as application/json.");
-    }
-    // The body is `None` if it exceeded the size limit.
-    let Some(body) = request.body else {
-        return Response::problem(
-            RefusalCode::BodyTooLarge,
-            "Send fewer or smaller intents: a request holds 4 MiB, and 20 MiB of files beside that.",
-        );
-    };
-    let (batch, mode, responded) = match replay(world, config, body, request.uploads).await {
-        Ok(response) => response,
-        Err(IntakeError::Request(problem)) => return Response::refused(&problem),
-        Err(IntakeError::Database(error)) => return database_failed(world, &error),
-    };
-    match responded {
-        Responded::Forecast(forecast) => Response::json(
-            200,
-            ReplayResponse::Forecast(ReplayForecast {
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+    request.require_json("Send the replay as application/json.")?;
+    let (batch, mode, result) = replay(world, config, request.require_body(TOO_LARGE)?, request.uploads).await?;
+    Ok(match result {
+        Responded::Forecast(forecast) => {
+            let body = ReplayForecast {
                 batch: &batch,
                 mode: mode.as_str(),
                 dry_run: true,
                 forecast: &forecast,
-            }),
-        ),
+            };
+            Response::json(200, ReplayResponse::Forecast(body))
+        }
         Responded::Done(done) => {
             // In the mode `Backfill`, a replay only records mails that another system sent, so no work is pending.
             let status = match mode {
@@ -55,12 +41,9 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
                 changed: done.count(Outcome::Changed),
                 intents: &done.items,
             };
-            Response {
-                to_publish: done.to_publish,
-                ..Response::json(status, ReplayResponse::Recorded(body))
-            }
+            Response::json(status, ReplayResponse::Recorded(body)).then_publish(done.to_publish)
         }
-    }
+    })
 }
 
 /// The response to a dry run, or to the replay itself.

@@ -11,7 +11,7 @@ use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
-use crate::ports::database::DatabaseError;
+use crate::operate::handler::Failure;
 use crate::ports::{Clock as _, World};
 
 /// The recipient, and the family to resubscribe them to.
@@ -24,15 +24,8 @@ pub(super) struct ResubscribeRequest {
 }
 
 /// Undoes the unsubscription. Any other suppression, such as one after a bounce, stays and is named in the response.
-pub(crate) async fn respond<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-) -> Result<Response, DatabaseError> {
-    let body: ResubscribeRequest = match request.json_body() {
-        Ok(body) => body,
-        Err(refusal) => return Ok(refusal),
-    };
+pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+    let body: ResubscribeRequest = request.json_body()?;
     let Ok(address) = address::parse(&body.to) else {
         return Ok(Response::problem(
             RefusalCode::AddressInvalid,

@@ -1,38 +1,31 @@
 //! The router, through which every HTTP request passes. It finds the endpoint, authenticates the caller, and calls the
 //! handler.
 
-use serde_json::Value;
-
 use super::endpoints::{Access, Endpoint, endpoint, methods};
-use super::refusals::{BodyLayout, count_refused_mails};
-use super::{backup, emails, events, flows, forms, letterbox, mcp, provider_events, replays, resubscribe, unsubscribe};
+use super::{
+    backup, emails, events, flows, forms, intents, letterbox, mcp, provider_events, replays, resubscribe, unsubscribe,
+};
 use crate::config::{Config, Forms, Lookup, Role, SettingError};
 use crate::dashboard;
 use crate::http::auth;
-use crate::http::message::{Request, Response, is_json};
+use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
-use crate::operate::failure::database_failed;
 use crate::operate::handler::Failure;
 use crate::operate::health;
 use crate::operate::metrics;
 use crate::operate::run::{operate, run_for_app, to_response};
 use crate::operate::story::no_such_intent;
-use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
-
-/// The size limit of a body of intents, without its files.
-pub use crate::mail::intent::BODY_BYTES_MAX;
 
 /// Every endpoint that accepts GET also accepts HEAD.
 const HEAD: &str = "HEAD";
 
 /// Handles a request. Every failure becomes a response.
 pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
-    let is_head = request.method == HEAD;
     let head_as_get = Request {
-        method: if is_head { "GET" } else { request.method },
+        method: if request.method == HEAD { "GET" } else { request.method },
         ..request.clone()
     };
     let response = dispatch(world, config, &head_as_get).await;
@@ -42,12 +35,10 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
 }
 
 /// Adapts a response to the caller: Resend's clients get errors in Resend's format, and a HEAD request gets no body.
-pub(super) fn for_caller(request: &Request<'_>, response: Response) -> Response {
-    let response = if emails::expects_resend_errors(request) {
-        emails::to_resend_error(request, response)
-    } else {
-        response
-    };
+pub(super) fn for_caller(request: &Request<'_>, mut response: Response) -> Response {
+    if emails::expects_resend_errors(request) {
+        response = emails::to_resend_error(request, response);
+    }
     // RFC 9110, section 9.3.2: HEAD as GET, without the body.
     if request.method == HEAD {
         response.without_body()
@@ -68,7 +59,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
-    let require_app = || auth::app(&config.producers, request).map(drop);
+    let require_app = || auth::app(&config.producers, request);
     let operator = || auth::operator(&config.operators, request);
     // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
     if request.bound_app.is_some() {
@@ -80,8 +71,12 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     }
     match access {
         // `Producer` means an app. For `Form` and `ByHandler`, the endpoint's handler checks the caller.
-        Access::Producer => require_app()?,
-        Access::Operator => drop(operator()?),
+        Access::Producer => {
+            require_app()?;
+        }
+        Access::Operator => {
+            operator()?;
+        }
         Access::Form | Access::ByHandler => {}
     }
     // This database is waiting for a backup to be restored into it. Until then it lacks the mails, so even a read would
@@ -90,8 +85,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         return Err(DatabaseError::Closed.into());
     }
     // An app's request is handled with a configuration that carries the app's name and rules.
-    let app = auth::app(&config.producers, request).ok();
-    let app_config = app.map(|name| config.for_app(name));
+    let app_config = require_app().ok().map(|name| config.for_app(name));
     let app_config = app_config.as_ref().unwrap_or(config);
     Ok(match endpoint {
         // Both apps and operators may call these operations. If the caller is neither, the app's refusal is returned,
@@ -99,8 +93,8 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Operation(operation, id) if operation.for_apps => match (require_app(), operator()) {
             (Err(_), Err(refusal)) if refusal.code() == Some(RefusalCode::SettingInvalid) => refusal,
             (Err(refusal), Err(_)) => refusal,
-            (Ok(()), _) if !is_outbox_id(id) => no_such_intent(),
-            (Ok(()), _) => run_for_app(world, app_config, request, operation, id).await?,
+            (Ok(_), _) if !is_outbox_id(id) => no_such_intent(),
+            (Ok(_), _) => run_for_app(world, app_config, request, operation, id).await?,
             (Err(_), Ok(operator)) => {
                 to_response(operate(world, config, request, &operator, operation, id).await, None)
             }
@@ -116,15 +110,15 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Dashboard(rest) => dashboard::respond(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::respond(world, app_config, request, endpoint).await?,
         Endpoint::Events => events::respond(world, app_config, request).await?,
-        Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow).await,
+        Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow).await?,
         Endpoint::Health => health::respond(world, config, request).await,
         Endpoint::Mcp => mcp::respond(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::ResendProxy(target) => emails::proxy_to_resend(world, app_config, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),
-        Endpoint::ProviderEvents(provider) => provider_events::respond(world, config, provider, request).await,
-        Endpoint::RecordIntents => intents(world, app_config, request).await,
-        Endpoint::RecordReplay => replays::respond(world, app_config, request).await,
+        Endpoint::ProviderEvents(provider) => provider_events::respond(world, config, provider, request).await?,
+        Endpoint::RecordIntents => intents::respond(world, app_config, request).await,
+        Endpoint::RecordReplay => replays::respond(world, app_config, request).await?,
         Endpoint::Resubscribe => resubscribe::respond(world, app_config, request).await?,
         Endpoint::Statuses => letterbox::list(world, app_config, request).await?,
         Endpoint::Unsubscribe(token) => unsubscribe::respond(world, config, request, token).await,
@@ -157,50 +151,4 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
         request,
         for_caller(request, response),
     )
-}
-
-/// `POST /v1/intents`: records the requested mails (intents). If the request is refused, its mails are counted, so that
-/// the operators notice.
-async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
-    let response = record(world, config, request).await;
-    // Tells the counter where the body lists its mails, and how to read the family (kind of mail) of each.
-    let layout = BodyLayout {
-        body_bytes_max: BODY_BYTES_MAX,
-        list: "/intents",
-        family_of: |intent| {
-            intent
-                .get("family")
-                .and_then(Value::as_str)
-                .unwrap_or_default()
-                .to_owned()
-        },
-    };
-    // The empty list means that no mail was refused singly: this endpoint records all or none.
-    count_refused_mails(world, config, request, layout, &response, &[]).await;
-    response
-}
-
-async fn record<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
-    if !is_json(request.content_type) {
-        return Response::problem(RefusalCode::JsonExpected, "Send the intents as application/json.");
-    }
-    let Some(body) = request.body else {
-        return Response::problem(
-            RefusalCode::BodyTooLarge,
-            "Send fewer or smaller intents: a request holds 4 MiB, and 20 MiB of files beside that.",
-        );
-    };
-    match record_intents(world, config, body, request.uploads).await {
-        Ok(accepted) => Response {
-            to_publish: accepted.to_publish,
-            ..Response::json(
-                202,
-                letterbox::Recorded {
-                    intents: &accepted.mails,
-                },
-            )
-        },
-        Err(IntakeError::Request(problem)) => Response::refused(&problem),
-        Err(IntakeError::Database(error)) => database_failed(world, &error),
-    }
 }

@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
 use super::emails::{errors, send, stored, translate};
-use super::{events, flows, forms, letterbox, provider_events, replays, resubscribe};
+use super::{events, flows, forms, intents, letterbox, provider_events, replays, resubscribe};
 use crate::flows::{applications, demo_requests, invitations, pledges, renewals};
 use crate::http::responses::{Paged, ProblemDocument};
 use crate::mail::intent;
@@ -20,18 +20,18 @@ use crate::operate::health;
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
-        "POST /v1/intents" => json::<letterbox::Recorded>().with_request::<intent::IntentsRequest>(),
+        "POST /v1/intents" => json::<intents::Recorded>().with_request::<intent::IntentsRequest>(),
         "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "GET /v1/events" => json::<events::EventPage>(),
         "POST /v1/replays" => json::<replays::ReplayResponse>().or_status(200).with_request::<intent::replay::ReplayBody>(),
         "POST /v1/wake" => json::<letterbox::IntentStates>().with_request::<letterbox::WakeRequest>(),
         "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().with_request::<resubscribe::ResubscribeRequest>(),
 
-        "POST /emails" => json::<send::EmailId>().with_request::<translate::EmailRequest>(),
-        "POST /emails/batch" => json::<send::EmailBatch>().with_request::<translate::EmailBatchRequest>(),
+        "POST /emails" => json::<send::EmailId>().with_request::<translate::bodies::EmailRequest>(),
+        "POST /emails/batch" => json::<send::EmailBatch>().with_request::<translate::bodies::EmailBatchRequest>(),
         "GET /emails" => json::<stored::EmailList>(),
         "GET /emails/{id}" => json::<stored::WholeEmail>(),
-        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().with_request::<translate::EmailUpdateRequest>(),
+        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().with_request::<translate::bodies::EmailUpdateRequest>(),
         "POST /emails/{id}/cancel" => json::<stored::ChangedEmail>(),
 
         "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().with_request::<demo_requests::DemoRequest>(),

@@ -44,15 +44,17 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if request.method != "POST" {
         return page(Step::Ask);
     }
+    let failure_page = |step, error| {
+        // This call only logs the error. A recipient gets the same page for every kind of failure.
+        database_failed(world, &error);
+        page(step).with_header("retry-after", RETRY_AFTER_SECONDS)
+    };
     if request.body == Some(RESUBSCRIBE_BODY.as_bytes()) {
         return match resubscribe(world.database(), subscriber, world.clock().now()).await {
             Ok(None) => page(Step::Resubscribed),
             // Another suppression, such as one after a bounce, still blocks the recipient.
             Ok(Some(_)) => page(Step::Blocked),
-            Err(error) => {
-                database_failed(world, &error);
-                page(Step::ResubscribingFailed).with_header("retry-after", RETRY_AFTER_SECONDS)
-            }
+            Err(error) => failure_page(Step::ResubscribingFailed, error),
         };
     }
     match unsubscribe(world.database(), subscriber, world.clock().now()).await {
@@ -74,11 +76,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             page(Step::Done)
         }
         Ok(None) => page(Step::Invalid),
-        Err(error) => {
-            // This call only logs the error. A recipient gets the same page for every kind of failure.
-            database_failed(world, &error);
-            page(Step::Failed).with_header("retry-after", RETRY_AFTER_SECONDS)
-        }
+        Err(error) => failure_page(Step::Failed, error),
     }
 }
 

@@ -2,7 +2,6 @@
 //! but never the recipient.
 
 use maud::{DOCTYPE, PreEscaped, html};
-use serde_json::Value;
 
 use crate::http::message::{Request, Response};
 use crate::mail::family::Family;
@@ -51,7 +50,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     let (texts, lang) = template::unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
     let find = |name: &str| texts?.get(name).cloned();
     // The family is the kind of mail. Prefer its translated title, then its configured title, and then its name.
-    let title = family.map(|family| {
+    let title = family.map_or_else(String::new, |family| {
         let explicit_title = find(&format!("titles.{}", family.name)).or(family.title.map(str::to_owned));
         explicit_title.unwrap_or_else(|| family.name.replace('_', " "))
     });
@@ -59,7 +58,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     let text = |suffix: &str| {
         let text = find(&format!("{name}{suffix}")).unwrap_or_default();
         let text = text.replace("{sender}", from.as_ref().unwrap_or(&sender.company));
-        text.replace("{title}", title.as_deref().unwrap_or_default())
+        text.replace("{title}", &title)
     };
     let page = html! {
         (DOCTYPE)
@@ -87,7 +86,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
             }
         }
     };
-    Response::json(status, Value::Null).with_page(page.into_string())
+    Response::page(status, page.into_string())
 }
 
 /// Returns the preferred languages: first the mail's language, which is in the link, and then the browser's.

@@ -16,7 +16,7 @@ use crate::db::monitoring::metrics::count_refusal;
 use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::ports::memory::{Budget, Holder, Memory, Waiter, holding};
+use crate::ports::memory::{Budget, Holder, Waiter, holding};
 use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, World};
 
 /// A body needs no share as long as neither its text nor its files exceed this size (256 KiB).
@@ -133,7 +133,7 @@ impl<W: World> Upload<'_, W> {
     /// Reserves memory for the whole body once it has grown large: from the files' budget if its files are large, and
     /// otherwise from the text budget.
     async fn reserve_for_rest(&mut self, reader: &BodyReader) -> Result<(), Refusal> {
-        let Some((text_bytes, file_bytes)) = reader.kept_bytes() else {
+        let Some((text_bytes, file_bytes)) = reader.buffered_bytes() else {
             // The body was too long and has been discarded, so it needs no memory.
             (self.holder, self.budget) = (None, None);
             return Ok(());
@@ -143,13 +143,15 @@ impl<W: World> Upload<'_, W> {
         if file_bytes > UNRESERVED_BYTES_MAX && self.budget != Some(Budget::Files) {
             // Switch budgets: while waiting, keep only as much of the text share as is in use, and release it
             // afterwards.
-            self.holder
-                .iter()
-                .for_each(|shares| shares.shrink(Budget::Text, text_bytes));
+            if let Some(holder) = &self.holder {
+                holder.shrink(Budget::Text, text_bytes);
+            }
             // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
             // the files' budget.
             self.wait_for(Budget::Files, length, Some(Budget::Text)).await?;
-            self.holder.iter().for_each(|shares| shares.shrink(Budget::Text, 0));
+            if let Some(holder) = &self.holder {
+                holder.shrink(Budget::Text, 0);
+            }
         } else if text_bytes > UNRESERVED_BYTES_MAX && self.budget.is_none() {
             self.wait_for(Budget::Text, length.min(reader.text_bytes_max()), None)
                 .await?;
@@ -189,7 +191,7 @@ impl<W: World> Upload<'_, W> {
     /// Releases the shares, logs and counts the refusal, and builds the response.
     async fn refuse(mut self, refusal: Refusal) -> Response {
         self.holder = None;
-        let memory = self.world.memory().map_or_else(Memory::default, Memory::clone);
+        let memory = self.world.memory().cloned().unwrap_or_default();
         let (code, log_code, detail) = match refusal {
             Refusal::Busy => {
                 memory.note_refused(self.world.clock().now());
@@ -206,8 +208,7 @@ impl<W: World> Upload<'_, W> {
         let log = self.world.log();
         log.write(Level::Warn, log_code, &[("app", Field::Id(self.app()))]);
         if let Err(error) = count_refusal(self.world.database(), code).await {
-            let fields = [("error", Field::Code(error.code()))];
-            log.write(Level::Warn, LogCode::DatabaseFailed, &fields);
+            log.warn(LogCode::DatabaseFailed, error.code());
         }
         let response = Response::problem(code, detail).with_header("retry-after", "5");
         for_caller(self.request, response)

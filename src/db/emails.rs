@@ -15,7 +15,6 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
@@ -45,32 +44,26 @@ pub async fn read_email(database: &impl Database, names: &[String], id: &str) ->
     read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
 
-/// Lists the app's mails from before the one with this id, or from the newest on. The newest is first.
-pub async fn older(
-    database: &impl Database,
-    app: &str,
-    id: Option<&str>,
-    rows_max: usize,
-) -> Result<Vec<Email>, DatabaseError> {
-    read_all(
-        database,
-        query!("emails/older", app = app, id = id, rows_max = rows_max),
-    )
-    .await
+/// Where a page of mails begins.
+pub enum Cursor<'a> {
+    /// Before the mail with this id, or at the newest mail. The newest is listed first.
+    OlderThan(Option<&'a str>),
+    /// After the mail with this id. The oldest is listed first.
+    NewerThan(&'a str),
 }
 
-/// Lists the app's mails from after the one with this id. The oldest is first.
-pub async fn newer(
+/// Lists a page of the app's mails.
+pub async fn list(
     database: &impl Database,
     app: &str,
-    id: &str,
+    cursor: Cursor<'_>,
     rows_max: usize,
 ) -> Result<Vec<Email>, DatabaseError> {
-    read_all(
-        database,
-        query!("emails/newer", app = app, id = id, rows_max = rows_max),
-    )
-    .await
+    let statement = match cursor {
+        Cursor::OlderThan(id) => query!("emails/older", app = app, id = id, rows_max = rows_max),
+        Cursor::NewerThan(id) => query!("emails/newer", app = app, id = id, rows_max = rows_max),
+    };
+    read_all(database, statement).await
 }
 
 /// Reschedules a mail to `at`, and returns false if it is no longer waiting for its scheduled time.

@@ -5,7 +5,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// Reserves the next slot (the time at which one request may be sent) of the rate limit named `bucket`, and sets the
-/// following slot `ms` later.
+/// following slot `interval_ms` later.
 ///
 /// Returns the slot's time, or `None` if that would be after `latest`.
 ///
@@ -13,7 +13,7 @@ use crate::ports::database::{Database, DatabaseError};
 pub async fn take_slot(
     database: &impl Database,
     bucket: &str,
-    ms: i64,
+    interval_ms: i64,
     now: Millis,
     latest: Millis,
 ) -> Result<Option<Millis>, DatabaseError> {
@@ -21,7 +21,7 @@ pub async fn take_slot(
     let slot = transaction.fetch::<i64>(query!(
         "emails/take_slot",
         bucket = bucket,
-        ms = ms,
+        ms = interval_ms,
         now = now,
         latest = latest
     ));

@@ -13,7 +13,6 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const ENDED_MAX: i64 = 1_000;
 
 /// The result of unsubscribing.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unsubscribed {
     /// How many waiting mails were stopped.
     pub ended: usize,
@@ -59,14 +58,13 @@ pub async fn unsubscribe(
     let found = transaction.fetch(find(subscriber));
     let results = transaction.run(database).await?;
     let ended = results.all(&ended)?;
-    let found = results.count(&found)? > 0;
-    Ok(found.then(|| Unsubscribed {
+    if results.count(&found)? == 0 {
+        return Ok(None);
+    }
+    let unknown = ended.iter().filter(|row| row.status == Status::Unknown);
+    Ok(Some(Unsubscribed {
         ended: ended.len(),
-        unknown: ended
-            .into_iter()
-            .filter(|row| row.status == Status::Unknown)
-            .map(|row| row.id)
-            .collect(),
+        unknown: unknown.map(|row| row.id.clone()).collect(),
     }))
 }
 

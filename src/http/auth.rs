@@ -30,12 +30,12 @@ fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token
 }
 
 /// Authenticates an app by its service binding or else its token, and returns its name.
-pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result<&'a str, Response> {
+pub(crate) fn app<'a>(apps: &'a TokenList, request: &Request<'_>) -> Result<&'a str, Response> {
     let Some(name) = request.bound_app else {
-        return Ok(&require(producers, request)?.name);
+        return Ok(&require(apps, request)?.name);
     };
     // `bound` is the setting `BINDING_APPS`: the apps that may call without a token.
-    let listed_app = producers.bound.iter().find(|listed_app| *listed_app == name);
+    let listed_app = apps.bound.iter().find(|listed_app| *listed_app == name);
     listed_app.map(String::as_str).ok_or_else(|| {
         let detail = if is_name(name) {
             "This app may not send without a token. Add the name in its binding's props.app to BINDING_APPS in Sealpost's wrangler.toml."
@@ -97,9 +97,9 @@ pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<O
 /// Returns the request's bearer token. It is ignored on requests through a service binding, where only the binding
 /// identifies the caller.
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {
-    let (scheme, token) = request
-        .authorization
-        .filter(|_| request.bound_app.is_none())?
-        .split_once(' ')?;
+    if request.bound_app.is_some() {
+        return None;
+    }
+    let (scheme, token) = request.authorization?.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }

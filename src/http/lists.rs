@@ -6,6 +6,7 @@ use sha2::{Digest as _, Sha256};
 
 use crate::config::Config;
 use crate::db::operate::operator_log::NOTE_CHARS_MAX;
+use crate::flows::without_nulls;
 use crate::http::message::{Request, Response};
 use crate::http::responses::Paged;
 use crate::mail::codes::RefusalCode;
@@ -85,10 +86,11 @@ impl Page {
         cursor: impl Fn(&T) -> String,
         show: impl Fn(&'a T) -> S,
     ) -> Paged<S> {
-        let has_more = rows.len() > self.limit;
-        let shown: Vec<&T> = rows.iter().take(self.limit).collect();
-        let next = shown.last().filter(|_| has_more).map(|last| cursor(last));
-        let items = shown.into_iter().map(show).collect();
+        let next = match rows.split_at_checked(self.limit) {
+            Some((page, rest)) if !rest.is_empty() => page.last().map(cursor),
+            _ => None,
+        };
+        let items = rows.iter().take(self.limit).map(show).collect();
         Paged { items, next }
     }
 }
@@ -151,11 +153,8 @@ pub(crate) fn required_note(text: Option<String>) -> Result<String, Response> {
 }
 
 /// Formats an operation's filter for the operator log, without the members that were not set.
-pub(crate) fn selection(mut criteria: Value) -> String {
-    if let Value::Object(members) = &mut criteria {
-        members.retain(|_, value| !value.is_null());
-    }
-    criteria.to_string()
+pub(crate) fn selection(criteria: Value) -> String {
+    without_nulls(criteria).to_string()
 }
 
 /// Returns a short hash of a set of row ids, so that an operator's confirmation applies only to the rows that they

@@ -76,32 +76,51 @@ impl<'a> Request<'a> {
     /// # Errors
     /// The response to give: 413, 415 or 422. It repeats no value of the body.
     pub(crate) fn json_body<T: DeserializeOwned>(&self) -> Result<T, Response> {
-        if !is_json(self.content_type) {
-            return Err(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
-        }
-        let body = self.body.filter(|body| body.len() <= JSON_BODY_BYTES_MAX);
-        let Some(body) = body else {
-            return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
-        };
+        self.require_json("Send application/json.")?;
+        let body = self.body_within(JSON_BODY_BYTES_MAX, "Send at most 64 KiB.")?;
         // serde would also take a list, and fill the members by their order.
-        let parsed = body
-            .trim_ascii_start()
-            .starts_with(b"{")
-            .then(|| serde_json::from_slice(body).ok());
-        parsed.flatten().ok_or_else(|| {
-            Response::problem(
-                RefusalCode::OperationInvalid,
-                "Send the members that this endpoint names, each with its type, and no others.",
-            )
-        })
+        if body.trim_ascii_start().starts_with(b"{")
+            && let Ok(parsed) = serde_json::from_slice(body)
+        {
+            return Ok(parsed);
+        }
+        Err(Response::problem(
+            RefusalCode::OperationInvalid,
+            "Send the members that this endpoint names, each with its type, and no others.",
+        ))
+    }
+
+    /// Refuses the request with `advice` unless its content type is JSON.
+    pub(crate) fn require_json(&self, advice: &'static str) -> Result<(), Response> {
+        if !is_json(self.content_type) {
+            return Err(Response::problem(RefusalCode::JsonExpected, advice));
+        }
+        Ok(())
+    }
+
+    /// Returns the body, or a refusal with `advice` if it exceeded the endpoint's size limit.
+    pub(crate) fn require_body(&self, advice: &'static str) -> Result<&'a [u8], Response> {
+        self.body_within(usize::MAX, advice)
+    }
+
+    /// Like [`Self::require_body`], with a lower limit.
+    pub(crate) fn body_within(&self, bytes_max: usize, advice: &'static str) -> Result<&'a [u8], Response> {
+        match self.body {
+            Some(body) if body.len() <= bytes_max => Ok(body),
+            _ => Err(Response::problem(RefusalCode::BodyTooLarge, advice)),
+        }
     }
 }
 
-/// Whether a content type is JSON, whatever its parameters.
 pub(crate) fn is_json(content_type: Option<&str>) -> bool {
+    has_media_type(content_type, "application/json")
+}
+
+/// Whether a `Content-Type` header names this media type, whatever its parameters.
+pub(crate) fn has_media_type(content_type: Option<&str>, media_type: &str) -> bool {
     content_type
         .and_then(|text| text.split(';').next())
-        .is_some_and(|media| media.trim().eq_ignore_ascii_case("application/json"))
+        .is_some_and(|media| media.trim().eq_ignore_ascii_case(media_type))
 }
 
 /// The response, and the work to do after it is sent.
@@ -156,18 +175,18 @@ impl Response {
         }
     }
 
-    /// A static HTML page for a recipient. It runs and loads nothing, is not cached, and sends no referrer, because its
+    /// An HTML page for a recipient. It runs and loads nothing, is not cached, and sends no referrer, because its
     /// URL contains an access token.
-    pub(crate) fn page(status: u16, page: &'static str) -> Self {
+    pub(crate) fn page(status: u16, page: String) -> Self {
         Self::json(status, Value::Null).with_page(page)
     }
 
     /// Replaces the body with an HTML page, and adds the security headers.
-    pub(crate) fn with_page(mut self, page: impl Into<String>) -> Self {
+    pub(crate) fn with_page(mut self, page: String) -> Self {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
         self.content_type = "text/html; charset=utf-8";
-        self.content = Some(RawBody::Text(page.into()).into());
+        self.content = Some(RawBody::Text(page).into());
         self
     }
 
@@ -255,10 +274,14 @@ impl Response {
             .unwrap_or_default()
     }
 
-    /// The same response, after which the mails that are due go to the queue.
-    pub(crate) fn then_sweep(mut self) -> Self {
-        self.sweeps = true;
-        self
+    /// The same response, after which these new mails go to the queue.
+    pub(crate) fn then_publish(self, to_publish: Vec<Reservation>) -> Self {
+        Self { to_publish, ..self }
+    }
+
+    /// The same response, which no cache may store.
+    pub(crate) fn uncached(self) -> Self {
+        self.with_header("cache-control", "no-store")
     }
 
     /// Whether to start delivering events to the app after this response. A successful POST may have written events,

@@ -29,10 +29,10 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
     let path = errors.first().map_or("", |error| &error.path);
     let first_error_is = |expected: FieldCode| errors.first().is_some_and(|error| error.code == expected);
     // Strip a batch's prefix: `emails[2].from` becomes `from`.
-    let field = path
-        .split_once("].")
-        .filter(|_| path.starts_with("emails["))
-        .map_or(path, |(_, field)| field);
+    let field = match path.split_once("].") {
+        Some((_, field)) if path.starts_with("emails[") => field,
+        _ => path,
+    };
     let mut message = if errors.is_empty() {
         problem.detail.to_string()
     } else {
@@ -76,9 +76,8 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
         code: code.as_str()
     });
     // The PHP SDK reads `code` as the HTTP status, and throws a `TypeError` if it is not a number.
-    if let Some(members) = body
-        .as_object_mut()
-        .filter(|_| agent(request).starts_with("resend-php"))
+    if agent(request).starts_with("resend-php")
+        && let Some(members) = body.as_object_mut()
     {
         members.remove("code");
     }

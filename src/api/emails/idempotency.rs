@@ -10,12 +10,18 @@
 
 use std::sync::Arc;
 
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
 use super::send::EmailId;
 use crate::config::{Config, Owners};
 use crate::db::intake::known::{KeyedEmail, keyed_emails};
+use crate::mail::id::{Random, request_id};
 use crate::mail::intent::Intent;
+use crate::mail::message::attachment::{Bytes, Upload};
+use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::Identity;
-use crate::mail::proof::keys::{emails_fingerprint, recipient_hash};
+use crate::mail::proof::keys::emails_fingerprint;
 use crate::pipeline::intake::Hashes;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
@@ -23,112 +29,152 @@ use crate::ports::{Clock as _, World};
 /// A request's idempotency key, and the hashes that identify its body.
 pub(super) struct KeyedRequest {
     /// The caller's key, or a random one.
-    pub(super) key: String,
-    /// The hash of the whole request; empty if the key is random.
+    key: String,
+    /// The hash of the whole request. It is empty if the key is random, because such a request is never repeated.
     pub(super) hash: String,
-    /// The hash as old releases (up to commit 1770e08) computed it, which left out files sent as plain text. It is
-    /// needed to recognise the requests that they recorded.
-    pub(super) former_hash: String,
-    /// The number of mails in the request.
-    pub(super) mails: usize,
+    /// The hash as earlier releases computed it, which is needed to recognise the requests that they recorded.
+    former_hash: String,
+    /// The length of the batch, or 1 for a single mail.
+    pub(super) mail_count: usize,
 }
 
-/// A well-formed mail of a request. The current settings may still refuse it.
-pub(super) struct IndexedMail {
-    /// The mail's position in the request.
-    pub(super) index: usize,
-    /// The mail in Sealpost's own request format.
-    pub(super) intent: Intent,
+/// A value that belongs to the mail at this position of the request.
+pub(super) struct AtPosition<T> {
+    pub(super) position: usize,
+    pub(super) value: T,
 }
 
 impl KeyedRequest {
-    /// Gives the mails that are to be recorded their keys and fingerprints.
-    pub(super) fn identify(&self, mails: &mut [IndexedMail]) {
-        let recorded_count = mails.len();
-        for (number, IndexedMail { index, intent }) in mails.iter_mut().enumerate() {
-            intent.identity = self.identity(number);
-            intent.emails_request = Some(self.fingerprint_input(*index, recorded_count));
+    pub(super) fn new(
+        key: Option<&str>,
+        document: &Value,
+        uploads: &[Upload],
+        mail_count: usize,
+        random: &impl Random,
+    ) -> Self {
+        let (key, [hash, former_hash]) = match key {
+            // The prefix keeps the callers' keys apart from the random ones.
+            Some(key) => (format!("key {key}"), hashes_of(document, uploads)),
+            None => (request_id(random), Default::default()),
+        };
+        Self {
+            key,
+            hash,
+            former_hash,
+            mail_count,
         }
     }
 
-    fn identity(&self, number: usize) -> Identity {
+    /// Gives the mails that are to be recorded their keys, and the texts from which their fingerprints are computed.
+    pub(super) fn identify(&self, mails: Vec<AtPosition<Intent>>) -> Vec<Intent> {
+        let recorded_count = mails.len();
+        let intents = mails.into_iter().enumerate().map(|(number, mail)| Intent {
+            identity: self.numbered_key(number),
+            emails_request: Some(self.hash.clone() + &self.position_suffix(mail.position, recorded_count)),
+            ..mail.value
+        });
+        intents.collect()
+    }
+
+    fn numbered_key(&self, number: usize) -> Identity {
         Identity::Caller(format!("{number} {}", self.key))
     }
 
-    /// Returns the text from which the fingerprint of the mail at `index` is computed. If only some mails are recorded,
-    /// it includes the position and the number of recorded mails.
-    fn fingerprint_input(&self, index: usize, recorded_count: usize) -> String {
-        if recorded_count == self.mails || self.hash.is_empty() {
-            return self.hash.clone();
+    /// The text that follows the hash in a mail's fingerprint. It is empty if the whole request is recorded.
+    fn position_suffix(&self, position: usize, recorded_count: usize) -> String {
+        if recorded_count == self.mail_count || self.hash.is_empty() {
+            return String::new();
         }
-        format!("{} {index} of {recorded_count}", self.hash)
+        format!(" {position} of {recorded_count}")
     }
 
-    /// Returns the position and id of each mail that an identical earlier request recorded, or nothing if there was
-    /// none.
+    /// Whether a stored mail's fingerprint was made from this request and `suffix`, by any release and with any secret.
+    fn has_fingerprint(&self, config: &Config, row: &KeyedEmail, suffix: &str) -> bool {
+        [&self.hash, &self.former_hash].iter().any(|hash| {
+            let input = format!("{hash}{suffix}");
+            config
+                .keys
+                .accepted()
+                .any(|secret| emails_fingerprint(secret, &input) == row.fingerprint)
+        })
+    }
+
+    /// Returns the mails that an identical earlier request recorded, or nothing if there was none.
     ///
-    /// `recipients` has the position and hashed recipient of each well-formed mail. The mails that the current settings
-    /// accept come first, so they are preferred if several have the same recipient.
-    pub(super) async fn recorded<W: World>(
+    /// `recipient_hashes` has an entry for each well-formed mail. If several fit a stored mail, the first is used.
+    pub(super) async fn recorded_earlier<W: World>(
         &self,
         world: &W,
         config: &Config,
-        recipients: &[(usize, String)],
-    ) -> Result<Vec<(usize, EmailId)>, DatabaseError> {
+        recipient_hashes: &[AtPosition<String>],
+    ) -> Result<Vec<AtPosition<EmailId>>, DatabaseError> {
         if self.hash.is_empty() {
             return Ok(Vec::new());
         }
-        // Keys are stored as hashes, in a namespace for each app. Compute the hashes of `0 KEY`, `1 KEY` and so on. The
-        // last two arguments are a revision, which `/emails` does not use, and a fingerprint, which the lookup does not
-        // need.
+        // Keys are stored as hashes, in a namespace for each app. The last two arguments are a revision, which
+        // `/emails` does not use, and a fingerprint, which the lookup does not need.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
-        let keys_of =
-            |number| Hashes::of_key(config, &owners, &spaces, &self.identity(number), 0, &|_| String::new()).keys;
-        let keys: Vec<_> = (0..self.mails).map(keys_of).collect();
-        let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
-        // A stored fingerprint may have been made from either hash of the request, and with an earlier secret.
-        let has_fingerprint = |row: &KeyedEmail, fingerprint_input: &str| {
-            let fingerprint_inputs = [
-                fingerprint_input,
-                &fingerprint_input.replacen(&self.hash, &self.former_hash, 1),
-            ];
-            let matches_with_secret = |secret| {
-                fingerprint_inputs
-                    .iter()
-                    .any(|input| emails_fingerprint(secret, input) == row.fingerprint)
-            };
-            config.keys.accepted().any(matches_with_secret)
+        let keys_of = |number| {
+            Hashes::of_key(config, &owners, &spaces, &self.numbered_key(number), 0, &|_| {
+                String::new()
+            })
+            .keys
         };
+        let keys: Vec<_> = (0..self.mail_count).map(keys_of).collect();
+        let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
+        Ok(self
+            .assign_positions(config, rows, recipient_hashes)
+            .unwrap_or_default())
+    }
+
+    /// Finds the position in this request of each mail that is stored under its key. Returns `None` if one fits
+    /// nowhere, which means that the key was used for a different request.
+    fn assign_positions(
+        &self,
+        config: &Config,
+        rows: Vec<KeyedEmail>,
+        recipient_hashes: &[AtPosition<String>],
+    ) -> Option<Vec<AtPosition<EmailId>>> {
+        let recorded_count = rows.len();
+        let left_out_count = self.mail_count.saturating_sub(recorded_count);
         let (mut found, mut next_position) = (Vec::new(), 0);
-        for row in &rows {
-            // The rows are in the order of the request. So this row's position follows that of the previous row, and
-            // must leave one position for each remaining row. With 5 mails and 3 rows, the first row is at 0, 1 or 2.
-            let mut positions = next_position..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
-            let position = if has_fingerprint(row, &self.hash) {
-                // This fingerprint has no position: either the whole request was recorded, or a release up to 1770e08
+        for row in rows {
+            // The rows are in the order of the request, and only mails that were left out can lie between them.
+            let mut candidates = next_position..=found.len().saturating_add(left_out_count);
+            let position = if self.has_fingerprint(config, &row, "") {
+                // This fingerprint has no position: either the whole request was recorded, or an earlier release
                 // recorded a part of it. Find the position by the recipient.
-                let same_recipient = recipients
+                recipient_hashes
                     .iter()
-                    .find(|(index, to)| positions.contains(index) && *to == row.recipient_hash);
-                Some(same_recipient.map_or(next_position, |(index, _)| *index))
+                    .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
+                    .map_or(next_position, |hash| hash.position)
             } else {
-                positions.find(|index| has_fingerprint(row, &self.fingerprint_input(*index, rows.len())))
+                candidates.find(|at| self.has_fingerprint(config, &row, &self.position_suffix(*at, recorded_count)))?
             };
-            // If no position gives the row's fingerprint, the key was used for a different request.
-            let Some(position) = position else {
-                return Ok(Vec::new());
+            let value = EmailId {
+                id: row.id,
+                cause: row.cause,
             };
-            let (id, cause) = (row.id.clone(), row.cause.clone());
-            found.push((position, EmailId { id, cause }));
+            found.push(AtPosition { position, value });
             next_position = position.saturating_add(1);
         }
-        Ok(found)
+        Some(found)
     }
 }
 
-/// Builds the argument `recipients` of [`KeyedRequest::recorded`].
-pub(super) fn recipients<'a>(config: &Config, mails: impl Iterator<Item = &'a IndexedMail>) -> Vec<(usize, String)> {
-    let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.content.recipients.first());
-    mails.map(|mail| (mail.index, hash(&mail.intent))).collect()
+/// Hashes a request and its files twice: in the current way, and as earlier releases did. A time such as `in 5 minutes`
+/// is hashed as written, so a later repetition has the same hash.
+fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
+    let mut hash = Sha256::new_with_prefix(canonical(document));
+    let mut former = hash.clone();
+    for upload in uploads {
+        let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
+        hash.update(&file);
+        // Earlier releases hashed only decoded files, and not those sent as plain text.
+        if let Upload::Read(_) = upload {
+            former.update(&file);
+        }
+    }
+    [hash, former].map(|hash| hex::encode(hash.finalize()))
 }

@@ -50,5 +50,5 @@ pub(super) async fn respond<W: World>(
         Emails::Update(id) => stored::update(world, config, request, names, &as_stored(id)).await,
         Emails::Cancel(id) => stored::cancel(world, names, &as_stored(id)).await,
     };
-    Ok(response?.with_header("cache-control", "no-store"))
+    Ok(response?.uncached())
 }

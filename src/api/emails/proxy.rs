@@ -51,10 +51,7 @@ pub(in crate::api) async fn proxy_to_resend<W: World>(
     request: &Request<'_>,
     target: Target<'_>,
 ) -> Response {
-    let response = match allowed(config, request, target) {
-        Ok((account, path)) => call(world, config, request, account, path).await,
-        Err(refusal) => refusal,
-    };
+    let (Ok(response) | Err(response)) = call(world, config, request, target).await;
     // A request that Resend may have carried out is not counted as refused.
     let refused = response.code().filter(|code| !code.may_have_written());
     let refused = refused.map(|code| Refusal {
@@ -62,7 +59,7 @@ pub(in crate::api) async fn proxy_to_resend<W: World>(
         ..Refusal::default()
     });
     count_refusals(world, config, refused.as_slice()).await;
-    response.with_header("cache-control", "no-store")
+    response.uncached()
 }
 
 /// Checks that the app may make this request. Returns the Resend account and the path to call, or the refusal.
@@ -107,18 +104,24 @@ fn allowed<'a>(
     Ok((account, api_path.path))
 }
 
-async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, account: &Access, path: &str) -> Response {
+async fn call<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    target: Target<'_>,
+) -> Result<Response, Response> {
+    let (account, path) = allowed(config, request, target)?;
     // The body is `None` if it exceeded the size limit.
     let Some(body) = request.body else {
-        return Response::problem(
+        return Err(Response::problem(
             RefusalCode::ResendClosed,
             "Sealpost passes on at most 8 MiB. Use a client with Resend's own key.",
-        );
+        ));
     };
     if !wait_for_slot(world, config).await {
         let detail =
             "Too many requests: mails and requests that are passed on share Resend's rate limit. Repeat the request.";
-        return Response::problem(RefusalCode::ResendRateLimitFull, detail).with_header("retry-after", "1");
+        return Err(Response::problem(RefusalCode::ResendRateLimitFull, detail).with_header("retry-after", "1"));
     }
     let app_headers = REQUEST_HEADERS
         .into_iter()
@@ -133,23 +136,23 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
         headers: &headers,
         body,
     };
-    let detail = "Resend did not respond. It may have carried out the request.";
-    let returned = world.proxy().pass(outgoing).await;
-    returned.map_or_else(
-        || Response::problem(RefusalCode::ResendUnreachable, detail),
-        |returned| to_app_response(returned, &account.key),
-    )
+    match world.proxy().pass(outgoing).await {
+        Some(returned) => Ok(to_app_response(returned, &account.key)),
+        None => Err(Response::problem(
+            RefusalCode::ResendUnreachable,
+            "Resend did not respond. It may have carried out the request.",
+        )),
+    }
 }
 
 /// Reserves a slot in each of the two buckets, and waits for it. Returns `false` if a wait would be too long.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     // The interval between two calls for non-urgent mail. It is 0 if there is no rate limit.
-    let (clock, interval_ms) = (
-        world.clock(),
-        config
-            .timing_of(crate::provider::resend::NAME)
-            .slot_interval_ms(Lane::Ordinary),
-    );
+    let interval_ms = config.timing_of(Resend.name()).slot_interval_ms(Lane::Ordinary);
+    if interval_ms <= 0 {
+        return true;
+    }
+    let clock = world.clock();
     // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
     // alone never causes a refusal.
     let shared_wait_max = config.timing.rate_limit_wait.saturating_add(WAIT_MAX);
@@ -162,7 +165,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
             Duration::ZERO,
         ),
     ];
-    for (bucket, interval_ms, wait_max, burst) in buckets.into_iter().filter(|_| interval_ms > 0) {
+    for (bucket, interval_ms, wait_max, burst) in buckets {
         let now = clock.now();
         match take_slot(world.database(), bucket, interval_ms, now, now.plus(wait_max)).await {
             Ok(Some(at)) if at.minus(burst) > now => clock.sleep(at.minus(burst).since(clock.now())).await,

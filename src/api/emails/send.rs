@@ -3,26 +3,25 @@
 //! first request, even if the settings have changed in between.
 
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 
 use super::Emails;
 use super::errors::sentences;
-use super::idempotency::{IndexedMail, KeyedRequest, recipients};
+use super::idempotency::{AtPosition, KeyedRequest};
 use super::translate::outline::family_of;
 use super::translate::{intent_of, with_resend_field_names};
 use crate::api::refusals::{BodyLayout, code_of, count_refused_mails};
 use crate::config::Config;
+use crate::db::publish::Reservation;
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
-use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::id::{UUID, request_id};
-use crate::mail::intent::{Checks, INTENTS_MAX, invalid, joined, read_document, refuse_too_many_files};
-use crate::mail::message::attachment::{Bytes, Upload};
-use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
-use crate::mail::proof::canonical::canonical;
+use crate::mail::codes::FieldCode;
+use crate::mail::id::UUID;
+use crate::mail::intent::{Checks, INTENTS_MAX, Intent, invalid, joined, read_document, refuse_too_many_files};
+use crate::mail::problem::{Fault, Pointer, Problem};
 use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
+use crate::mail::proof::keys::recipient_hash;
 use crate::operate::handler::Failure;
-use crate::pipeline::intake::{Accepted, AcceptedIntent, Families, IntakeError, record_parsed};
+use crate::pipeline::intake::{Accepted, Families, IntakeError, record_parsed};
 use crate::ports::{Clock as _, World};
 
 /// The size limit of a request without its files (8 MiB). It fits 100 mails with 60 kB of HTML each, after JSON
@@ -38,7 +37,8 @@ const KEY_INVALID: Fault = Fault::new(
 /// The error that a repeated batch gets for a mail that is valid now, but that the first request did not record.
 const REFUSED_BEFORE: &str = "This mail was refused when the key was first used. Send it again under a new key.";
 
-/// Records one mail, or a batch. A strict batch is recorded whole or not at all; a permissive one without its invalid mails.
+/// Records one mail, or a batch. A strict batch is recorded whole or not at all; a permissive one without its invalid
+/// mails.
 pub(super) async fn send<W: World>(
     world: &W,
     config: &Config,
@@ -50,8 +50,8 @@ pub(super) async fn send<W: World>(
     if let Ok(response) | Err(Failure::Refused(response)) = &response {
         let layout = BodyLayout {
             body_bytes_max: BODY_BYTES_MAX,
-            // The JSON pointer of the mails. It is empty, because they are the whole body.
-            list: "",
+            // The mails are the whole body.
+            mails_pointer: "",
             family_of,
         };
         count_refused_mails(world, config, request, layout, response, &left_out).await;
@@ -69,184 +69,194 @@ async fn record_request<W: World>(
     left_out_codes: &mut Vec<(usize, &'static str)>,
 ) -> Result<Response, Failure> {
     let is_batch = matches!(endpoint, Emails::SendBatch);
-    let refused = |problem: Problem| Failure::Refused(Response::refused(&problem));
-    let refusal = |fault: Fault| refused(invalid(vec![fault.at(&Pointer::default())]));
-    let too_large = || {
-        Response::problem(
-            RefusalCode::BodyTooLarge,
-            "Send at most 8 MiB, and 20 MiB of files beside that.",
-        )
+    let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
+    let (keyed_request, mails) = read_request(world, request, is_batch)?;
+    // A strict batch has a single error message, which must therefore name the mail's position.
+    let errors_name_position = is_batch && !is_permissive;
+    let mut mails = translate(world, config, request, &keyed_request, mails, errors_name_position);
+    let (recorded, to_publish) = record_or_find(world, config, &keyed_request, &mut mails, is_permissive).await?;
+
+    let mut errors = Vec::new();
+    let is_left_out = |index: &usize| recorded.iter().all(|mail| mail.position != *index);
+    for index in (0..keyed_request.mail_count).filter(is_left_out) {
+        let message = match mails.problems.iter().find(|problem| problem.position == index) {
+            Some(AtPosition { value: problem, .. }) => {
+                left_out_codes.push((index, code_of(problem.code, &problem.errors)));
+                sentences(&problem.errors)
+            }
+            None => REFUSED_BEFORE.to_owned(),
+        };
+        errors.push(RefusedEmail { index, message });
+    }
+    let data: Vec<_> = recorded.into_iter().map(|mail| mail.value).collect();
+    let response = if is_batch {
+        let errors = is_permissive.then_some(errors);
+        Response::json(200, EmailBatch { data, errors })
+    } else {
+        Response::json(200, data.first())
     };
+    Ok(response.then_publish(to_publish))
+}
+
+/// Reads the request's idempotency key, and the JSON of each of its mails.
+fn read_request<W: World>(
+    world: &W,
+    request: &Request<'_>,
+    is_batch: bool,
+) -> Result<(KeyedRequest, Vec<Value>), Failure> {
+    let refusal = |fault: Fault| invalid(vec![fault.at(&Pointer::default())]).into();
     let key = request.header("idempotency-key");
     if key.is_some_and(|key| !(1..=CALLER_KEY_BYTES_MAX).contains(&key.chars().count())) {
         return Err(refusal(KEY_INVALID));
     }
-    let document = read_document(request.body.ok_or_else(too_large)?, BODY_BYTES_MAX).map_err(refused)?;
-    // The hashes reveal an idempotency key that is reused for a different request, so they are empty without a key.
-    let [hash, former_hash] = key.map(|_| hashes_of(&document, request.uploads)).unwrap_or_default();
-    // A request without a key gets a random one. The prefix keeps the callers' keys apart from those.
-    let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
-    let mails = match (is_batch, document) {
-        (false, mail) => vec![mail],
-        (true, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mails.len()) => mails,
-        (true, _) => return Err(refusal(LIST_EXPECTED)),
+    let body = request.require_body("Send at most 8 MiB, and 20 MiB of files beside that.")?;
+    let document = read_document(body, BODY_BYTES_MAX)?;
+    let mail_count = match document.as_array() {
+        Some(mails) if is_batch => mails.len(),
+        _ => 1,
     };
-    let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
-
-    let keyed_request = KeyedRequest {
-        key,
-        hash,
-        former_hash,
-        mails: mails.len(),
-    };
-
-    let (now, families) = (world.clock().now(), Families::of(world, config));
-    let (mut accepted, mut problems, mut refused_by_settings) = (Vec::new(), Vec::new(), Vec::new());
-    for (index, mail) in mails.into_iter().enumerate() {
-        let problem = match intent_of(
-            &mail,
-            now,
-            Checks {
-                families: &families,
-                uploads: request.uploads,
-                emails_request: Some(&keyed_request.hash),
-            },
-        ) {
-            Ok(mut intent) => {
-                if config.resend_api.has_uuids {
-                    // The prefix determines the form of the mail's id. This special value requests a UUID, like
-                    // Resend's ids.
-                    UUID.clone_into(&mut intent.prefix);
-                }
-                // `refusal` is set if the mail is well-formed, but the current settings refuse it. Such a mail is kept,
-                // because an earlier request with this key may have recorded it.
-                let refusal = intent.refusal.take();
-                let list = if refusal.is_some() {
-                    &mut refused_by_settings
-                } else {
-                    &mut accepted
-                };
-                list.push(IndexedMail { index, intent });
-                refusal
-            }
-            Err(problem) => Some(problem),
-        };
-        // A strict batch has a single error message, which must therefore name the mail's position.
-        let position = (is_batch && !is_permissive).then_some(index);
-        problems.extend(problem.map(|problem| (index, with_resend_paths(problem, position))));
+    let keyed_request = KeyedRequest::new(key, &document, request.uploads, mail_count, world.random());
+    match (is_batch, document) {
+        (false, mail) => Ok((keyed_request, vec![mail])),
+        (true, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mail_count) => Ok((keyed_request, mails)),
+        (true, _) => Err(refusal(LIST_EXPECTED)),
     }
-    // Each well-formed mail's position and hashed recipient, by which the mails of an earlier request are matched.
-    let recipients = recipients(config, accepted.iter().chain(&refused_by_settings));
-    let recorded = match problems.first() {
-        Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
-        _ => record(world, config, &keyed_request, accepted).await,
-    };
-    // `mails` pairs each recorded mail's position with its id. `to_publish` has the new mails to put into the queue.
-    let (mails, to_publish) = match recorded {
-        Ok(Accepted { mails, to_publish }) if !mails.is_empty() => {
-            // `recipients` begins with the accepted mails, in the order in which they were recorded.
-            let positions = recipients.iter().map(|(index, _)| *index);
-            let response = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
-            (positions.zip(mails.into_iter().map(response)).collect(), to_publish)
-        }
-        // No mail of this permissive batch is acceptable now, but an earlier request may have recorded some.
-        Ok(_) => (keyed_request.recorded(world, config, &recipients).await?, Vec::new()),
-        // The same request may have been accepted under earlier settings. In that case its ids are returned instead of
-        // the refusal.
-        Err(IntakeError::Request(problem)) => match keyed_request.recorded(world, config, &recipients).await? {
-            mails if mails.len() == keyed_request.mails || (is_permissive && !mails.is_empty()) => (mails, Vec::new()),
-            _ => return Err(refused(problem)),
-        },
-        Err(IntakeError::Database(error)) => return Err(Failure::Database(error)),
-    };
-    let is_left_out = |index: &usize| mails.iter().all(|(mail_index, _)| mail_index != index);
-    problems.retain(|(index, _)| is_left_out(index));
-    left_out_codes.extend(
-        problems
-            .iter()
-            .map(|(index, problem)| (*index, code_of(problem.code, &problem.errors))),
-    );
-    let left_out = (0..keyed_request.mails).filter(is_left_out);
-    let errors = left_out.map(|index| refused_email(index, &problems)).collect();
-    let ids: Vec<_> = mails.into_iter().map(|(_, id)| id).collect();
-    let response = if is_batch {
-        Response::json(
-            200,
-            EmailBatch {
-                data: ids,
-                errors: is_permissive.then_some(errors),
-            },
-        )
-    } else {
-        Response::json(200, ids.first())
-    };
-    Ok(Response { to_publish, ..response })
 }
 
-/// Gives the mails their idempotency keys, and records all or none of them.
-async fn record<W: World>(
+/// The mails of a request, sorted by the result of their validation.
+#[derive(Default)]
+struct Translated {
+    accepted: Vec<AtPosition<Intent>>,
+    /// Well-formed mails that the current settings refuse. An earlier request with this key may have recorded them.
+    refused_by_settings: Vec<AtPosition<Intent>>,
+    /// One for each mail that is not accepted.
+    problems: Vec<AtPosition<Problem>>,
+}
+
+fn translate<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    keyed_request: &KeyedRequest,
+    mails: Vec<Value>,
+    errors_name_position: bool,
+) -> Translated {
+    let now = world.clock().now();
+    let checks = Checks {
+        families: &Families::of(world, config),
+        uploads: request.uploads,
+        emails_request: Some(&keyed_request.hash),
+    };
+    let mut translated = Translated::default();
+    for (position, mail) in mails.into_iter().enumerate() {
+        let problem = match intent_of(&mail, now, checks) {
+            Ok(mut intent) => {
+                if config.resend_api.has_uuids {
+                    // This special prefix gives the mail a UUID as its id, like Resend's.
+                    UUID.clone_into(&mut intent.prefix);
+                }
+                let Some(refusal) = intent.refusal.take() else {
+                    translated.accepted.push(AtPosition {
+                        position,
+                        value: intent,
+                    });
+                    continue;
+                };
+                translated.refused_by_settings.push(AtPosition {
+                    position,
+                    value: intent,
+                });
+                refusal
+            }
+            Err(problem) => problem,
+        };
+        let value = with_resend_paths(problem, errors_name_position.then_some(position));
+        translated.problems.push(AtPosition { position, value });
+    }
+    translated
+}
+
+/// Takes the accepted mails out of `mails` and records them. Returns their ids, and the new mails to put into the
+/// queue.
+///
+/// If nothing can be recorded, the same request may still have been accepted under earlier settings. Its ids are then
+/// returned instead of a refusal.
+async fn record_or_find<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,
-    mut mails: Vec<IndexedMail>,
-) -> Result<Accepted, IntakeError> {
-    if mails.is_empty() {
+    mails: &mut Translated,
+    is_permissive: bool,
+) -> Result<(Vec<AtPosition<EmailId>>, Vec<Reservation>), IntakeError> {
+    let well_formed = mails.accepted.iter().chain(&mails.refused_by_settings);
+    let recipient_hashes = Vec::from_iter(well_formed.map(|mail| AtPosition {
+        position: mail.position,
+        value: recipient_hash(&config.recipient_secret, mail.value.content.recipients.first()),
+    }));
+    let result = match mails.problems.first() {
+        Some(problem) if !is_permissive => Err(problem.value.clone().into()),
+        _ => {
+            record(
+                world,
+                config,
+                keyed_request.identify(core::mem::take(&mut mails.accepted)),
+            )
+            .await
+        }
+    };
+    let refusal = match result {
+        Ok(accepted) if accepted.mails.is_empty() => None,
+        Ok(accepted) => {
+            // `recipient_hashes` begins with the accepted mails, in the order in which they were recorded.
+            let ids = recipient_hashes
+                .iter()
+                .zip(accepted.mails)
+                .map(|(hash, mail)| AtPosition {
+                    position: hash.position,
+                    value: EmailId {
+                        id: mail.id,
+                        cause: mail.cause,
+                    },
+                });
+            return Ok((ids.collect(), accepted.to_publish));
+        }
+        Err(IntakeError::Request(problem)) => Some(problem),
+        Err(error) => return Err(error),
+    };
+    let earlier = keyed_request.recorded_earlier(world, config, &recipient_hashes).await?;
+    let was_accepted = earlier.len() == keyed_request.mail_count || (is_permissive && !earlier.is_empty());
+    match refusal {
+        Some(problem) if !was_accepted => Err(problem.into()),
+        _ => Ok((earlier, Vec::new())),
+    }
+}
+
+/// Records all or none of the intents.
+async fn record<W: World>(world: &W, config: &Config, mut intents: Vec<Intent>) -> Result<Accepted, IntakeError> {
+    if intents.is_empty() {
         return Ok(Accepted::default());
     }
-    keyed_request.identify(&mut mails);
-    let mut intents: Vec<_> = mails.into_iter().map(|mail| mail.intent).collect();
     // This sets `refusal` on mails with attachments if the files together are too large to store.
     refuse_too_many_files(&mut intents, &Families::of(world, config));
     match joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())) {
-        Some(problem) => Err(IntakeError::Request(problem)),
+        Some(problem) => Err(problem.into()),
         // The empty list means that these mails replace no earlier ones.
         None => record_parsed(world, config, &intents, &[]).await,
     }
 }
 
-fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
-    let found = problems.iter().find(|(mail_index, _)| *mail_index == index);
-    RefusedEmail {
-        index,
-        message: found.map_or_else(|| REFUSED_BEFORE.to_owned(), |(_, problem)| sentences(&problem.errors)),
-    }
-}
-
-/// Hashes a request and its files twice: in the current way, and as earlier releases did. A time such as `in 5 minutes`
-/// is hashed as written, so a later repetition has the same hash.
-fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
-    let mut hash = Sha256::new_with_prefix(canonical(document));
-    let mut former = hash.clone();
-    for upload in uploads {
-        let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
-        hash.update(&file);
-        // Earlier releases hashed only decoded files, and not those sent as plain text.
-        if let Upload::Read(_) = upload {
-            former.update(&file);
-        }
-    }
-    [hash, former].map(|hash| hex::encode(hash.finalize()))
-}
-
 /// Rewrites a problem's paths with Resend's field names, and prefixes them with the mail's position in a batch, if
 /// given.
-fn with_resend_paths(problem: Problem, position: Option<usize>) -> Problem {
-    let with_position = |error: FieldError| match position {
-        Some(position) => FieldError {
-            path: format!("emails[{position}].{}", error.path)
+fn with_resend_paths(mut problem: Problem, position: Option<usize>) -> Problem {
+    problem.errors = problem.errors.into_iter().map(with_resend_field_names).collect();
+    if let Some(position) = position {
+        for error in &mut problem.errors {
+            error.path = format!("emails[{position}].{}", error.path)
                 .trim_end_matches('.')
-                .to_owned(),
-            ..error
-        },
-        None => error,
-    };
-    let errors = problem
-        .errors
-        .into_iter()
-        .map(with_resend_field_names)
-        .map(with_position)
-        .collect();
-    Problem { errors, ..problem }
+                .to_owned();
+        }
+    }
+    problem
 }
 
 responses! {

@@ -9,7 +9,7 @@
 use super::errors::agent;
 use super::translate::new_time_of;
 use crate::config::Config;
-use crate::db::emails::{self, Email};
+use crate::db::emails::{self, Cursor, Email};
 use crate::db::intake::limit::Limit;
 use crate::db::intake::origin::{Origin, origin};
 use crate::http::message::{Request, Response};
@@ -46,10 +46,10 @@ pub(super) async fn get<W: World>(
     names: &[String],
     id: &str,
 ) -> Result<Response, Failure> {
-    let email = emails::read_email(world.database(), names, id).await?;
-    let resend_email = email
-        .as_ref()
-        .and_then(|email| to_resend_email(email, config, request, world.clock().now()));
+    let email = emails::read_email(world.database(), names, id)
+        .await?
+        .ok_or_else(not_found)?;
+    let resend_email = to_resend_email(&email, config, request, world.clock().now());
     Ok(Response::json(200, resend_email.ok_or_else(not_found)?))
 }
 
@@ -66,19 +66,19 @@ pub(super) async fn list<W: World>(
             "Send a limit from 1 to 100, and at most one of after and before.",
         )
     };
-    let limit = request
-        .parameter("limit")
-        .map_or(Some(LIMIT_DEFAULT), |limit| limit.parse().ok());
-    let limit = limit
-        .filter(|limit| (1..=LIMIT_MAX).contains(limit))
-        .ok_or_else(invalid_query)?;
+    let limit = match request.parameter("limit").map(|limit| limit.parse()) {
+        None => LIMIT_DEFAULT,
+        Some(Ok(limit @ 1..=LIMIT_MAX)) => limit,
+        Some(_) => return Err(invalid_query().into()),
+    };
     let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| as_stored(&id)));
-    // One extra row shows whether there is another page.
-    let mut rows = match (&after, &before) {
-        (after, None) => emails::older(world.database(), app, after.as_deref(), limit.saturating_add(1)).await?,
-        (None, Some(before)) => emails::newer(world.database(), app, before, limit.saturating_add(1)).await?,
+    let cursor = match (&after, &before) {
+        (after, None) => Cursor::OlderThan(after.as_deref()),
+        (None, Some(before)) => Cursor::NewerThan(before),
         (Some(_), Some(_)) => return Err(invalid_query().into()),
     };
+    // One extra row shows whether there is another page.
+    let mut rows = emails::list(world.database(), app, cursor, limit.saturating_add(1)).await?;
     let has_more = rows.len() > limit;
     rows.truncate(limit);
     if before.is_some() {
@@ -108,7 +108,7 @@ pub(super) async fn update<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let now = world.clock().now();
-    let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
+    let at = new_time_of(&request.json_body()?, now)?;
     require_own_mail(world, names, id).await?;
     // The mail's expiry time, and the period in which its recipient's mails are limited, both move with it. They depend
     // on its family (kind of mail), so they are computed for all families, and the SQL picks the right one.
@@ -118,24 +118,22 @@ pub(super) async fn update<W: World>(
         .filter_map(|family| Some((family.name, Limit::of(family, at.max(now))?)))
         .gather();
     let rescheduled = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
-    if rescheduled
-        .as_ref()
-        .is_err_and(|error| error.refused_by() == Some(emails::WITHIN_RECIPIENT_LIMIT))
-    {
-        return Ok(Response::problem(
-            RefusalCode::RecipientLimit,
-            "The recipient has too many mails around that time (max_per_recipient). This one keeps its time.",
-        ));
-    }
-    if !rescheduled? {
-        return Ok(Response::problem(
+    Ok(match rescheduled {
+        Ok(true) => Response {
+            // If the mail is due now, a sweep queues it right after the response, instead of at the next scheduled run.
+            sweeps: at <= now,
+            ..Response::json(200, ChangedEmail { object: "email", id })
+        },
+        Ok(false) => Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",
-        ));
-    }
-    let response = Response::json(200, ChangedEmail { object: "email", id });
-    // If the mail is due now, `then_sweep` queues it right after the response, instead of at the next scheduled run.
-    Ok(if at <= now { response.then_sweep() } else { response })
+        ),
+        Err(error) if error.refused_by() == Some(emails::WITHIN_RECIPIENT_LIMIT) => Response::problem(
+            RefusalCode::RecipientLimit,
+            "The recipient has too many mails around that time (max_per_recipient). This one keeps its time.",
+        ),
+        Err(error) => return Err(error.into()),
+    })
 }
 
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
@@ -169,16 +167,14 @@ fn to_resend_email<'a>(
     now: Millis,
 ) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
-    // Resend's response has no member for custom headers, so they are dropped below.
     let Wording { subject, html, text } = view.wording();
-    let (
-        ShownHead {
-            from,
-            reply_to,
-            headers: _,
-        },
-        [to, cc, bcc],
-    ) = (view.head(), view.mailboxes());
+    // Resend's response has no member for custom headers.
+    let ShownHead {
+        from,
+        reply_to,
+        headers: _,
+    } = view.head();
+    let [to, cc, bcc] = view.mailboxes();
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,

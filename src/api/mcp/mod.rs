@@ -10,11 +10,15 @@
 
 mod revision;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
-use revision::{MODERN, McpHeaders, Refusal, WITH_HANDSHAKE, is_modern, refusal};
+use revision::{
+    INVALID_PARAMS, INVALID_REQUEST, METHOD_NOT_FOUND, PARSE_ERROR, Refusal, SUPPORTED, WITH_HANDSHAKE, is_modern,
+    refusal,
+};
 
 use crate::config::Config;
+use crate::flows::without_nulls;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
@@ -23,8 +27,6 @@ use crate::operate::confirm::{CONFIRM, Step, step};
 use crate::operate::run::{run_call, to_response};
 use crate::ports::World;
 
-/// The revision assumed for a client that names none.
-const DEFAULT_REVISION: &str = "2025-03-26";
 /// The longest message: an operation's body and the protocol's envelope.
 const MESSAGE_BYTES_MAX: usize = 96 * 1024;
 /// How long a client may cache the list of tools, in ms. Only a deployment changes it.
@@ -34,7 +36,7 @@ const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 
 const INSTRUCTIONS: &str = "Sealpost is a mail outbox. Begin with stats, unknown and dead_letters; explain gives the reason for one mail's state. A tool that changes something first does a dry run, and returns a token: show a person the dry run's result, and call it again with confirm only when they agree. Nothing here names a recipient.";
 
-/// Handles one JSON-RPC message. The negative numbers below are JSON-RPC's standard error codes.
+/// Handles one JSON-RPC message.
 pub(crate) async fn respond<W: World>(
     world: &W,
     config: &Config,
@@ -43,7 +45,7 @@ pub(crate) async fn respond<W: World>(
 ) -> Response {
     // This guards against DNS rebinding: a browser would send its origin, and no page has a reason to call this endpoint.
     if request.origin.is_some() {
-        return error_response(&Value::Null, refusal(403, -32600, "No page may call this endpoint."));
+        return error_response(None, refusal(403, INVALID_REQUEST, "No page may call this endpoint."));
     }
     let body = request
         .body
@@ -51,85 +53,89 @@ pub(crate) async fn respond<W: World>(
     let message = body.and_then(|body| crate::mail::json::read(body).ok());
     let Some(Value::Object(message)) = message else {
         return error_response(
-            &Value::Null,
-            refusal(400, -32700, "Send one JSON-RPC message as application/json."),
+            None,
+            refusal(400, PARSE_ERROR, "Send one JSON-RPC message as application/json."),
         );
     };
-    let id = message.get("id").cloned().unwrap_or(Value::Null);
+    let id = message.get("id");
     let method = message.get("method").and_then(Value::as_str);
     let (Some(method), Some("2.0")) = (method, message.get("jsonrpc").and_then(Value::as_str)) else {
-        return error_response(&id, refusal(400, -32600, "Send a JSON-RPC 2.0 request."));
+        return error_response(id, refusal(400, INVALID_REQUEST, "Send a JSON-RPC 2.0 request."));
     };
     // A message without an id is a notification, which gets no result.
-    if !message.contains_key("id") {
+    let Some(id) = id else {
         return Response::json(202, Value::Null).without_body();
-    }
+    };
     if !id.is_string() && !id.is_i64() && !id.is_u64() {
         return error_response(
-            &Value::Null,
-            refusal(400, -32600, "Send an id that is a string or an integer."),
+            None,
+            refusal(400, INVALID_REQUEST, "Send an id that is a string or an integer."),
         );
     }
-    let no_params = Map::new();
-    let params = message.get("params").and_then(Value::as_object).unwrap_or(&no_params);
-    let modern = match is_modern(&McpHeaders::of(request), method, params) {
-        Ok(modern) => modern,
-        Err(error) => return error_response(&id, error),
-    };
-    let done = match method {
-        "initialize" if !modern => Ok(Response::json(200, initialize_result(params))),
-        "server/discover" if modern => Ok(Response::json(200, discover_result())),
-        "ping" if !modern => Ok(Response::json(200, json!({}))),
-        "tools/list" => Ok(Response::json(200, tools(operator))),
-        "tools/call" => call(world, config, operator, params).await,
-        _ => Err(refusal(
-            if modern { 404 } else { 200 },
-            -32601,
-            "There is no such method.",
-        )),
-    };
-    match done {
+    let params = message.get("params").unwrap_or(&Value::Null);
+    match run_method(world, config, request, operator, method, params).await {
         Ok(mut response) => {
-            if let (true, Value::Object(result)) = (modern, &mut response.body) {
-                result.insert("resultType".to_owned(), "complete".into());
-                result.insert("_meta".to_owned(), json!({ SERVER_KEY: server() }));
-            }
             response.body = json!({ "jsonrpc": "2.0", "id": id, "result": response.body });
             response
         }
-        Err(error) => error_response(&id, error),
+        Err(error) => error_response(Some(id), error),
     }
 }
 
-fn error_response(id: &Value, error: Refusal) -> Response {
-    let mut members = Map::new();
-    members.insert("code".to_owned(), error.code.into());
-    members.insert("message".to_owned(), error.message.into());
-    if let Some(data) = error.data {
-        members.insert("data".to_owned(), data);
+/// Runs a JSON-RPC method, and returns a response whose body is the result.
+async fn run_method<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    operator: &Operator,
+    method: &str,
+    params: &Value,
+) -> Result<Response, Refusal> {
+    let modern = is_modern(request, method, params)?;
+    let mut response = match method {
+        "initialize" if !modern => Response::json(200, initialize_result(params)),
+        "server/discover" if modern => Response::json(200, discover_result()),
+        "ping" if !modern => Response::json(200, json!({})),
+        "tools/list" => Response::json(200, tools(operator)),
+        "tools/call" => {
+            let name = params.get("name").and_then(Value::as_str);
+            let operation = offered_operations().find(|operation| Some(operation.name) == name);
+            let operation = operation.ok_or(refusal(200, INVALID_PARAMS, "There is no such tool."))?;
+            let (Ok(response) | Err(response)) = call(world, config, operator, operation, params).await;
+            tool_result(response)
+        }
+        _ => {
+            return Err(refusal(
+                if modern { 404 } else { 200 },
+                METHOD_NOT_FOUND,
+                "There is no such method.",
+            ));
+        }
+    };
+    if modern && let Value::Object(result) = &mut response.body {
+        result.insert("resultType".to_owned(), "complete".into());
+        result.insert("_meta".to_owned(), json!({ SERVER_KEY: server() }));
     }
-    let mut body = Map::new();
-    body.insert("jsonrpc".to_owned(), "2.0".into());
-    body.insert("error".to_owned(), Value::Object(members));
-    if !id.is_null() {
-        body.insert("id".to_owned(), id.clone());
-    }
-    Response::json(error.status, body)
+    Ok(response)
+}
+
+fn error_response(id: Option<&Value>, refusal: Refusal) -> Response {
+    let error = without_nulls(json!({ "code": refusal.code, "message": refusal.message, "data": refusal.data }));
+    Response::json(
+        refusal.status,
+        without_nulls(json!({ "jsonrpc": "2.0", "error": error, "id": id })),
+    )
 }
 
 fn server() -> Value {
     json!({ "name": "sealpost", "title": "Sealpost", "version": env!("CARGO_PKG_VERSION") })
 }
 
-fn initialize_result(params: &Map<String, Value>) -> Value {
-    let wanted = params
-        .get("protocolVersion")
-        .and_then(Value::as_str)
-        .unwrap_or(DEFAULT_REVISION);
+fn initialize_result(params: &Value) -> Value {
+    let wanted = params.get("protocolVersion").and_then(Value::as_str);
     let [newest, ..] = WITH_HANDSHAKE;
-    let version = WITH_HANDSHAKE
-        .into_iter()
-        .find(|version| *version == wanted)
+    let version = wanted
+        .filter(|version| WITH_HANDSHAKE.contains(version))
         .unwrap_or(newest);
     json!({
         "protocolVersion": version,
@@ -140,10 +146,8 @@ fn initialize_result(params: &Map<String, Value>) -> Value {
 }
 
 fn discover_result() -> Value {
-    let mut versions = vec![MODERN];
-    versions.extend(WITH_HANDSHAKE);
     json!({
-        "supportedVersions": versions,
+        "supportedVersions": SUPPORTED,
         "capabilities": { "tools": {} },
         "instructions": INSTRUCTIONS,
         "ttlMs": LIST_TTL_MS,
@@ -190,15 +194,10 @@ async fn call<W: World>(
     world: &W,
     config: &Config,
     operator: &Operator,
-    params: &Map<String, Value>,
-) -> Result<Response, Refusal> {
-    let name = params.get("name").and_then(Value::as_str).unwrap_or_default();
-    let Some(operation) = offered_operations().find(|operation| operation.name == name) else {
-        return Err(refusal(200, -32602, "There is no such tool."));
-    };
-    if let Err(forbidden) = operator.require(operation.role) {
-        return Ok(tool_result(forbidden, None));
-    }
+    operation: &'static Operation,
+    params: &Value,
+) -> Result<Response, Response> {
+    operator.require(operation.role)?;
     let mut arguments = params
         .get("arguments")
         .and_then(Value::as_object)
@@ -208,55 +207,47 @@ async fn call<W: World>(
     // The confirmation step sets these two arguments itself, so a client may not send them.
     let reserved_arguments = [DRY_RUN, ORDER_ID].map(|name| arguments.remove(name));
     let invalid_arguments = || {
-        tool_result(
-            Response::problem(
-                RefusalCode::OperationInvalid,
-                "Send the arguments that the tool's schema names, and no others.",
-            ),
-            None,
+        Response::problem(
+            RefusalCode::OperationInvalid,
+            "Send the arguments that the tool's schema names, and no others.",
         )
     };
     if reserved_arguments != [None, None] {
-        return Ok(invalid_arguments());
+        return Err(invalid_arguments());
     }
     if operation.effect != Effect::Changes {
-        return Ok(match operation.call(&arguments) {
-            Ok(call) => tool_result(to_response(run_call(world, config, operator, &call).await, None), None),
-            Err(_) => invalid_arguments(),
-        });
+        let call = operation.call(&arguments).map_err(|_| invalid_arguments())?;
+        return Ok(to_response(run_call(world, config, operator, &call).await, None));
     }
     let proof = confirm_argument
         .as_ref()
         .map(|proof| proof.as_str().unwrap_or_default());
     // Without a token, this does a dry run. With one, it runs the operation, unless the token no longer fits
     // (`Changed`).
-    Ok(
-        match step(world, config, operator, operation, &arguments, proof, None).await {
-            Err(_) => invalid_arguments(),
-            Ok(Step::Refused(refusal)) => tool_result(refusal, None),
-            Ok(Step::Done(done)) => tool_result(done.response(), None),
-            Ok(Step::DryRun(dry_run, proof)) => tool_result(dry_run.response(), Some(proof)),
-            Ok(Step::Changed(_, _)) => tool_result(
-                Response::problem(
-                    RefusalCode::ConfirmationInvalid,
-                    "The token in confirm has expired, is for another operation, or the result would now differ. Call the tool without it for a new dry run.",
-                ),
-                None,
-            ),
-        },
-    )
+    let outcome = step(world, config, operator, operation, &arguments, proof, None).await;
+    match outcome.map_err(|_| invalid_arguments())? {
+        Step::Refused(refusal) => Err(refusal),
+        Step::Done(done) => Ok(done.response()),
+        Step::DryRun(dry_run, proof) => {
+            let mut response = dry_run.response();
+            if let Value::Object(members) = &mut response.body {
+                members.insert(CONFIRM.to_owned(), proof.into());
+            }
+            Ok(response)
+        }
+        Step::Changed(_, _) => Err(Response::problem(
+            RefusalCode::ConfirmationInvalid,
+            "The token in confirm has expired, is for another operation, or the result would now differ. Call the tool without it for a new dry run.",
+        )),
+    }
 }
 
 /// Wraps an operation's response as a tool's result. Work that is to run after the response, such as queueing mails, is
 /// carried over.
-fn tool_result(response: Response, proof: Option<String>) -> Response {
-    let mut body = response.body;
-    if let (Some(proof), Value::Object(members)) = (proof, &mut body) {
-        members.insert(CONFIRM.to_owned(), proof.into());
-    }
+fn tool_result(response: Response) -> Response {
     let result = json!({
-        "content": [{ "type": "text", "text": body.to_string() }],
-        "structuredContent": body,
+        "content": [{ "type": "text", "text": response.body.to_string() }],
+        "structuredContent": response.body,
         "isError": response.status >= 400,
     });
     Response {
@@ -273,8 +264,7 @@ mod tests {
     #[test]
     fn a_handshake_agrees_on_a_revision_that_both_know() {
         let agreed = |wanted: &str| {
-            let mut params = Map::new();
-            params.insert("protocolVersion".to_owned(), wanted.into());
+            let params = json!({ "protocolVersion": wanted });
             initialize_result(&params)["protocolVersion"].clone()
         };
         assert_eq!(agreed("2025-06-18"), "2025-06-18");

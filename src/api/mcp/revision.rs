@@ -3,7 +3,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::http::message::Request;
 
@@ -11,27 +11,18 @@ use crate::http::message::Request;
 pub(super) const MODERN: &str = "2026-07-28";
 /// Revisions that begin with a handshake, the newest first. Older ones need message batches or another transport.
 pub(super) const WITH_HANDSHAKE: [&str; 2] = ["2025-11-25", "2025-06-18"];
+pub(super) const SUPPORTED: [&str; 3] = [MODERN, WITH_HANDSHAKE[0], WITH_HANDSHAKE[1]];
+
+// The error codes of JSON-RPC, and the two that this protocol adds.
+pub(super) const PARSE_ERROR: i32 = -32700;
+pub(super) const INVALID_REQUEST: i32 = -32600;
+pub(super) const METHOD_NOT_FOUND: i32 = -32601;
+pub(super) const INVALID_PARAMS: i32 = -32602;
+const HEADER_MISMATCH: i32 = -32020;
+const UNSUPPORTED_REVISION: i32 = -32022;
 
 const VERSION_KEY: &str = "io.modelcontextprotocol/protocolVersion";
 const CAPABILITIES_KEY: &str = "io.modelcontextprotocol/clientCapabilities";
-
-/// The headers that repeat parts of the body, for proxies that route requests without parsing them.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct McpHeaders<'a> {
-    version: Option<&'a str>,
-    method: Option<&'a str>,
-    name: Option<&'a str>,
-}
-
-impl<'a> McpHeaders<'a> {
-    pub(super) fn of(request: &Request<'a>) -> Self {
-        Self {
-            version: request.header("mcp-protocol-version"),
-            method: request.header("mcp-method"),
-            name: request.header("mcp-name"),
-        }
-    }
-}
 
 /// A JSON-RPC error, with the HTTP status to send it under.
 pub(super) struct Refusal {
@@ -51,43 +42,46 @@ pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Re
     }
 }
 
-/// Whether the request uses the modern revision. Refuses one whose headers do not match its body.
-///
-/// The error codes are -32020 for such a mismatch, -32022 for an unsupported revision, and -32602 for invalid
-/// parameters.
-pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<String, Value>) -> Result<bool, Refusal> {
-    let meta = params.get("_meta").and_then(Value::as_object);
+/// Whether the request uses the modern revision. Refuses one whose headers do not match its body, parts of which
+/// they repeat for proxies that route requests without parsing them.
+pub(super) fn is_modern(request: &Request<'_>, method: &str, params: &Value) -> Result<bool, Refusal> {
+    let in_header = request.header("mcp-protocol-version");
+    let meta = params.get("_meta");
     let in_body = meta.and_then(|meta| meta.get(VERSION_KEY)).and_then(Value::as_str);
-    let unsupported = |version: &str| {
-        let mut supported = vec![MODERN];
-        supported.extend(WITH_HANDSHAKE);
-        Refusal {
-            data: Some(json!({ "supported": supported, "requested": version })),
-            ..refusal(400, -32022, "Unsupported protocol version")
-        }
+    let unsupported = |version: &str| Refusal {
+        data: Some(json!({ "supported": SUPPORTED, "requested": version })),
+        ..refusal(400, UNSUPPORTED_REVISION, "Unsupported protocol version")
     };
     let Some(version) = in_body else {
-        return match headers.version {
-            Some(MODERN) => Err(refusal(400, -32602, "Put the protocol version in _meta, too.")),
+        return match in_header {
+            Some(MODERN) => Err(refusal(400, INVALID_PARAMS, "Put the protocol version in _meta, too.")),
             Some(version) if !WITH_HANDSHAKE.contains(&version) => Err(unsupported(version)),
             _ => Ok(false),
         };
     };
-    if headers.version != Some(version) {
-        return Err(refusal(400, -32020, "MCP-Protocol-Version does not match _meta."));
+    if in_header != Some(version) {
+        return Err(refusal(
+            400,
+            HEADER_MISMATCH,
+            "MCP-Protocol-Version does not match _meta.",
+        ));
     }
     if version != MODERN {
         return Err(unsupported(version));
     }
     if !meta.is_some_and(|meta| meta.get(CAPABILITIES_KEY).is_some_and(Value::is_object)) {
-        return Err(refusal(400, -32602, "Put the client's capabilities in _meta."));
+        return Err(refusal(400, INVALID_PARAMS, "Put the client's capabilities in _meta."));
     }
-    if headers.method != Some(method) {
-        return Err(refusal(400, -32020, "Mcp-Method is not the method of the body."));
+    if request.header("mcp-method") != Some(method) {
+        return Err(refusal(
+            400,
+            HEADER_MISMATCH,
+            "Mcp-Method is not the method of the body.",
+        ));
     }
     let name = params.get("name").and_then(Value::as_str);
-    if method == "tools/call" && headers.name.and_then(decode_header).as_deref() != name {
-        return Err(refusal(400, -32020, "Mcp-Name is not the name of the body."));
+    if method == "tools/call" && request.header("mcp-name").and_then(decode_header).as_deref() != name {
+        return Err(refusal(400, HEADER_MISMATCH, "Mcp-Name is not the name of the body."));
     }
     Ok(true)
 }
@@ -104,13 +98,26 @@ fn decode_header(value: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn params(value: Value) -> Map<String, Value> {
-        value.as_object().expect("an object").clone()
+    #[derive(Clone, Copy, Debug, Default)]
+    struct McpHeaders<'a> {
+        version: Option<&'a str>,
+        method: Option<&'a str>,
+        name: Option<&'a str>,
     }
 
     /// Returns `Ok(true)` for the modern revision, `Ok(false)` for one with a handshake, or the error code.
     fn outcome(headers: &McpHeaders<'_>, method: &str, value: Value) -> Result<bool, i32> {
-        is_modern(headers, method, &params(value)).map_err(|refusal| refusal.code)
+        let headers = [
+            ("mcp-protocol-version", headers.version),
+            ("mcp-method", headers.method),
+            ("mcp-name", headers.name),
+        ];
+        let headers = Vec::from_iter(headers.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        let request = Request {
+            headers: &headers,
+            ..Request::default()
+        };
+        is_modern(&request, method, &value).map_err(|refusal| refusal.code)
     }
 
     #[test]

@@ -59,12 +59,13 @@ fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) ->
             let text = unfolded(&text);
             // A valid mailbox stays as it is. An invalid one is split into name and address, which then need no
             // quoting.
-            let normalised = address::parse(&text).err().and_then(|error| {
-                let (display_name, email) =
-                    parts(&text).filter(|(display_name, _)| !may_contain_mailbox(display_name, error))?;
-                Some(json!({ "name": name(unquoted(display_name)), "email": email }))
-            });
-            normalised.unwrap_or_else(|| text.into())
+            if let Err(error) = address::parse(&text)
+                && let Some((display_name, email)) = parts(&text)
+                && !may_contain_mailbox(display_name, error)
+            {
+                return json!({ "name": name(unquoted(display_name)), "email": email });
+            }
+            text.into()
         }
         Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), may_contain_mailbox),
         Value::Object(mut members) => {

@@ -59,17 +59,24 @@ pub(in crate::api::emails) fn replacement_content_id(id: &str) -> Option<String>
 
 /// Replaces `cid:` references to `id` in the HTML with `new_id`. References may be percent-encoded (RFC 2392).
 pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
-    // `rest` is the HTML after one `cid:`. Returns it with the new id if it starts with `id`, literally or encoded.
-    let replace_reference = |rest: &str| {
-        let after = rest.strip_prefix(id).filter(|after| after.starts_with(REFERENCE_ENDS));
-        let encoded = rest.find(REFERENCE_ENDS).map(|end| rest.split_at(end));
-        let after = after.or(encoded
-            .filter(|(reference, _)| percent_decoded(reference) == id)
-            .map(|(_, after)| after))?;
-        Some(format!("{new_id}{after}"))
-    };
     let mut parts = html.split("cid:");
-    let first = parts.next().map(str::to_owned);
-    let others = parts.map(|rest| replace_reference(rest).unwrap_or_else(|| rest.to_owned()));
-    Vec::from_iter(first.into_iter().chain(others)).join("cid:")
+    let mut replaced = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match strip_reference(part, id) {
+            Some(rest) => replaced.extend(["cid:", new_id, rest]),
+            None => replaced.extend(["cid:", part]),
+        }
+    }
+    replaced
+}
+
+/// If the HTML after a `cid:` names `id`, literally or encoded, returns what follows the reference.
+fn strip_reference<'a>(html: &'a str, id: &str) -> Option<&'a str> {
+    if let Some(rest) = html.strip_prefix(id)
+        && rest.starts_with(REFERENCE_ENDS)
+    {
+        return Some(rest);
+    }
+    let (reference, rest) = html.split_at(html.find(REFERENCE_ENDS)?);
+    (percent_decoded(reference) == id).then_some(rest)
 }

@@ -81,22 +81,21 @@ pub(in crate::api::emails) fn remove_reserved_headers(
         if name == "reply-to" {
             // Both `take` calls only bound the work on a huge list. Validation enforces the real limit.
             for mailbox in addresses().into_iter().take(2 * REPLY_TO_MAX) {
-                match email_of(&mailbox) {
-                    // Drop an invalid address if there is already a reply address. Otherwise validation refuses it.
-                    None if !reply_to.is_empty() => {}
-                    // Drop a duplicate.
-                    email
-                        if reply_to
-                            .iter()
-                            .take(2 * REPLY_TO_MAX)
-                            .any(|existing| email_of(existing) == email) => {}
+                let email = email_of(&mailbox);
+                let is_duplicate = reply_to
+                    .iter()
+                    .take(2 * REPLY_TO_MAX)
+                    .any(|existing| email_of(existing) == email);
+                // An invalid address is dropped if there is already a reply address. Otherwise validation refuses it.
+                if is_duplicate || (email.is_none() && !reply_to.is_empty()) {
+                    continue;
+                }
+                reply_to.push(match parsed(&mailbox) {
                     // Drop a display name that is already encoded (RFC 2047), because the recipient would see the
                     // encoded text.
-                    _ if mailbox.to_string().contains("=?") => {
-                        reply_to.push(parsed(&mailbox).map_or(mailbox, |bare| bare.email.into()))
-                    }
-                    _ => reply_to.push(mailbox),
-                }
+                    Some(address) if mailbox.to_string().contains("=?") => address.email.into(),
+                    _ => mailbox,
+                });
             }
         }
         // `exempt` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.

@@ -48,8 +48,9 @@ pub(super) fn subject(value: Value) -> Value {
 /// If a name has several values, the later ones are named `name_2`, `name_3` and so on. Returns `None` if the input is
 /// not made of name-value pairs, or if one name has too many values.
 pub(super) fn tags(value: Value) -> Option<Value> {
-    let is_one_tag = |tag: &Map<String, Value>| tag.len() == 2 && tag.contains_key("name") && tag.contains_key("value");
-    let is_one_tag = value.as_object().is_some_and(is_one_tag);
+    let is_one_tag = value
+        .as_object()
+        .is_some_and(|tag| tag.len() == 2 && tag.contains_key("name") && tag.contains_key("value"));
     let mut pairs = pairs(if is_one_tag { vec![value].into() } else { value })?;
     pairs.retain(|(_, value)| !(value.is_null() || value == ""));
     let mut tags = Map::new();
@@ -66,29 +67,27 @@ pub(super) fn tags(value: Value) -> Option<Value> {
 
 /// Reads name-value pairs from an object, from a list of `{"name": "a", "value": "b"}`, or from a list of `{"a": "b"}`,
 /// which is how Symfony sends tags.
-fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
-    let entries = match value {
-        // An object that contains only objects is treated as a list, because PHP encodes some lists that way.
-        Value::Object(members) if !members.values().all(Value::is_object) => {
-            return Some(members.into_iter().collect());
-        }
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) | Value::Object(_) => {
-            list(value)
-        }
-    };
+fn pairs(mut value: Value) -> Option<Vec<(String, Value)>> {
+    // An object that contains only objects is treated as a list, because PHP encodes some lists that way.
+    if let Value::Object(members) = &mut value
+        && !members.values().all(Value::is_object)
+    {
+        return Some(core::mem::take(members).into_iter().collect());
+    }
     let pair = |entry: Value| {
         let Value::Object(members) = entry else { return None };
-        let member = |wanted: &str| members.iter().find(|(name, _)| name.eq_ignore_ascii_case(wanted));
+        let member = |wanted: &str| {
+            members
+                .iter()
+                .find_map(|(name, value)| name.eq_ignore_ascii_case(wanted).then_some(value))
+        };
         match (member("name").or(member("key")), member("value")) {
-            (Some((_, name)), value) => Some((
-                name.as_str()?.to_owned(),
-                value.map_or(Value::Null, |(_, value)| value.clone()),
-            )),
+            (Some(name), value) => Some((name.as_str()?.to_owned(), value.cloned().unwrap_or_default())),
             (None, None) if members.len() == 1 => members.into_iter().next(),
             (None, _) => None,
         }
     };
-    entries.into_iter().map(pair).collect()
+    list(value).into_iter().map(pair).collect()
 }
 
 /// Applies `change` to a string, or to a number or boolean written as a string. Other values are returned unchanged.

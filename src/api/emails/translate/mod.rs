@@ -6,7 +6,9 @@
 //!
 //! A `Member` is an optional JSON value together with its path in the request (`place`), which errors refer to.
 //! `Member::default()` is an omitted member, and `Member::ready` holds a value that is already parsed.
+//! `take(&mut object.members(is_omitted))` fills a struct of members from a JSON object.
 
+pub(in crate::api) mod bodies;
 pub(in crate::api) mod outline;
 mod times;
 
@@ -14,6 +16,7 @@ use std::borrow::Cow;
 
 use serde_json::{Value, json};
 
+use self::bodies::{EmailAttachment, EmailRequest, EmailTemplate, EmailUpdateRequest};
 use self::times::time_of;
 use super::normalise::{self, is_empty_value};
 use crate::mail::codes::FieldCode;
@@ -21,14 +24,10 @@ use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
-use crate::mail::message::fields::{self, Member, request};
+use crate::mail::message::fields::{self, Member};
 use crate::mail::message::head::HeadRequest;
 use crate::mail::message::ready_content::{ContentRequest, without_nul};
 use crate::mail::message::recipients::RecipientsRequest;
-#[cfg(feature = "schemas")]
-use crate::mail::message::{
-    address::Address, address::Addresses, head::REPLY_TO_MAX, recipients::RECIPIENTS_MAX, tags::USER_TAGS_MAX,
-};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::IdentityRequest;
 use crate::mail::time::Millis;
@@ -38,16 +37,6 @@ const FAMILY_TAG: &str = "sealpost_family";
 /// The tag that sets the intent's `locale`.
 const LOCALE_TAG: &str = "sealpost_locale";
 
-/// The field names that differ, as (name in an intent, name at Resend). The locale is sent as one of the tags.
-const NAMES: [(&str, &str); 6] = [
-    ("locale", "tags"),
-    ("replyTo", "reply_to"),
-    ("contentType", "content_type"),
-    ("contentId", "content_id"),
-    ("notBefore", "scheduled_at"),
-    ("data", "template.variables"),
-];
-
 const NO_TOPICS: Fault = Fault::new(
     FieldCode::FieldUnknown,
     "Remove this field: topics belong to Resend's contacts. Use a family with unsubscribe = true.",
@@ -56,111 +45,23 @@ const TAGS_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send a list of ob
 const FILE_INVALID: &str = "Send the file as base64, as a Buffer, or as a list of bytes. Only a text file of up to 4 MiB may be sent as its text.";
 const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or in the tag sealpost_family. Templates that are stored at Resend are not used.";
 
-// `request!` makes every field a `Member`; the declared types are only for the OpenAPI schema. It also generates
-// `take`, which fills the struct from `members(is_omitted)`, a reader of a JSON object that skips the values for which
-// the predicate is true. `foreign` allows unknown members, and other spellings of names.
-request! {
-    foreign
-
-    /// A mail in Resend's form, with `template`, or with `subject` and one of `html` and `text`. `false`, an empty text and an
-    /// empty list count as left out. A member may be spelt otherwise, such as `replyTo`, and other members are ignored.
-    #[schemars(example = example())]
-    struct EmailRequest<'a> {
-        from: Option<Address>,
-        to: Addresses<RECIPIENTS_MAX>,
-        cc: Option<Addresses<RECIPIENTS_MAX>>,
-        bcc: Option<Addresses<RECIPIENTS_MAX>>,
-        reply_to: Option<Addresses<REPLY_TO_MAX>>,
-        subject: Option<String>,
-        html: Option<String>,
-        text: Option<String>,
-        template: Option<EmailTemplate<'static>>,
-        headers: Option<std::collections::BTreeMap<String, String>>,
-        /// The tag `sealpost_family` chooses a family, and `sealpost_locale` a language.
-        #[schemars(length(max = USER_TAGS_MAX))]
-        tags: Option<Vec<Tag>>,
-        #[schemars(length(max = ATTACHMENTS_MAX))]
-        attachments: Option<Vec<EmailAttachment<'static>>>,
-        /// An ISO 8601 time, or a delay such as `in 5 minutes`.
-        scheduled_at: Option<String>,
-        /// One-time codes and links in the mail, which no operator sees. Resend has no such member, so an SDK may drop it.
-        secret: Option<std::collections::BTreeMap<String, String>>,
-        #[schemars(skip)]
-        topic_id: Option<String>,
-    }
-
-    /// Another time for a scheduled mail.
-    #[schemars(example = json!({ "scheduled_at": "in 2 hours" }))]
-    struct EmailUpdateRequest<'a> {
-        /// An ISO 8601 time, or a delay such as `in 5 minutes`.
-        scheduled_at: String,
-    }
-
-    /// A template of the project; those that are stored at Resend are not used.
-    struct EmailTemplate<'a> {
-        /// The name of its family.
-        id: String,
-        variables: Option<serde_json::Map<String, Value>>,
-    }
-
-    /// A file, with either `content` or `path`.
-    struct EmailAttachment<'a> {
-        filename: Option<String>,
-        content: Option<crate::mail::message::attachment::Upload>,
-        path: Option<String>,
-        content_type: Option<String>,
-        content_id: Option<String>,
-        /// An older name of `content_id`.
-        inline_content_id: Option<String>,
-    }
-}
-
-#[cfg(feature = "schemas")]
-#[derive(schemars::JsonSchema)]
-#[schemars(inline)]
-#[allow(dead_code, reason = "only its schema is used")]
-struct Tag {
-    name: String,
-    value: String,
-}
-
-/// The mails of a batch.
-#[cfg(feature = "schemas")]
-#[derive(schemars::JsonSchema)]
-#[schemars(example = [example()])]
-#[allow(dead_code, reason = "only its schema is used")]
-pub(crate) struct EmailBatchRequest(
-    #[schemars(length(min = 1, max = crate::mail::intent::INTENTS_MAX))] Vec<EmailRequest<'static>>,
-);
-
-#[cfg(feature = "schemas")]
-fn example() -> Value {
-    json!({ "to": "ada@example.org", "subject": "Your order is on its way", "text": "It arrives on Monday." })
-}
-
 /// Translates and validates one mail. The intent has a placeholder as its idempotency key, which the caller must
 /// replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
-    let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
     let mail = normalised(EmailRequest::take(&mut root.members(is_empty_value)));
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.place));
     }
-    let tags = mail
-        .tags
-        .get()
-        .map(|tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID));
-    let tags = tags.transpose().map_err(|fault| refused(fault, &mail.tags.place))?;
-    let at = mail.scheduled_at.get().map(|at| time_of(at, now)).transpose();
-    let at = at.map_err(|fault| refused(fault, &mail.scheduled_at.place))?;
-    let tag = |name| tags.as_ref()?.get(name);
+    let tags = parse_optional(&mail.tags, |tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID))?;
+    let scheduled_at = parse_optional(&mail.scheduled_at, |at| time_of(at, now))?;
     let has_template = mail.template.is_sent();
     let template = EmailTemplate::take(&mut mail.template.members(is_empty_value));
     if has_template && !template.id.is_sent() {
         return Err(refused(fields::REQUIRED, &template.id.place));
     }
+
     let family = Value::from(family_name(&template, tags.as_ref()));
     // Errors are ignored here, because the validation at the end reports an invalid list.
     let files = mail
@@ -186,6 +87,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         html,
         text: mail.text,
     };
+
     let request = IntentRequest {
         // These members identify the mail, for recognising duplicates.
         fact: FactRequest {
@@ -207,7 +109,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             headers: mail.headers,
         },
         schedule: ScheduleRequest {
-            not_before: Member::ready(mail.scheduled_at.place, at),
+            not_before: Member::ready(mail.scheduled_at.place, scheduled_at),
             not_after: Member::default(),
             // Resend has no such field. It still needs a path, because a family with a sending window reports it as
             // missing.
@@ -230,10 +132,26 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             ready: mail.attachments.is_sent().then_some(files),
             ..Member::new(mail.attachments.place.clone(), mail.attachments.get())
         },
-        locale: Member::new(mail.tags.place.clone(), tag(LOCALE_TAG)),
+        locale: Member::new(
+            mail.tags.place.clone(),
+            tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG)),
+        ),
     };
     // Validate the assembled request as a single intent.
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
+}
+
+fn refused(fault: Fault, place: &Pointer) -> Problem {
+    invalid(vec![fault.at(place)])
+}
+
+/// Parses a member if it was sent.
+fn parse_optional<T>(member: &Member<'_>, parse: impl Fn(&Value) -> Result<T, Fault>) -> Result<Option<T>, Problem> {
+    member
+        .get()
+        .map(parse)
+        .transpose()
+        .map_err(|fault| refused(fault, &member.place))
 }
 
 /// Returns the family named by the template's id or by the tag, or else the default family of `/emails`.
@@ -257,33 +175,32 @@ pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> 
 
 /// Rewrites an error's path in Resend's notation, such as `attachments[0].content_type`, and adapts its advice where
 /// the APIs differ.
-pub(super) fn with_resend_field_names(error: FieldError) -> FieldError {
+pub(super) fn with_resend_field_names(mut error: FieldError) -> FieldError {
     let mut path = String::new();
     for (depth, name) in error.path.split('/').skip(1).enumerate() {
-        match NAMES
-            .iter()
-            .find(|(ours, _)| *ours == name)
-            .map_or(name, |(_, theirs)| theirs)
-        {
+        let name = match name {
             // Resend has `subject`, `html` and `text` at the top level.
-            "content" if depth == 0 => {}
-            index if index.parse::<usize>().is_ok() => path.extend(["[", index, "]"]),
-            name => path.extend([if path.is_empty() { "" } else { "." }, name]),
+            "content" if depth == 0 => continue,
+            "locale" => "tags",
+            "replyTo" => "reply_to",
+            "contentType" => "content_type",
+            "contentId" => "content_id",
+            "notBefore" => "scheduled_at",
+            "data" => "template.variables",
+            same => same,
+        };
+        if name.parse::<usize>().is_ok() {
+            path.extend(["[", name, "]"]);
+        } else {
+            path.extend([if path.is_empty() { "" } else { "." }, name]);
         }
     }
-    let details = [
-        (FieldCode::Base64Invalid, FILE_INVALID),
-        (FieldCode::FamilyUnknown, FAMILY_UNKNOWN),
-    ];
-    let detail = details
-        .into_iter()
-        .find(|(code, _)| *code == error.code)
-        .map_or(error.detail, |(_, detail)| detail.into());
-    FieldError {
-        path,
-        code: error.code,
-        detail,
+    if error.code == FieldCode::Base64Invalid {
+        error.detail = FILE_INVALID.into();
+    } else if error.code == FieldCode::FamilyUnknown {
+        error.detail = FAMILY_UNKNOWN.into();
     }
+    FieldError { path, ..error }
 }
 
 /// Normalises all members except the tags and the individual attachments, which `intent_of` handles.
