@@ -19,10 +19,10 @@ mod take;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 
-use self::phase::Phase;
+use self::phase::{DatabaseView, Phase};
 use crate::config::{Config, Role};
 use crate::db::backup::moves::Move;
-use crate::db::backup::{self, REPLACED, State, Table, load};
+use crate::db::backup::{self, Job, REPLACED, Table, load};
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::migrations::scripts;
 use crate::db::operate::operator_log::Attribution;
@@ -32,7 +32,7 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::proof::keys::{Secret, emails_fingerprint};
 use crate::operate::handler::Failure;
-use crate::ports::database::DatabaseError;
+use crate::ports::database::{Database, DatabaseError};
 use crate::ports::{Clock as _, World};
 
 /// The longest request (10 MiB): a row of 5 MB, each of whose characters is escaped.
@@ -76,29 +76,33 @@ struct Arguments {
 }
 
 /// The context of one request. `by` names the operator and the time, for the operator log.
-struct Step<'a, W> {
-    world: &'a W,
+struct Step<'a, D> {
+    database: &'a D,
     config: &'a Config,
     by: Attribution<'a>,
     arguments: Arguments,
 }
 
-impl<W: World> Step<'_, W> {
+impl<D: Database> Step<'_, D> {
     fn table(&self) -> Result<&'static Table, Failure> {
         Table::named(&self.arguments.table).ok_or_else(invalid)
     }
 
     /// Reads the database's state. Another schema version is refused, because a backup could miss its tables or
     /// columns.
-    async fn state(&self) -> Result<State, Failure> {
-        match backup::state(self.world.database()).await {
-            Ok(state) if state.version == SCHEMA_VERSION => Ok(state),
-            Ok(_) => Err(DatabaseError::SchemaMismatch.into()),
+    async fn view(&self) -> Result<DatabaseView<'_>, Failure> {
+        let state = match backup::state(self.database).await {
+            Ok(state) if state.version == SCHEMA_VERSION => state,
+            Ok(_) => return Err(DatabaseError::SchemaMismatch.into()),
             // A Durable Object that is too full for its migrations must still be backed up and moved. The backup then
             // has the older schema, which `restore` migrates.
-            Err(DatabaseError::Full) => Ok(backup::state_as_stored(self.world.database()).await?),
-            Err(error) => Err(error.into()),
-        }
+            Err(DatabaseError::Full) => backup::state_as_stored(self.database).await?,
+            Err(error) => return Err(error.into()),
+        };
+        Ok(DatabaseView {
+            state,
+            config: self.config,
+        })
     }
 
     /// Refuses a step that was meant for another version of the Worker. During a deployment, either may get the
@@ -111,20 +115,21 @@ impl<W: World> Step<'_, W> {
         Err(Failure::refused(RefusalCode::BackupReplaced, detail))
     }
 
-    fn require_unmoved(&self, state: &State) -> Result<(), Failure> {
-        match self.newer_move(state) {
-            None => Ok(()),
-            Some(_) => Err(Failure::refused(
-                RefusalCode::DatabaseMoved,
-                "The mails have moved to another database, and this is the version before that, or a rollback to it. Wait for the new version, or run sealpost deploy again with the newer database in wrangler.toml.",
-            )),
-        }
-    }
-
     /// Reads the state, and refuses the step if the mails have moved to another database.
-    async fn unmoved_state(&self) -> Result<State, Failure> {
-        let state = self.state().await?;
-        self.require_unmoved(&state).map(|()| state)
+    async fn unmoved_view(&self) -> Result<DatabaseView<'_>, Failure> {
+        let view = self.view().await?;
+        require_unmoved(&view)?;
+        Ok(view)
+    }
+}
+
+fn require_unmoved(view: &DatabaseView<'_>) -> Result<(), Failure> {
+    match view.newer_move() {
+        None => Ok(()),
+        Some(_) => Err(Failure::refused(
+            RefusalCode::DatabaseMoved,
+            "The mails have moved to another database, and this is the version before that, or a rollback to it. Wait for the new version, or run sealpost deploy again with the newer database in wrangler.toml.",
+        )),
     }
 }
 
@@ -155,7 +160,7 @@ pub(super) async fn respond<W: World>(
     }
     let by = operator.attribution(None, world.clock().now());
     let mut step = Step {
-        world,
+        database: world.database(),
         config,
         by,
         arguments,
@@ -164,30 +169,30 @@ pub(super) async fn respond<W: World>(
         step.require_deployment()?;
     }
     let result = match name {
-        "state" => describe(&step).await,
-        "mails" => take::mails(&step).await,
-        "canceled" => take::canceled(&step).await,
-        "erasures" => take::erasures(&step).await,
-        "begin" => take::begin(&step).await,
-        "page" => take::page(&step).await,
-        "changes" => take::changes(&step).await,
-        "close" => take::close(&step).await,
-        "end" => take::end(&step).await,
-        "begin-restore" => restore::begin(&step).await,
-        "clear" => restore::clear(&step).await,
-        "insert" => restore::insert(&mut step).await,
-        "finish" => restore::finish(&step).await,
-        "reopen" => restore::reopen(&step).await,
-        "retire" => moves::retire(&step).await,
-        "unretire" => moves::unretire(&step).await,
+        "state" => describe(&step, world.file_store().is_some()).await,
+        "mails" => step.mails().await,
+        "canceled" => step.canceled().await,
+        "erasures" => step.erasures().await,
+        "begin" => step.begin().await,
+        "page" => step.page().await,
+        "changes" => step.changes().await,
+        "close" => step.close().await,
+        "end" => step.end().await,
+        "begin-restore" => step.begin_restore().await,
+        "clear" => step.clear().await,
+        "insert" => step.insert().await,
+        "finish" => step.finish().await,
+        "reopen" => step.reopen().await,
+        "retire" => step.retire().await,
+        "unretire" => step.unretire().await,
         _ => Err(Response::no_such_endpoint().into()),
     };
     if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
         // `REPLACED` means that another command changed the database's state during this step. If that was a move,
         // return the more helpful error about the move.
-        step.unmoved_state().await?;
+        step.unmoved_view().await?;
     }
-    let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
+    let mut response = Response::json(200, ()).uncached();
     response.body = result.map_err(explain_guard)?;
     // If the step has opened the database, a *sweep* after the response queues the mails that became due meanwhile.
     response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
@@ -209,19 +214,15 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
                 "The Worker has no binding FILES.",
             ));
         }
-        match backup::has_file(
-            world.database(),
-            &id,
-            // HEAD and PUT need a running restore, and GET a running backup.
-            request.method != "GET",
-            &key,
-            world.clock().now(),
-        )
-        .await?
-        {
-            true => Ok(key),
-            false => Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file.")),
+        let job = if request.method == "GET" {
+            Job::Backup
+        } else {
+            Job::Restore
+        };
+        if !backup::has_file(world.database(), job, &id, &key, world.clock().now()).await? {
+            return Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file."));
         }
+        Ok(key)
     };
     Some(key.await.map_err(|failure| explain_guard(failure).respond(world)))
 }
@@ -237,35 +238,36 @@ pub fn secret_proof(secret: &Secret) -> String {
 
 /// The step `state`: reports on the database. `phase` sums up the flags, which commands of earlier releases read
 /// instead.
-async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let (state, config) = (step.state().await?, step.config);
+async fn describe(step: &Step<'_, impl Database>, has_file_store: bool) -> Result<Json, Failure> {
+    let view = step.view().await?;
+    let DatabaseView { state, config } = &view;
     let tables = Table::of_schema(state.version).map(|table| [table.name, table.key]);
     // The script at index N leads to version N.
     let migrations = (0..=state.version).zip(scripts(step.by.now)).map(|(_, script)| script);
-    let phase = step.phase(&state);
+    let phase = view.phase();
     Ok(json!({
         "phase": phase,
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
-        "isClosed": state.is_closed || step.awaited(&state).is_some(),
+        "isClosed": state.is_closed || view.awaited_backup().is_some(),
         // The id of the only backup whose restore loses nothing, or `any_…` if the database was lost.
-        "expects": step.expected_backup(&state),
+        "expects": view.expected_backup(),
         // The id of the backup that must be restored to finish a move.
-        "awaits": step.awaited_by_move(&state),
+        "awaits": view.awaited_by_move(),
         "isInUse": state.holds_data && !state.is_closed,
         // Whether a restore has begun and not finished.
-        "isLoading": state.loading.is_some(),
+        "isLoading": view.is_restoring(),
         "mayReopen": phase == Phase::Closed,
         // Set if another database has replaced this one.
-        "move": step.newer_move(&state),
+        "move": view.newer_move(),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),
-        "lastBackupAt": backup::read::last_saved_at(step.world.database()).await?,
+        "lastBackupAt": backup::read::last_saved_at(step.database).await?,
         // Unlike in some earlier releases, a restore keeps the addresses that are blocked at present.
         "keepsSuppressions": true,
         // A hash of the secrets that sign the apps' webhooks.
         "appWebhookSha256": config.app_webhook_sha256,
-        "hasFileStore": step.world.file_store().is_some(),
+        "hasFileStore": has_file_store,
         "keySecrets": Vec::from_iter(config.keys.accepted().map(secret_proof)),
         "recipientSecret": secret_proof(&config.recipient_secret),
         "tables": Vec::from_iter(tables),

@@ -5,60 +5,62 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{Step, invalid};
+use super::{Step, invalid, require_unmoved};
 use crate::db::backup::moves;
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
-use crate::ports::World;
+use crate::ports::database::Database;
 
-/// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its mails,
-/// or, if none is given, the database must be empty.
-pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let arguments = &step.arguments;
-    // During a deployment, the request may reach another version of the Worker than the one it was meant for.
-    step.require_deployment()?;
-    let new_move = arguments
-        .r#move
-        .as_ref()
-        .filter(|new_move| new_move.epoch > step.config.database_epoch);
-    let (new_move, state) = (new_move.ok_or_else(invalid)?, step.state().await?);
-    if step.newer_move(&state) == Some(new_move) {
-        // This move is already recorded, so the request is a repetition.
-        return Ok(json!({}));
-    }
-    let needs_empty = !arguments.force && arguments.backup.is_empty();
-    if !arguments.force {
-        step.require_unmoved(&state)?;
-        let loses_nothing = match needs_empty {
-            true => step.is_empty(&state),
-            // Only one backup is known to have all the mails: the one that this database is waiting to load, or else
-            // the one that closed it (`backup --close`).
-            false => step.expected_backup(&state) == Some(&arguments.backup),
+impl<D: Database> Step<'_, D> {
+    /// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its
+    /// mails, or, if none is given, the database must be empty.
+    pub(super) async fn retire(&self) -> Result<Json, Failure> {
+        let arguments = &self.arguments;
+        // During a deployment, the request may reach another version of the Worker than the one it was meant for.
+        self.require_deployment()?;
+        let new_move = match &arguments.r#move {
+            Some(new_move) if new_move.epoch > self.config.database_epoch => new_move,
+            _ => return Err(invalid()),
         };
-        if !loses_nothing {
-            let detail =
-                "The database has or awaits mails that this move would leave behind. Run sealpost deploy again.";
-            return Err(Failure::refused(RefusalCode::DatabaseInUse, detail));
+        let view = self.view().await?;
+        if view.newer_move() == Some(new_move) {
+            // This move is already recorded, so the request is a repetition.
+            return Ok(json!({}));
         }
+        let needs_empty = !arguments.force && arguments.backup.is_empty();
+        if !arguments.force {
+            require_unmoved(&view)?;
+            let loses_nothing = match needs_empty {
+                true => view.is_empty(),
+                // Only one backup is known to have all the mails: the one that this database is waiting to load, or
+                // else the one that closed it (`backup --close`).
+                false => view.expected_backup() == Some(&arguments.backup),
+            };
+            if !loses_nothing {
+                let detail =
+                    "The database has or awaits mails that this move would leave behind. Run sealpost deploy again.";
+                return Err(Failure::refused(RefusalCode::DatabaseInUse, detail));
+            }
+        }
+        moves::retire(
+            self.database,
+            &view.state,
+            new_move,
+            needs_empty,
+            // `deploy --leave-mails` gives a version a marker, and that version may reopen only a database that stored
+            // the marker while it was open. Pass the marker if it has yet to be stored.
+            view.unstored_marker(),
+            &self.by,
+        )
+        .await?;
+        Ok(json!({}))
     }
-    moves::retire(
-        step.world.database(),
-        &state,
-        new_move,
-        needs_empty,
-        // `deploy --leave-mails` gives a version a marker, and that version may reopen only a database that stored the
-        // marker while it was open. Pass the marker if it has yet to be stored.
-        step.left_behind(&state),
-        &step.by,
-    )
-    .await?;
-    Ok(json!({}))
-}
 
-/// Removes the record of a move whose upload has failed. The database stays closed.
-pub(super) async fn unretire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    // Only a move to a later version can be undone; an earlier one has already taken effect.
-    let epoch = step.arguments.epoch.filter(|epoch| *epoch > step.config.database_epoch);
-    moves::unretire(step.world.database(), &step.state().await?, epoch.ok_or_else(invalid)?).await?;
-    Ok(json!({}))
+    /// Removes the record of a move whose upload has failed. The database stays closed.
+    pub(super) async fn unretire(&self) -> Result<Json, Failure> {
+        // Only a move to a later version can be undone; an earlier one has already taken effect.
+        let epoch = self.arguments.epoch.filter(|epoch| *epoch > self.config.database_epoch);
+        moves::unretire(self.database, &self.view().await?.state, epoch.ok_or_else(invalid)?).await?;
+        Ok(json!({}))
+    }
 }

@@ -9,22 +9,10 @@
 //! | `backup --close` | `Closed` | |
 //! | `deploy` | `Moved` | `AwaitsMove` |
 //! | `restore` | `Moved` | `Restoring`, then `InUse` |
-//!
-//! The phase follows from the stored [`State`] and from two variables that `deploy` sets on each version:
-//! `DATABASE_EPOCH` grows with every change of database, and `AWAITED_BACKUP` names the backup to restore first.
-//!
-//! The state has these fields:
-//!
-//! - `closed_by` is the id of the backup that closed the database.
-//! - `loading` is the id of the backup that is being restored.
-//! - `restored` lists backup ids and values of `AWAITED_BACKUP` after which the database has been open again.
-//! - `moves` lists the moves away from this database since it was last open.
-//!
-//! An open database changes, so a backup in `restored` is outdated, and is not awaited any more.
 
 use serde::Serialize;
 
-use super::Step;
+use crate::config::Config;
 use crate::db::backup::State;
 use crate::db::backup::moves::{Move, NO_BACKUP};
 
@@ -53,71 +41,105 @@ pub(super) enum Phase {
     Moved,
 }
 
-impl<W> Step<'_, W> {
-    pub(super) fn phase(&self, state: &State) -> Phase {
-        let awaited = self.awaited(state);
-        let newest_backup = awaited.or(self.closing_backup(state));
-        // If the newest backup is the one that closed this very database, the database already has all its data.
-        let is_up_to_date = newest_backup.is_some() && newest_backup == state.closed_by.as_ref();
-        match (state.is_closed, awaited) {
-            _ if self.newer_move(state).is_some() => Phase::Moved,
-            _ if state.loading.is_some() => Phase::Restoring,
-            (false, None) if state.holds_data => Phase::InUse,
-            (false, None) => Phase::Empty,
-            (false, Some(_)) if state.holds_data => Phase::Conflict,
-            (true, _) if is_up_to_date || self.is_empty(state) => Phase::Closed,
-            _ if self.awaited_by_move(state).is_some() => Phase::AwaitsMove,
-            _ => Phase::NeedsBackup,
+/// The database's stored state, together with two variables that `deploy` sets on each version of the Worker:
+/// `DATABASE_EPOCH` grows with every change of database, and `AWAITED_BACKUP` names the backup to restore first.
+pub(super) struct DatabaseView<'a> {
+    pub(super) state: State,
+    pub(super) config: &'a Config,
+}
+
+impl DatabaseView<'_> {
+    pub(super) fn phase(&self) -> Phase {
+        let State {
+            is_closed, holds_data, ..
+        } = self.state;
+        if self.newer_move().is_some() {
+            Phase::Moved
+        } else if self.is_restoring() {
+            Phase::Restoring
+        } else if !is_closed && self.awaited_backup().is_none() {
+            if holds_data { Phase::InUse } else { Phase::Empty }
+        } else if !is_closed && holds_data {
+            Phase::Conflict
+        } else if is_closed && (self.has_newest_data() || self.is_empty()) {
+            Phase::Closed
+        } else if self.awaited_by_move().is_some() {
+            Phase::AwaitsMove
+        } else {
+            Phase::NeedsBackup
         }
     }
 
+    pub(super) fn is_restoring(&self) -> bool {
+        self.state.loading.is_some()
+    }
+
+    /// Whether the database has no data, and no restore is running or awaited.
+    pub(super) fn is_empty(&self) -> bool {
+        !self.state.holds_data && !self.is_restoring() && self.awaited_backup().is_none()
+    }
+
+    /// Whether the newest backup is the one that closed this very database, which therefore has all its data.
+    fn has_newest_data(&self) -> bool {
+        let newest_backup = self.awaited_backup().or(self.closing_backup());
+        newest_backup.is_some() && newest_backup == self.state.closed_by.as_ref()
+    }
+
+    /// Whether the database has been open since this backup or marker, which is then outdated.
+    pub(super) fn was_open_since(&self, id: &String) -> bool {
+        self.state.restored.contains(id)
+    }
+
     /// The backup that must still be restored before this version accepts mail.
-    pub(super) fn awaited(&self, state: &State) -> Option<&String> {
-        let awaited = self.config.awaited_backup.as_ref();
-        awaited.filter(|id| !state.restored.contains(id))
+    pub(super) fn awaited_backup(&self) -> Option<&String> {
+        self.config
+            .awaited_backup
+            .as_ref()
+            .filter(|id| !self.was_open_since(id))
     }
 
     /// The awaited backup, if it must be one particular file.
-    pub(super) fn awaited_by_move(&self, state: &State) -> Option<&String> {
-        self.awaited(state).filter(|id| !id.starts_with(ANY_BACKUP))
+    pub(super) fn awaited_by_move(&self) -> Option<&String> {
+        self.awaited_backup().filter(|id| !id.starts_with(ANY_BACKUP))
     }
 
     /// The only backup whose restore loses nothing. After a lost database this is an `any_…` id, which matches no
     /// backup.
-    pub(super) fn expected_backup<'a>(&'a self, state: &'a State) -> Option<&'a String> {
+    pub(super) fn expected_backup(&self) -> Option<&String> {
         // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
-        let closing = self.closing_backup(state).filter(|id| *id != NO_BACKUP);
-        self.awaited(state).or(closing)
+        self.awaited_backup()
+            .or(self.closing_backup().filter(|id| *id != NO_BACKUP))
     }
 
     /// The backup that closed the database, unless it is outdated because another database has been in use since.
-    fn closing_backup<'a>(&self, state: &'a State) -> Option<&'a String> {
+    fn closing_backup(&self) -> Option<&String> {
         // This version is at least as new as a move away from here, so the Worker has left this database and come back.
-        let has_returned = state
+        let has_returned = self
+            .state
             .moves
             .iter()
-            .any(|past_move| past_move.epoch <= self.config.database_epoch);
-        let is_current = !has_returned && self.left_behind(state).is_none();
-        state.closed_by.as_ref().filter(|_| is_current)
+            .any(|away| away.epoch <= self.config.database_epoch);
+        if has_returned || self.unstored_marker().is_some() {
+            return None;
+        }
+        self.state.closed_by.as_ref()
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
-    pub(super) fn newer_move<'a>(&self, state: &'a State) -> Option<&'a Move> {
-        let last = state.moves.iter().max_by_key(|past_move| past_move.epoch);
-        last.filter(|past_move| past_move.epoch > self.config.database_epoch)
+    pub(super) fn newer_move(&self) -> Option<&Move> {
+        let latest = self.state.moves.iter().max_by_key(|away| away.epoch);
+        latest.filter(|away| away.epoch > self.config.database_epoch)
     }
 
-    /// Whether the database has no data, and no restore is running or awaited.
-    pub(super) fn is_empty(&self, state: &State) -> bool {
-        !state.holds_data && state.loading.is_none() && self.awaited(state).is_none()
-    }
-
-    /// The marker (`none_…`) that `deploy --leave-mails` puts into `AWAITED_BACKUP` when it changes the database
-    /// without moving the mails. `None` once this database has added it to `restored`.
+    /// This version's marker, if the database has not stored it yet.
     ///
-    /// A database that was closed before that deployment must not reopen: another may have sent its mails meanwhile.
-    pub(super) fn left_behind(&self, state: &State) -> Option<&String> {
-        let marker = self.config.left_behind.as_ref();
-        marker.filter(|marker| !state.restored.contains(marker))
+    /// `deploy --leave-mails` changes the database without moving the mails, and puts a marker (`none_…`) into
+    /// `AWAITED_BACKUP`. An open database stores the marker before it closes. So one that is closed without it was
+    /// closed before that deployment, and must not reopen: another may have sent its mails meanwhile.
+    pub(super) fn unstored_marker(&self) -> Option<&String> {
+        self.config
+            .left_behind
+            .as_ref()
+            .filter(|marker| !self.was_open_since(marker))
     }
 }

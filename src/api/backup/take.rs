@@ -7,147 +7,140 @@
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
 
-use super::{Step, invalid};
+use super::{Step, invalid, require_unmoved};
 use crate::db::backup::read::{self, Reading};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
-use crate::ports::World;
-use crate::ports::database::Rows;
+use crate::ports::database::{Database, Rows};
 
 /// The most rows in one response.
 const ROWS_MAX: usize = 2_000;
 /// Larger than any mail's `seq`, and still exact as a number in the Durable Object's JavaScript.
 const SEQ_MAX: i64 = 1 << 52;
 
-/// Starts a backup, unless a restore is running (`loading`) or still awaited.
-pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let state = step.state().await?;
-    if state.loading.is_some() || step.awaited(&state).is_some() {
-        // If the mails have moved to another database, report that instead.
-        step.require_unmoved(&state)?;
-        let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
-        return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
+impl<D: Database> Step<'_, D> {
+    /// Starts a backup, unless a restore is running or still awaited.
+    pub(super) async fn begin(&self) -> Result<Json, Failure> {
+        let view = self.view().await?;
+        if view.is_restoring() || view.awaited_backup().is_some() {
+            // If the mails have moved to another database, report that instead.
+            require_unmoved(&view)?;
+            let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
+            return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
+        }
+        read::begin(
+            self.database,
+            &view.state,
+            &self.arguments.backup,
+            // A Worker that was deployed with `--leave-mails` has a marker, and may reopen only a database that stored
+            // this marker while it was open. So store it before this backup can close the database.
+            view.unstored_marker(),
+            &self.by,
+        )
+        .await?;
+        Ok(json!({}))
     }
-    read::begin(
-        step.world.database(),
-        &state,
-        &step.arguments.backup,
-        // A Worker that was deployed with `--leave-mails` has a marker, and may reopen only a database that stored this
-        // marker while it was open. So store it before this backup can close the database.
-        step.left_behind(&state),
-        &step.by,
-    )
-    .await?;
-    Ok(json!({}))
-}
 
-/// Returns the next rows of a table. `after` is the primary key of the last row read, with one value for each key
-/// column.
-pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let table = step.table()?;
-    let to_sql_value = |part: &Json| {
-        let text = part.as_str().map(|text| Value::Text(text.to_owned()));
-        text.or(part.as_i64().map(Value::Integer))
-    };
-    let after = Vec::from_iter(
-        step.arguments
-            .after
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(to_sql_value),
-    );
-    if !after.is_empty() && after.len() != table.key.split(',').count() {
-        return Err(invalid());
+    /// Returns the next rows of a table. `after` is the primary key of the last row read, with one value for each key
+    /// column.
+    pub(super) async fn page(&self) -> Result<Json, Failure> {
+        let table = self.table()?;
+        let to_sql_value = |part: &Json| {
+            let text = part.as_str().map(|text| Value::Text(text.to_owned()));
+            text.or(part.as_i64().map(Value::Integer))
+        };
+        let after = Vec::from_iter(
+            self.arguments
+                .after
+                .as_array()
+                .into_iter()
+                .flatten()
+                .filter_map(to_sql_value),
+        );
+        if !after.is_empty() && after.len() != table.key.split(',').count() {
+            return Err(invalid());
+        }
+        Ok(rows_to_json(
+            read::page(self.database, self.read_options(), table, after).await?,
+        ))
     }
-    Ok(rows_to_json(
-        read::page(step.world.database(), read_options(step), table, after).await?,
-    ))
-}
 
-/// Lists the mails, newest first, so that the command can count those that its backup lacks.
-pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    // The cursor `after` is the `seq` of the last mail listed. The order is descending, so the next ones have a lower
-    // `seq`.
-    let before = step.arguments.after.as_i64().unwrap_or(SEQ_MAX);
-    Ok(rows_to_json(
-        read::newest_mails(step.world.database(), before, read_options(step).rows_max).await?,
-    ))
-}
-
-/// Lists which of the given mails have been canceled.
-pub(super) async fn canceled<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    Ok(rows_to_json(
-        read::canceled(step.world.database(), &step.arguments.ids).await?,
-    ))
-}
-
-/// Lists the erasures of personal data.
-pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let after = step.arguments.after.as_i64().unwrap_or_default();
-    Ok(rows_to_json(
-        read::erasures(step.world.database(), after, read_options(step).rows_max).await?,
-    ))
-}
-
-/// Returns the next rows that have changed since the backup began.
-///
-/// In the response, `keys` has the table and primary key of each changed row, `tables` the rows themselves, and
-/// `sequences` each table's `AUTOINCREMENT` counter. `next` is the cursor for the next request.
-///
-/// `remaining` counts the changes still to be read, and `claimed` the mails that are being sent right now. If both are
-/// zero and the database is closed, nothing can change any more, and the backup is final.
-pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let after = step.arguments.after.as_i64().unwrap_or_default();
-    let changes = read::changes(
-        step.world.database(),
-        read_options(step),
-        after,
-        step.config.timing.skew,
-    )
-    .await?;
-    let progress = changes.progress;
-    let mut tables = Map::new();
-    for (name, rows) in changes.rows.into_iter().filter(|(_, rows)| !rows.rows.is_empty()) {
-        tables.insert(name.to_owned(), rows_to_json(rows));
+    /// Lists the mails, newest first, so that the command can count those that its backup lacks.
+    pub(super) async fn mails(&self) -> Result<Json, Failure> {
+        // The cursor `after` is the `seq` of the last mail listed. The order is descending, so the next ones have a
+        // lower `seq`.
+        let before = self.arguments.after.as_i64().unwrap_or(SEQ_MAX);
+        Ok(rows_to_json(
+            read::newest_mails(self.database, before, self.read_options().rows_max).await?,
+        ))
     }
-    let mut response = Map::new();
-    for (name, value) in [
-        ("schemaVersion", changes.version.into()),
-        ("next", progress.next.into()),
-        ("remaining", progress.remaining.into()),
-        ("claimed", progress.claimed.into()),
-        (
-            "isFinal",
-            (progress.has_closed && progress.remaining == 0 && progress.claimed == 0).into(),
-        ),
-        ("sequences", progress.sequences.into()),
-        ("keys", rows_to_json(changes.keys)),
-        ("tables", tables.into()),
-    ] {
-        response.insert(name.to_owned(), value);
+
+    /// Lists which of the given mails have been canceled.
+    pub(super) async fn canceled(&self) -> Result<Json, Failure> {
+        Ok(rows_to_json(read::canceled(self.database, &self.arguments.ids).await?))
     }
-    Ok(response.into())
-}
 
-pub(super) async fn close<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let state = step.unmoved_state().await?;
-    read::close(step.world.database(), &state, &step.arguments.backup, &step.by).await?;
-    Ok(json!({}))
-}
+    /// Lists the erasures of personal data.
+    pub(super) async fn erasures(&self) -> Result<Json, Failure> {
+        let after = self.arguments.after.as_i64().unwrap_or_default();
+        Ok(rows_to_json(
+            read::erasures(self.database, after, self.read_options().rows_max).await?,
+        ))
+    }
 
-/// Ends the backup. If its file was saved, that is written to the operator log.
-pub(super) async fn end<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let saved_by = step.arguments.is_saved.then_some(&step.by);
-    read::end(step.world.database(), &step.arguments.backup, saved_by).await?;
-    Ok(json!({}))
-}
+    /// Returns the next rows that have changed since the backup began.
+    ///
+    /// In the response, `keys` has the table and primary key of each changed row, `tables` the rows themselves, and
+    /// `sequences` each table's `AUTOINCREMENT` counter. `next` is the cursor for the next request.
+    ///
+    /// `remaining` counts the changes still to be read, and `claimed` the mails that are being sent right now. If both
+    /// are zero and the database is closed, nothing can change any more, and the backup is final.
+    pub(super) async fn changes(&self) -> Result<Json, Failure> {
+        let after = self.arguments.after.as_i64().unwrap_or_default();
+        let changes = read::changes(self.database, self.read_options(), after, self.config.timing.skew).await?;
+        let progress = changes.progress;
+        let mut tables = Map::new();
+        for (name, rows) in changes.rows.into_iter().filter(|(_, rows)| !rows.rows.is_empty()) {
+            tables.insert(name.to_owned(), rows_to_json(rows));
+        }
+        let mut response = Map::new();
+        for (name, value) in [
+            ("schemaVersion", changes.version.into()),
+            ("next", progress.next.into()),
+            ("remaining", progress.remaining.into()),
+            ("claimed", progress.claimed.into()),
+            (
+                "isFinal",
+                (progress.has_closed && progress.remaining == 0 && progress.claimed == 0).into(),
+            ),
+            ("sequences", progress.sequences.into()),
+            ("keys", rows_to_json(changes.keys)),
+            ("tables", tables.into()),
+        ] {
+            response.insert(name.to_owned(), value);
+        }
+        Ok(response.into())
+    }
 
-fn read_options<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
-    Reading {
-        backup: &step.arguments.backup,
-        rows_max: step.arguments.limit.clamp(1, ROWS_MAX),
-        now: step.by.now,
+    pub(super) async fn close(&self) -> Result<Json, Failure> {
+        let view = self.unmoved_view().await?;
+        read::close(self.database, &view.state, &self.arguments.backup, &self.by).await?;
+        Ok(json!({}))
+    }
+
+    /// Ends the backup. If its file was saved, that is written to the operator log.
+    pub(super) async fn end(&self) -> Result<Json, Failure> {
+        let saved_by = self.arguments.is_saved.then_some(&self.by);
+        read::end(self.database, &self.arguments.backup, saved_by).await?;
+        Ok(json!({}))
+    }
+
+    fn read_options(&self) -> Reading<'_> {
+        Reading {
+            backup: &self.arguments.backup,
+            rows_max: self.arguments.limit.clamp(1, ROWS_MAX),
+            now: self.by.now,
+        }
     }
 }
 

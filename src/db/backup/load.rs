@@ -5,7 +5,7 @@
 //! The database is closed to other writes from the first step to the last, so a restore that crashes is simply run
 //! again. Closing raises `serves_from`, the lowest Worker version that may write, above every release.
 //!
-//! `while_running(backup, true)` begins a transaction that aborts unless this backup is still being restored.
+//! `while_running` begins a transaction that aborts unless this backup is still being restored.
 //! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
 
 use core::time::Duration;
@@ -15,7 +15,7 @@ use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::read::drop_change_triggers;
-use super::{CLOSED, State, TABLES, Table, while_running, while_unchanged};
+use super::{CLOSED, Job, State, TABLES, Table, serve_from, while_running, while_unchanged};
 use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::operate::pauses::UNTIL_LIFTED;
@@ -52,7 +52,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
     let triggers: Vec<Trigger> = read_all(database, query!("backup/triggers", tables = table_names())).await?;
     let mut transaction = while_unchanged(state, Kind::Other);
     transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
-    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
+    transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
     transaction.add(query!("backup/begin_loading", backup = backup, triggers = definitions));
     drop_change_triggers(&mut transaction);
@@ -68,7 +68,7 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
     let Table { name, key, .. } = table;
     let rows_max = if table.has_long_bodies() { BODIES_MAX } else { ROWS_MAX };
     let sql = format!("DELETE FROM {name} WHERE ({key}) IN (SELECT {key} FROM {name} LIMIT {rows_max})");
-    let mut transaction = while_running(backup, true);
+    let mut transaction = while_running(Job::Restore, backup);
     let deleted = transaction.fetch(Statement::new(sql, Vec::new()));
     transaction.run(database).await?.affected(&deleted)
 }
@@ -76,7 +76,7 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
 /// Inserts rows. `columns` go into the SQL unescaped, so the caller must have validated them. Safe to repeat: an
 /// existing row stays, unless it is an older suppression (blocked recipient).
 ///
-/// `deletes` is set if the Worker deletes old mails. The index for that is then created before the rows, because one
+/// With `deletes_old_mails`, the index that deletion needs is created before the rows, because one
 /// transaction could not build it on a large table.
 pub async fn insert(
     database: &impl Database,
@@ -84,7 +84,7 @@ pub async fn insert(
     table: &Table,
     columns: &[String],
     mut rows: Vec<Vec<Json>>,
-    deletes: bool,
+    deletes_old_mails: bool,
 ) -> Result<(), DatabaseError> {
     #[derive(Serialize)]
     struct Item<'a> {
@@ -98,49 +98,67 @@ pub async fn insert(
     let bodies = Vec::from_iter(rows.iter_mut().map(|row| Some(row.get_mut(body_index?)?.take())));
     let items = rows.iter().zip(&bodies);
     let items = items.map(|(row, body)| (Item { row }, body.as_ref().and_then(Json::as_str).unwrap_or_default()));
-    let value = |at: usize| match body_index {
-        Some(body) if body == at => "coalesce(value ->> 'text', :long_text)".to_owned(),
-        _ => format!("value ->> '$.row[{at}]'"),
-    };
-    let names = columns.join(", ");
-    // A restore keeps the present suppressions, so both sides may have one for a person. If neither is lifted, a
-    // permanent one beats a temporary one. Otherwise the later change wins, which may be the backup's.
-    let on_conflict = if table.name == "suppressions" {
-        let changed_at =
-            |row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))");
-        let (backup_changed_at, stored_changed_at) = (changed_at("excluded"), changed_at(table.name));
-        format!(
-            "UPDATE SET ({names}) = (excluded.{}) WHERE iif(coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL \
-             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), excluded.until IS NULL, {backup_changed_at} > {stored_changed_at})",
-            columns.join(", excluded.")
-        )
-    } else {
-        "NOTHING".to_owned()
-    };
     // The table `letters` holds the mails' contents. Their special parameter names make a Durable Object compress them.
     let parameters: &[&str] = match body_index {
         Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
         Some(_) => &["items", "long_text"],
         None => &["items"],
     };
-    // SQLite needs `WHERE true` to parse `ON CONFLICT` after a `SELECT`.
-    let sql = format!(
-        "WITH item AS MATERIALIZED (SELECT value FROM json_each(:{})) \
-         INSERT INTO {} ({names}) SELECT {} FROM item WHERE true ON CONFLICT DO {on_conflict}",
-        parameters.first().unwrap_or(&""),
-        table.name,
-        Vec::from_iter((0..columns.len()).map(value)).join(", ")
-    );
-    let mut transaction = while_running(backup, true);
-    transaction.add_all(Vec::from_iter(create_deletion_index(table.name).filter(|_| deletes)));
+    let sql = insert_sql(table, columns, body_index, parameters.first().unwrap_or(&""));
+    let mut transaction = while_running(Job::Restore, backup);
+    if deletes_old_mails && let Some(create_index) = create_deletion_index(table.name) {
+        transaction.add(create_index);
+    }
     // The table `letterbox`, into which apps write mail requests, refuses inserts while the database is closed. So the
     // database is opened and closed again within this transaction.
-    transaction.add(query!("backup/serve_from", serves_from = OPEN));
+    transaction.add(serve_from(OPEN));
     for list in lists(items) {
         transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameters));
     }
-    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
+    transaction.add(serve_from(CLOSED));
     transaction.run(database).await.map(drop)
+}
+
+/// Builds the SQL that inserts a row for each item of the JSON list in `items_parameter`.
+fn insert_sql(table: &Table, columns: &[String], body_index: Option<usize>, items_parameter: &str) -> String {
+    let values = (0..columns.len()).map(|index| {
+        if body_index == Some(index) {
+            "coalesce(value ->> 'text', :long_text)".to_owned()
+        } else {
+            format!("value ->> '$.row[{index}]'")
+        }
+    });
+    // SQLite needs `WHERE true` to parse `ON CONFLICT` after a `SELECT`.
+    format!(
+        "WITH item AS MATERIALIZED (SELECT value FROM json_each(:{items_parameter})) \
+         INSERT INTO {} ({}) SELECT {} FROM item WHERE true ON CONFLICT DO {}",
+        table.name,
+        columns.join(", "),
+        Vec::from_iter(values).join(", "),
+        on_conflict(table, columns)
+    )
+}
+
+/// The SQL action for a row of the backup (`excluded`) whose key is already stored.
+///
+/// A restore keeps the present suppressions, so both sides may have one for a person. If neither is lifted, a permanent
+/// one (without `until`) beats a temporary one. Otherwise the later change wins, which may be the backup's.
+fn on_conflict(table: &Table, columns: &[String]) -> String {
+    if table.name != "suppressions" {
+        return "NOTHING".to_owned();
+    }
+    // `news_at` is the time of the latest provider event.
+    let [backup_changed_at, stored_changed_at] = ["excluded", table.name]
+        .map(|row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))"));
+    format!(
+        "UPDATE SET ({}) = (excluded.{}) WHERE iif(\
+           coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL \
+             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), \
+           excluded.until IS NULL, \
+           {backup_changed_at} > {stored_changed_at})",
+        columns.join(", "),
+        columns.join(", excluded.")
+    )
 }
 
 /// Checks each table's row count against the backup's, and restores the triggers and `AUTOINCREMENT` counters.
@@ -157,7 +175,7 @@ pub async fn complete(
     if state.triggers.is_empty() {
         return Ok(());
     }
-    let mut transaction = while_running(backup, true);
+    let mut transaction = while_running(Job::Restore, backup);
     for table @ Table { name, .. } in TABLES {
         // Any insert into `guards` aborts the transaction. A table that keeps its own rows through a restore may have
         // more than the backup. A missing count becomes -1, which no table can equal.
@@ -188,7 +206,7 @@ pub async fn mark_unknown(
     now: Millis,
     skew: Duration,
 ) -> Result<u64, DatabaseError> {
-    let mut transaction = while_running(backup, true);
+    let mut transaction = while_running(Job::Restore, backup);
     transaction.add(query!("backup/quarantine_letterbox", now = now));
     let mails = query!(
         "backup/doubt_mails",
@@ -208,7 +226,7 @@ pub async fn pause(
     families: &[&str],
     now: Millis,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_running(backup, true);
+    let mut transaction = while_running(Job::Restore, backup);
     // Drop the backup's automatic pause, whose cause is probably over. The restore's pauses overwrite those that
     // operators set, so first save copies, which apply again once the restore's are lifted. Finally drop the copies of
     // pauses that were not overwritten.
@@ -240,11 +258,12 @@ pub async fn open(
     database: &impl Database,
     state: &State,
     restored: &[String],
-    (backup, result): (&str, &str),
+    backup: &str,
+    result: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
-    transaction.add(query!("backup/serve_from", serves_from = OPEN));
+    transaction.add(serve_from(OPEN));
     transaction.add(query!("backup/opened", restored = json(&restored)));
     transaction.add(line(by, "restored", backup, result));
     transaction.run(database).await.map(drop)

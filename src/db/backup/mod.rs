@@ -11,6 +11,7 @@ mod tables;
 
 pub use tables::{TABLES, Table};
 
+use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
@@ -22,6 +23,15 @@ pub const CLOSED: i64 = 1_000_000;
 pub const BACKUP_SCHEMA_MIN: i64 = 21;
 /// Refuses a step of a backup or restore that another one has superseded.
 pub const REPLACED: Guard = Guard("backup_replaced");
+
+/// What is being done with a backup.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Job {
+    /// It is being taken.
+    Backup,
+    /// It is being restored.
+    Restore,
+}
 
 /// The state of the database with regard to backups, restores and moves.
 #[derive(Clone, Debug)]
@@ -75,28 +85,28 @@ async fn read_as_stored<T: FromRow>(
     let mut transaction = TransactionBuilder::read();
     transaction.set_kind(Kind::Backup);
     let rows = transaction.fetch(statement);
-    Ok(transaction.run(database).await?.all(&rows)?.into_iter().next())
+    transaction.run(database).await?.first(&rows)
 }
 
-/// Whether any mail has an attachment stored under this R2 object key. Fails unless `backup` is being taken or, with
-/// `is_restore`, restored.
+/// Whether any mail has an attachment stored under this R2 object key. Fails unless the job is still running.
 ///
 /// Safe to repeat: it writes only a timestamp, which shows that the backup is not abandoned.
 pub async fn has_file(
     database: &impl Database,
+    job: Job,
     backup: &str,
-    is_restore: bool,
     key: &str,
     now: crate::mail::time::Millis,
 ) -> Result<bool, DatabaseError> {
-    let mut transaction = while_running(backup, is_restore);
+    let mut transaction = while_running(job, backup);
     transaction.add(query!("backup/touch", now = now));
     let found = transaction.fetch(query!("backup/has_file", key = key));
     transaction.run(database).await?.one(&found)
 }
 
-/// Begins a repeatable transaction that aborts unless this backup is being taken or, with `is_restore`, restored.
-fn while_running(backup: &str, is_restore: bool) -> TransactionBuilder {
+/// Begins a repeatable transaction that aborts unless the job for this backup is still running.
+fn while_running(job: Job, backup: &str) -> TransactionBuilder {
+    let is_restore = job == Job::Restore;
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(if is_restore { Kind::Other } else { Kind::Backup });
     transaction.guard(
@@ -110,18 +120,29 @@ fn while_running(backup: &str, is_restore: bool) -> TransactionBuilder {
 fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Never);
     transaction.set_kind(kind);
-    let (closed_by, loading) = (state.closed_by.as_ref(), state.loading.as_ref());
     transaction.guard(
         REPLACED,
         query!(
             "backup/is_as_read",
-            closed_by = closed_by,
-            loading = loading,
+            closed_by = state.closed_by.as_ref(),
+            loading = state.loading.as_ref(),
             restored = json(&state.restored),
             moves = json(&state.moves)
         ),
     );
     transaction
+}
+
+/// Adds the statements that close the database, record which backup closed it, and write that to the operator log.
+fn close_database(transaction: &mut TransactionBuilder, backup: &str, by: &Attribution<'_>) {
+    transaction.add(serve_from(CLOSED));
+    transaction.add(query!("backup/closed_by", backup = backup));
+    transaction.add(line(by, "backed_up", backup, "closed"));
+}
+
+/// The statement that opens or closes the database, by setting the lowest schema version that may write to it.
+fn serve_from(version: i64) -> Statement {
+    query!("backup/serve_from", serves_from = version)
 }
 
 /// Records the marker `left_behind` as if it were the id of a restored backup, unless the database is closed.
@@ -130,7 +151,9 @@ fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
 /// databases without a backup, and names a marker instead. Nothing is ever restored under that name, so the marker is
 /// added to `restored` here, which lets the database reopen if it is closed later.
 fn record_open_since(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
-    if let Some(mark) = left_behind.filter(|_| !state.is_closed) {
+    if let Some(mark) = left_behind
+        && !state.is_closed
+    {
         let restored = Vec::from_iter(state.restored.iter().chain([mark]));
         transaction.add(query!("backup/opened", restored = json(&restored)));
     }

@@ -5,8 +5,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::load::IN_USE;
-use super::{CLOSED, State, record_open_since, while_unchanged};
-use crate::db::operate::operator_log::{Attribution, line};
+use super::{CLOSED, State, close_database, record_open_since, while_unchanged};
+use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::json_lists;
 use crate::ports::database::{Database, DatabaseError, Kind};
@@ -51,11 +51,7 @@ pub async fn retire(
     }
     record_open_since(&mut transaction, state, left_behind);
     if !state.is_closed {
-        // `serves_from` is the lowest schema version that may write. `CLOSED` is higher than that of any release, so it
-        // locks every Worker out. `line` adds an entry to the operator log.
-        transaction.add(query!("backup/serve_from", serves_from = CLOSED));
-        transaction.add(query!("backup/closed_by", backup = NO_BACKUP));
-        transaction.add(line(by, "backed_up", NO_BACKUP, "closed"));
+        close_database(&mut transaction, NO_BACKUP, by);
     }
     let moves = Vec::from_iter(state.moves.iter().chain([new_move]));
     transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));

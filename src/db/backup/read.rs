@@ -5,7 +5,7 @@
 //! If the command crashes, the triggers stay until the next backup, or until the relay (the job that runs every minute)
 //! finds the backup abandoned.
 //!
-//! `while_running(backup, false)` begins a transaction that aborts unless this backup is still being taken.
+//! `while_running` begins a transaction that aborts unless this backup is still being taken.
 //! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
 
 use core::time::Duration;
@@ -13,7 +13,8 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::{
-    CLOSED, REPLACED, State, TABLES, Table, read_as_stored, record_open_since, while_running, while_unchanged,
+    Job, REPLACED, State, TABLES, Table, close_database, read_as_stored, record_open_since, while_running,
+    while_unchanged,
 };
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
@@ -52,23 +53,20 @@ pub async fn begin(
     transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
     transaction.add(line(by, "backed_up", backup, "begun"));
     for table in Table::of_schema(state.version) {
-        transaction.add_all(Vec::from_iter(EVENTS.map(|(event, rows)| trigger(table, event, rows))));
+        for (event, row_prefixes) in EVENTS {
+            transaction.add(change_trigger(table, event, row_prefixes));
+        }
     }
     transaction.run(database).await.map(drop)
 }
 
 /// Builds the trigger that records the key and size of each changed row in `outbox_changes`.
-fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
+fn change_trigger(table: &Table, event: &str, row_prefixes: &[&str]) -> Statement {
     let name = table.name;
     // `table.bytes` is an SQL expression for the size of a row `t`. In a trigger, that row is called `NEW` or `OLD`.
-    let bytes = table.bytes.replace("t.", rows.first().unwrap_or(&""));
-    let key = |row: &&str| {
-        format!(
-            "SELECT json_array({}) AS key",
-            table.join_key_columns(&|_, column| format!("{row}{column}"))
-        )
-    };
-    let keys = Vec::from_iter(rows.iter().map(key)).join(" UNION ");
+    let bytes = table.bytes.replace("t.", row_prefixes.first().unwrap_or(&""));
+    let select_key = |prefix: &&str| format!("SELECT json_array({}) AS key", table.prefixed_key(prefix));
+    let keys = Vec::from_iter(row_prefixes.iter().map(select_key)).join(" UNION ");
     let sql = format!(
         "CREATE TRIGGER outbox_backup_{name}_{event} AFTER {event} ON {name} BEGIN \
          INSERT INTO outbox_changes (name, key, bytes) SELECT '{name}', key, coalesce({bytes}, 0) FROM ({keys}); END"
@@ -88,7 +86,6 @@ pub(super) fn drop_change_triggers(transaction: &mut TransactionBuilder) {
 }
 
 /// The parameters of one read.
-#[derive(Clone, Copy, Debug)]
 pub struct Reading<'a> {
     /// The backup's id.
     pub backup: &'a str,
@@ -105,6 +102,13 @@ pub async fn page(
     table: &Table,
     after: Vec<Value>,
 ) -> Result<Rows, DatabaseError> {
+    let mut transaction = while_running(Job::Backup, reading.backup);
+    transaction.add(query!("backup/touch", now = reading.now));
+    let rows = transaction.fetch(select_page(table, after, reading.rows_max));
+    transaction.run(database).await?.take(&rows)
+}
+
+fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
     let Table {
         name,
         key,
@@ -118,10 +122,7 @@ pub async fn page(
     } else {
         format!("({key}) > ({placeholders})")
     };
-    let from_clause = format!(
-        "FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {}",
-        reading.rows_max
-    );
+    let from_clause = format!("FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {rows_max}");
     // A size of "0" marks a table without long texts. For other tables, a running sum of the sizes cuts the page off.
     let sql = match *bytes {
         "0" => format!("SELECT * {from_clause}"),
@@ -129,13 +130,10 @@ pub async fn page(
             "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
              FROM (SELECT {key}, coalesce({bytes}, 0) AS bytes {from_clause})) AS page \
              CROSS JOIN {name} t USING ({key}) WHERE page.bytes_before < {PAGE_BYTES_MAX} ORDER BY {}",
-            table.join_key_columns(&|_, column| format!("page.{column}"))
+            table.prefixed_key("page.")
         ),
     };
-    let mut transaction = while_running(reading.backup, false);
-    transaction.add(query!("backup/touch", now = reading.now));
-    let rows = transaction.fetch(Statement::new(sql, after));
-    transaction.run(database).await?.take(&rows)
+    Statement::new(sql, after)
 }
 
 /// Lists the mails before this sequence number, newest first, so that a restore can count those that its backup lacks.
@@ -169,7 +167,6 @@ pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, Data
 }
 
 /// The command's progress through the list of changed rows.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Progress {
     /// The `after` of the next read.
@@ -185,7 +182,6 @@ pub struct Progress {
 }
 
 /// Rows that have changed.
-#[derive(Clone, Debug)]
 pub struct Changes {
     /// The schema's version, by which the command notices a migration during the backup.
     pub version: i64,
@@ -208,7 +204,7 @@ pub async fn changes(
     skew: Duration,
 ) -> Result<Changes, DatabaseError> {
     let version = super::state_as_stored(database).await?.version;
-    let mut transaction = while_running(reading.backup, false);
+    let mut transaction = while_running(Job::Backup, reading.backup);
     transaction.add(query!(
         "backup/next_changes",
         now = reading.now,
@@ -219,17 +215,8 @@ pub async fn changes(
     let progress = transaction.fetch(query!("backup/progress", expired_until = reading.now.minus(skew)));
     let keys = transaction.fetch(query!("backup/changed_keys", after = after));
     let mut handles = Vec::new();
-    for table @ Table { name, columns, .. } in Table::of_schema(version) {
-        let sql = format!(
-            "SELECT {columns} FROM (SELECT DISTINCT key FROM outbox_changes WHERE name = '{name}' \
-             AND seq > ? AND seq <= (SELECT read_until FROM outbox_backup)) AS changed CROSS JOIN {name} t ON ({}) = ({})",
-            table.join_key_columns(&|_, column| format!("t.{column}")),
-            table.join_key_columns(&|at, _| format!("changed.key ->> {at}"))
-        );
-        handles.push((
-            *name,
-            transaction.fetch(Statement::new(sql, vec![Value::Integer(after)])),
-        ));
+    for table in Table::of_schema(version) {
+        handles.push((table.name, transaction.fetch(select_changed_rows(table, after))));
     }
     let mut results = transaction.run(database).await?;
     Ok(Changes {
@@ -243,6 +230,18 @@ pub async fn changes(
     })
 }
 
+/// Selects the rows of a table whose changes lie between `after` and `read_until`, which `next_changes` has just set.
+fn select_changed_rows(table: &Table, after: i64) -> Statement {
+    let Table { name, columns, .. } = table;
+    let sql = format!(
+        "SELECT {columns} FROM (SELECT DISTINCT key FROM outbox_changes WHERE name = '{name}' \
+         AND seq > ? AND seq <= (SELECT read_until FROM outbox_backup)) AS changed CROSS JOIN {name} t ON ({}) = ({})",
+        table.prefixed_key("t."),
+        table.join_key_columns(&|at, _| format!("changed.key ->> {at}"))
+    );
+    Statement::new(sql, vec![Value::Integer(after)])
+}
+
 /// Closes the database to new work, so that the backup will have everything that happened in it.
 pub async fn close(
     database: &impl Database,
@@ -252,9 +251,7 @@ pub async fn close(
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = false));
-    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
-    transaction.add(query!("backup/closed_by", backup = backup));
-    transaction.add(line(by, "backed_up", backup, "closed"));
+    close_database(&mut transaction, backup, by);
     transaction.run(database).await.map(drop)
 }
 
@@ -264,10 +261,10 @@ pub async fn end(
     backup: &str,
     saved_by: Option<&Attribution<'_>>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_running(backup, false);
-    transaction.add_all(Vec::from_iter(
-        saved_by.map(|by| line(by, "backed_up", backup, "saved")),
-    ));
+    let mut transaction = while_running(Job::Backup, backup);
+    if let Some(by) = saved_by {
+        transaction.add(line(by, "backed_up", backup, "saved"));
+    }
     drop_change_triggers(&mut transaction);
     // NULL records that no backup is running. The guard `REPLACED` fails if this one had already ended, which is fine.
     transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));

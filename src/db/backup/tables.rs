@@ -148,6 +148,11 @@ impl Table {
         [MAIL_BYTES, REQUEST_BYTES].contains(&self.bytes)
     }
 
+    /// The columns of the key, each after `prefix`, such as `t.day, t.family`.
+    pub(super) fn prefixed_key(&self, prefix: &str) -> String {
+        self.join_key_columns(&|_, column| format!("{prefix}{column}"))
+    }
+
     /// One expression for each column of the key, separated by commas.
     pub(super) fn join_key_columns(&self, expression: &dyn Fn(usize, &str) -> String) -> String {
         let columns = self.key.split(',').enumerate();
