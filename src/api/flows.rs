@@ -15,7 +15,7 @@ use crate::flows::demo_requests::request_demo;
 use crate::flows::invitations::{Item, invite_colleagues};
 use crate::flows::pledges::pledge;
 use crate::flows::renewals::record_notices;
-use crate::flows::{Done, OwedMail};
+use crate::flows::{Done, FlowMail};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
@@ -249,7 +249,7 @@ responses! {
     struct Decided<'a> {
         id: &'a str,
         decision: &'static str,
-        mail: OwedMail,
+        mail: FlowMail,
     }
 
     /// The mail that announces a decision.

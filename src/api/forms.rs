@@ -14,7 +14,7 @@ use super::form_abuse::check_sender;
 use super::form_pages::{confirmation, for_browser};
 use crate::config::Config;
 use crate::flows::request::PageMembers;
-use crate::flows::{Done, OwedMail};
+use crate::flows::{Done, FlowMail};
 use crate::http::auth;
 use crate::http::message::{Request, Response, has_media_type, is_json};
 use crate::http::responses::responses;
@@ -268,7 +268,7 @@ responses! {
         duplicate: bool,
         /// Only for an app.
         #[serde(skip_serializing_if = "Option::is_none")]
-        mails: Option<&'a [OwedMail]>,
+        mails: Option<&'a [FlowMail]>,
     }
 }
 

@@ -11,7 +11,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds, required};
-use super::{Done, OwedMail, build_mail_results, parse_drafts, record_form, text, without_nulls};
+use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text, without_nulls};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};
 use crate::db::flows::forms::{Fact, Submission};
@@ -101,7 +101,7 @@ pub enum Outcome {
         /// The decision.
         decision: Decision,
         /// Its mail, with `duplicate` set if the same decision was made before.
-        mail: OwedMail,
+        mail: FlowMail,
         /// The mail to put into the queue after the response.
         to_publish: Vec<Reservation>,
     },
@@ -157,7 +157,7 @@ fn outcome_without_writing(current: &Application, request: &DecisionRequest) -> 
 fn repeated_decision(decision: Decision, id: String, seq: i64, status: Status) -> Outcome {
     Outcome::Decided {
         decision,
-        mail: OwedMail {
+        mail: FlowMail {
             family: FAMILY.to_owned(),
             accepted_intent: AcceptedIntent {
                 id,

@@ -41,7 +41,7 @@ use crate::ports::database::DatabaseError;
 /// A mail that a flow has recorded.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "OwedMail"))]
-pub struct OwedMail {
+pub struct FlowMail {
     /// Its family.
     pub family: String,
     /// As in the response of `/v1/intents`.
@@ -56,7 +56,7 @@ pub struct Done {
     /// Whether it was recorded before.
     pub duplicate: bool,
     /// The mails that were recorded for it.
-    pub mails: Vec<OwedMail>,
+    pub mails: Vec<FlowMail>,
     /// The mails to put into the queue after the response.
     pub to_publish: Vec<Reservation>,
 }
@@ -81,7 +81,7 @@ fn build_mail_results(
     recorded: &[RecordedIntent],
     config: &Config,
     now: Millis,
-) -> Result<(Vec<OwedMail>, Vec<Reservation>), IntakeError> {
+) -> Result<(Vec<FlowMail>, Vec<Reservation>), IntakeError> {
     // `build_response` takes all intents, the distinct ones, and a mapping from the former to the latter. Here both
     // lists are the same, so each intent maps to itself.
     let first_of: Vec<usize> = (0..new.len()).collect();
@@ -89,7 +89,7 @@ fn build_mail_results(
     let families = new.iter().map(|intent| intent.family.clone());
     let mails = families
         .zip(accepted.mails)
-        .map(|(family, accepted_intent)| OwedMail {
+        .map(|(family, accepted_intent)| FlowMail {
             family,
             accepted_intent,
         })
