@@ -24,25 +24,18 @@ const INVALID_PREFIX: &str = "re_invalid";
 /// Authenticates a request, and then counts it against the rate limit.
 ///
 /// # Errors
-/// The rate limit's result and the error response. Only a 429 has the `ratelimit-*` headers.
-pub fn admit(
-    rate: &mut Rate,
-    now: Millis,
-    call: &Call<'_>,
-    purpose: Purpose,
-) -> Result<RateDecision, (RateDecision, Reply)> {
+/// The error response. Only a 429 has the `ratelimit-*` headers.
+pub fn admit(rate: &mut Rate, now: Millis, call: &Call<'_>, purpose: Purpose) -> Result<RateDecision, Reply> {
     if call.user_agent.is_none_or(|agent| agent.trim().is_empty()) {
         // This error comes from the proxy in front of Resend, so it is plain text instead of Resend's JSON.
-        return Err((RateDecision::none(), Reply::text(403, "error code: 1010")));
+        return Err(Reply::text(403, "error code: 1010"));
     }
-    if let Err(refusal) = check_api_key(call.authorization, purpose) {
-        return Err((RateDecision::none(), refusal.reply()));
-    }
+    check_api_key(call.authorization, purpose).map_err(|refusal| refusal.reply())?;
     let decision = rate.count_request(now);
     if decision.allowed {
         Ok(decision)
     } else {
-        Err((decision, decision.add_rate_headers(decision.refusal())))
+        Err(decision.add_rate_headers(decision.refusal()))
     }
 }
 
@@ -84,7 +77,7 @@ mod tests {
         };
         match admit(&mut Rate::new(0), Millis::new(0), &call, purpose) {
             Ok(_) => (200, String::new()),
-            Err((_, reply)) => (reply.status, reply.body),
+            Err(reply) => (reply.status, reply.body),
         }
     }
 

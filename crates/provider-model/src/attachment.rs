@@ -5,6 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::json::{at, present};
 use super::model::hash;
 use super::response::{ErrorName, Refusal};
 
@@ -49,7 +50,7 @@ fn check_one(item: &Value) -> Result<Attached, Refusal> {
         let text = item.get(name).and_then(Value::as_str);
         text.filter(|text| !text.is_empty()).map(str::to_owned)
     };
-    let content = match item.get("content").filter(|content| !content.is_null()) {
+    let content = match present(item, "content") {
         Some(content) => Some(bytes_of(content).ok_or_else(no_content)?).filter(|bytes| !bytes.is_empty()),
         None => None,
     };
@@ -59,10 +60,9 @@ fn check_one(item: &Value) -> Result<Attached, Refusal> {
         return Err(no_content());
     }
     let filename = text("filename").unwrap_or_else(|| "attachment".to_owned());
-    let extension = filename
-        .rsplit_once('.')
-        .map(|(_, extension)| extension.to_ascii_lowercase());
-    if extension.is_some_and(|extension| FILE_TYPES_REFUSED.contains(&extension.as_str())) {
+    if let Some((_, extension)) = filename.to_ascii_lowercase().rsplit_once('.')
+        && FILE_TYPES_REFUSED.contains(&extension)
+    {
         let text = "This file type is not supported as an attachment.";
         return Err(Refusal::new(422, ErrorName::InvalidAttachment, text));
     }
@@ -82,7 +82,7 @@ fn bytes_of(content: &Value) -> Option<Vec<u8>> {
     if let Some(text) = content.as_str() {
         return STANDARD.decode(text).ok();
     }
-    let is_buffer = content.get("type").is_some_and(|kind| kind == "Buffer");
+    let is_buffer = at(content, "/type") == "Buffer";
     let list = if is_buffer { content.get("data")? } else { content };
     let byte = |number: &Value| u8::try_from(number.as_u64()?).ok();
     list.as_array()?.iter().map(byte).collect()

@@ -6,6 +6,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::json::{at, merge};
 use super::mail::RECIPIENTS_MAX;
 use super::response::Reply;
 
@@ -18,7 +19,7 @@ const HEADER_VALUE_BYTES_MAX: usize = 2_048;
 /// The size limit of all header lines together.
 const HEADERS_BYTES_MAX: usize = 16_384;
 /// The maximum number of headers that do not begin with `X-`.
-const HEADERS_ALLOWED_MAX: usize = 20;
+const STANDARD_HEADERS_MAX: usize = 20;
 /// The size limit of a message: its subject, its bodies, and its files in base64.
 const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
 
@@ -89,11 +90,11 @@ fn file(entry: &Value) -> Result<Value, &'static str> {
 }
 
 fn check_headers(headers: &Map<String, Value>) -> Result<(), &'static str> {
-    let (mut bytes, mut allowed) = (0, 0);
+    let (mut bytes, mut standard_headers) = (0, 0);
     for (name, value) in headers {
         let (name, value) = (name.to_ascii_lowercase(), value.as_str().unwrap_or_default());
         if HEADERS_ALLOWED.split(' ').any(|known| known == name) {
-            allowed += 1;
+            standard_headers += 1;
         } else if !name.starts_with("x-") {
             return Err("E_HEADER_NOT_ALLOWED");
         }
@@ -102,18 +103,13 @@ fn check_headers(headers: &Map<String, Value>) -> Result<(), &'static str> {
         }
         bytes += format!("{name}: {value}\r\n").len();
     }
-    if allowed > HEADERS_ALLOWED_MAX {
+    if standard_headers > STANDARD_HEADERS_MAX {
         return Err("E_HEADERS_TOO_MANY");
     }
     if bytes > HEADERS_BYTES_MAX {
         return Err("E_HEADERS_TOO_LARGE");
     }
     Ok(())
-}
-
-/// Returns the value at this JSON pointer, or null if it is missing.
-fn at<'a>(value: &'a Value, pointer: &str) -> &'a Value {
-    value.pointer(pointer).unwrap_or(&Value::Null)
 }
 
 /// Converts the binding's `{email, name}` to `"name" <email>`. A plain string is returned unchanged.
@@ -132,25 +128,21 @@ fn mailbox(value: Value) -> Value {
 pub fn result_of(reply: &Reply) -> Reply {
     let body: Value = serde_json::from_str(&reply.body).unwrap_or_default();
     if reply.status < 300 {
-        return Reply::json(200, json!({ "messageId": at(&body, "/id") }).to_string());
+        return Reply::json(200, json!({ "messageId": at(&body, "/id") }));
     }
-    let mentions = |words: &str| {
-        at(&body, "/message")
-            .as_str()
-            .is_some_and(|message| message.contains(words))
-    };
+    let message = at(&body, "/message").as_str().unwrap_or_default();
     let code = match (reply.status, at(&body, "/name").as_str().unwrap_or_default()) {
         (429, "daily_quota_exceeded" | "monthly_quota_exceeded") => "E_DAILY_LIMIT_EXCEEDED",
         (429, _) => "E_RATE_LIMIT_EXCEEDED",
-        (403, _) if mentions("only send testing emails") => "E_RECIPIENT_NOT_ALLOWED",
-        (403, _) if mentions("is not verified") => "E_SENDER_DOMAIN_NOT_CONFIGURED",
+        (403, _) if message.contains("only send testing emails") => "E_RECIPIENT_NOT_ALLOWED",
+        (403, _) if message.contains("is not verified") => "E_SENDER_DOMAIN_NOT_CONFIGURED",
         (401 | 403, _) => "E_ACCOUNT_SUSPENDED",
         (413, _) => "E_CONTENT_TOO_LARGE",
         (400 | 422 | 451, _) => "E_VALIDATION_ERROR",
         _ => "E_INTERNAL_SERVER_ERROR",
     };
     let status = if code == "E_INTERNAL_SERVER_ERROR" { 500 } else { 400 };
-    Reply::json(status, json!({ "code": code }).to_string())
+    Reply::json(status, json!({ "code": code }))
 }
 
 /// Converts a Resend event to the message that Cloudflare puts into its event queue.
@@ -160,7 +152,7 @@ pub fn result_of(reply: &Reply) -> Reply {
 pub fn to_cloudflare_event(event: &str, id: &str) -> Option<String> {
     let event: Value = serde_json::from_str(event).ok()?;
     let data = at(&event, "/data");
-    let (kind, more) = match at(&event, "/type").as_str()? {
+    let (kind, extra_payload) = match at(&event, "/type").as_str()? {
         "email.delivered" => ("delivered", json!({})),
         "email.delivery_delayed" => ("deferred", json!({})),
         "email.complained" => ("complained", json!({ "subject": null })),
@@ -176,9 +168,7 @@ pub fn to_cloudflare_event(event: &str, id: &str) -> Option<String> {
         "eventId": id, "messageId": at(data, "/email_id"), "sender": at(data, "/from"), "recipient": at(data, "/to/0"),
         "subject": at(data, "/subject"),
     });
-    if let (Value::Object(payload), Value::Object(more)) = (&mut payload, more) {
-        payload.extend(more);
-    }
+    merge(&mut payload, extra_payload);
     let event = json!({
         "type": format!("cf.email.sending.message.{kind}"),
         "payload": payload,

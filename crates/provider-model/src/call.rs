@@ -42,6 +42,17 @@ pub struct Call<'a> {
     pub is_binding: bool,
 }
 
+impl Call<'_> {
+    /// The path of the endpoint that received this send.
+    pub(super) const fn send_path(&self) -> &'static str {
+        match self.list {
+            Some(_) => "/emails/batch",
+            None if self.is_binding => "/binding",
+            None => "/emails",
+        }
+    }
+}
+
 /// Identifies a send in progress. Numbers are never reused, so a ticket from before a reset matches no send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ticket(pub(super) u64);
@@ -53,6 +64,24 @@ pub struct Outcome {
     pub reply: Reply,
     /// Whether the response arrives, stalls or is lost.
     pub wire: Wire,
+}
+
+impl Outcome {
+    /// A response that arrives completely.
+    pub(super) const fn whole(reply: Reply) -> Self {
+        Self {
+            reply,
+            wire: Wire::Whole,
+        }
+    }
+
+    /// The status that reaches the client, unless the connection is closed or the headers are withheld.
+    pub(super) const fn received_status(&self) -> Option<u16> {
+        match self.wire {
+            Wire::Whole | Wire::StallBody => Some(self.reply.status),
+            Wire::Cut | Wire::Stall | Wire::AfterRelease => None,
+        }
+    }
 }
 
 /// The result of the first step of a send.

@@ -1,6 +1,7 @@
 //! Builds the response for a request that an injected fault hits, and decides whether the client receives it.
 
-use super::fault::{Fault, FaultKind, RetryAfter};
+use super::call::Outcome;
+use super::fault::{Fault, FaultKind};
 use super::rate::rate_limit_exceeded;
 use super::response::{ErrorName, Refusal, Reply};
 
@@ -28,89 +29,91 @@ const DEFAULT_RETRY_AFTER_S: u64 = 1;
 ///
 /// `normal` is the response without the fault, which the kinds that accept the mail need. `to` and `per_second` are
 /// quoted in error messages.
-pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
-    let recipient = to.first().map_or("", String::as_str);
-    let limit = if per_second == 0 { DEFAULT_LIMIT } else { per_second };
-    let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
+pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: u32) -> Outcome {
     // The fallback is never used: callers pass a normal response for every kind that reads it.
-    let normal = || normal.clone().unwrap_or_else(|| Reply::empty(200));
-    let (reply, wire) = match fault.kind {
-        FaultKind::Slow | FaultKind::Hold => (normal(), Wire::Whole),
-        FaultKind::HoldAccepted => (normal(), Wire::AfterRelease),
-        FaultKind::AcceptThenDrop | FaultKind::RefuseConnection => (Reply::empty(200), Wire::Cut),
-        FaultKind::AcceptThenStall | FaultKind::Stall => (Reply::empty(200), Wire::Stall),
-        FaultKind::StallBodyAccepted => (normal(), Wire::StallBody),
-        FaultKind::StallAfterHeaders => (Reply::json(200, ""), Wire::StallBody),
-        FaultKind::TruncatedJson => {
-            let mut reply = normal();
-            reply.body = half(&reply.body);
-            (reply, Wire::Whole)
+    let normal = normal.unwrap_or_else(|| Reply::empty(200));
+    let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
+    let mut wire = Wire::Whole;
+    let reply = match fault.kind {
+        FaultKind::Slow | FaultKind::Hold => normal,
+        FaultKind::HoldAccepted => {
+            wire = Wire::AfterRelease;
+            normal
         }
-        FaultKind::OkWithoutId => (Reply::json(200, "{}"), Wire::Whole),
-        FaultKind::OkNullId => (Reply::json(200, r#"{"id":null}"#), Wire::Whole),
-        FaultKind::OkHtml => (Reply::html(200, "Welcome"), Wire::Whole),
-        FaultKind::NoContent => (Reply::empty(204), Wire::Whole),
-        FaultKind::InternalError => (
-            error(500, ErrorName::InternalServerError, "An unexpected error occurred."),
-            Wire::Whole,
-        ),
-        FaultKind::ServiceUnavailable => (
-            error(
-                503,
-                ErrorName::ServiceUnavailable,
-                "The service is temporarily unavailable.",
-            ),
-            Wire::Whole,
-        ),
-        FaultKind::BadGatewayHtml => (Reply::html(502, "502 Bad Gateway"), Wire::Whole),
-        FaultKind::ConflictHtml => (Reply::html(409, "409 Conflict"), Wire::Whole),
-        FaultKind::RateLimit => (rate_limit_exceeded(limit).reply(), Wire::Whole),
-        FaultKind::DailyQuota => (
-            error(
-                429,
-                ErrorName::DailyQuotaExceeded,
-                "You have reached your daily email quota.",
-            ),
-            Wire::Whole,
-        ),
-        FaultKind::MonthlyQuota => (
-            error(
-                429,
-                ErrorName::MonthlyQuotaExceeded,
-                "You have reached your monthly email quota.",
-            ),
-            Wire::Whole,
-        ),
-        FaultKind::InProgress => (concurrent().reply(), Wire::Whole),
-        FaultKind::Conflict => (payload_mismatch().reply(), Wire::Whole),
-        FaultKind::UnverifiedDomain => {
-            let text = "The domain is not verified. Please, add and verify your domain on the provider's page.";
-            (error(403, ErrorName::ValidationError, text), Wire::Whole)
+        FaultKind::AcceptThenDrop | FaultKind::RefuseConnection => {
+            wire = Wire::Cut;
+            Reply::empty(200)
         }
-        FaultKind::InvalidKey => (
-            error(401, ErrorName::ValidationError, "API key is invalid"),
-            Wire::Whole,
-        ),
-        FaultKind::InvalidKeyOld => (error(403, ErrorName::InvalidApiKey, "API key is invalid"), Wire::Whole),
-        FaultKind::TestingAddress => {
-            let text = "You can only send testing emails to your own email address. To send emails to other recipients, \
-                        please verify a domain, and change the `from` address to an email using this domain.";
-            (error(403, ErrorName::ValidationError, text), Wire::Whole)
+        FaultKind::AcceptThenStall | FaultKind::Stall => {
+            wire = Wire::Stall;
+            Reply::empty(200)
         }
-        FaultKind::SecurityError => {
-            let text = "We may have found a security issue with the request.";
-            (error(451, ErrorName::SecurityError, text), Wire::Whole)
+        FaultKind::StallBodyAccepted => {
+            wire = Wire::StallBody;
+            normal
         }
-        FaultKind::Refuse => (
-            Refusal::field(format!("Invalid `to` field: {recipient}")).reply(),
-            Wire::Whole,
+        FaultKind::StallAfterHeaders => {
+            wire = Wire::StallBody;
+            Reply::json(200, "")
+        }
+        FaultKind::TruncatedJson => Reply {
+            body: half(&normal.body),
+            ..normal
+        },
+        FaultKind::OkWithoutId => Reply::json(200, "{}"),
+        FaultKind::OkNullId => Reply::json(200, r#"{"id":null}"#),
+        FaultKind::OkHtml => Reply::html(200, "Welcome"),
+        FaultKind::NoContent => Reply::empty(204),
+        FaultKind::InternalError => error(500, ErrorName::InternalServerError, "An unexpected error occurred."),
+        FaultKind::ServiceUnavailable => error(
+            503,
+            ErrorName::ServiceUnavailable,
+            "The service is temporarily unavailable.",
         ),
+        FaultKind::BadGatewayHtml => Reply::html(502, "502 Bad Gateway"),
+        FaultKind::ConflictHtml => Reply::html(409, "409 Conflict"),
+        FaultKind::RateLimit => rate_limit_exceeded(if per_second == 0 { DEFAULT_LIMIT } else { per_second }).reply(),
+        FaultKind::DailyQuota => error(
+            429,
+            ErrorName::DailyQuotaExceeded,
+            "You have reached your daily email quota.",
+        ),
+        FaultKind::MonthlyQuota => error(
+            429,
+            ErrorName::MonthlyQuotaExceeded,
+            "You have reached your monthly email quota.",
+        ),
+        FaultKind::InProgress => concurrent().reply(),
+        FaultKind::Conflict => payload_mismatch().reply(),
+        FaultKind::UnverifiedDomain => error(
+            403,
+            ErrorName::ValidationError,
+            "The domain is not verified. Please, add and verify your domain on the provider's page.",
+        ),
+        FaultKind::InvalidKey => error(401, ErrorName::ValidationError, "API key is invalid"),
+        FaultKind::InvalidKeyOld => error(403, ErrorName::InvalidApiKey, "API key is invalid"),
+        FaultKind::TestingAddress => error(
+            403,
+            ErrorName::ValidationError,
+            "You can only send testing emails to your own email address. To send emails to other recipients, \
+             please verify a domain, and change the `from` address to an email using this domain.",
+        ),
+        FaultKind::SecurityError => error(
+            451,
+            ErrorName::SecurityError,
+            "We may have found a security issue with the request.",
+        ),
+        FaultKind::Refuse => {
+            let recipient = to.first().map_or("", String::as_str);
+            Refusal::field(format!("Invalid `to` field: {recipient}")).reply()
+        }
     };
-    let usual = (fault.kind == FaultKind::RateLimit).then_some(RetryAfter::Seconds(DEFAULT_RETRY_AFTER_S));
-    match fault.retry_after.clone().or(usual) {
-        Some(value) => (reply.with_header("retry-after", value.header()), wire),
-        None => (reply, wire),
-    }
+    let reply = match &fault.retry_after {
+        Some(value) => reply.with_header("retry-after", value.header()),
+        None if fault.kind == FaultKind::RateLimit => reply.with_header("retry-after", DEFAULT_RETRY_AFTER_S),
+        None => reply,
+    };
+    Outcome { reply, wire }
 }
 
 /// The 409 for an idempotency key whose first request is still in progress.
@@ -140,6 +143,7 @@ pub fn half(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fault::RetryAfter;
 
     #[test]
     fn each_refusal_has_the_status_and_name_of_the_real_one() {
@@ -159,7 +163,7 @@ mod tests {
             (FaultKind::ServiceUnavailable, 503, "service_unavailable"),
         ];
         for (kind, status, name) in cases {
-            let (reply, wire) = respond(&Fault::once(kind), None, &["ada@example.com".into()], 0);
+            let Outcome { reply, wire } = respond(&Fault::once(kind), None, &["ada@example.com".into()], 0);
             let body: serde_json::Value = serde_json::from_str(&reply.body).unwrap();
             assert_eq!((reply.status, wire), (status, Wire::Whole), "{kind:?}");
             assert_eq!(body["name"], name, "{kind:?}");
@@ -169,22 +173,22 @@ mod tests {
 
     #[test]
     fn a_refusal_of_a_recipient_repeats_the_recipient() {
-        let (reply, _) = respond(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
+        let Outcome { reply, .. } = respond(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
         assert!(reply.body.contains("ada@example.com"));
     }
 
     #[test]
     fn retry_after_comes_from_the_rule_and_has_a_default_only_for_rate_limits() {
         let mut fault = Fault::once(FaultKind::RateLimit);
-        assert_eq!(respond(&fault, None, &[], 0).0.header("retry-after"), Some("1"));
+        assert_eq!(respond(&fault, None, &[], 0).reply.header("retry-after"), Some("1"));
         fault.retry_after = Some(RetryAfter::Text("Wed, 21 Oct 2026 07:28:00 GMT".into()));
         assert_eq!(
-            respond(&fault, None, &[], 0).0.header("retry-after"),
+            respond(&fault, None, &[], 0).reply.header("retry-after"),
             Some("Wed, 21 Oct 2026 07:28:00 GMT")
         );
         assert_eq!(
             respond(&Fault::once(FaultKind::DailyQuota), None, &[], 0)
-                .0
+                .reply
                 .header("retry-after"),
             None
         );
@@ -192,7 +196,7 @@ mod tests {
 
     #[test]
     fn a_truncated_response_is_no_json() {
-        let (reply, _) = respond(
+        let Outcome { reply, .. } = respond(
             &Fault::once(FaultKind::TruncatedJson),
             Some(Reply::accepted("abc-123")),
             &[],

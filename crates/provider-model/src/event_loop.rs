@@ -19,8 +19,8 @@ use super::webhook::sign;
 const POSTS_AT_ONCE_MAX: usize = 4;
 /// The path at which the local Worker receives the events that Cloudflare would put into a queue.
 const EVENTS_PATH: &str = "/_/events";
-/// The longest sleep of the loop, in milliseconds. A new event or a change of the clock wakes it earlier.
-const SLEEP_MS_MAX: i64 = 60_000;
+/// The longest sleep of the loop. A new event or a change of the clock wakes it earlier.
+const SLEEP_MAX: Duration = Duration::from_secs(60);
 
 /// Returns the URL for an event: the webhook for Resend, or `EVENTS_PATH` on the same origin for Cloudflare's binding.
 pub(super) fn event_url(webhook: String, is_binding: bool) -> String {
@@ -52,7 +52,7 @@ pub(super) async fn post_events(shared: Arc<Shared>) -> Infallible {
             let Some(due_event) = shared.model().next_event(shared.now()) else {
                 break;
             };
-            posts.push(post_once(Arc::clone(&shared), due_event));
+            posts.push(post_once(&shared, due_event));
         }
         let is_full = posts.len() >= POSTS_AT_ONCE_MAX;
         let idle_time = idle_time(&shared);
@@ -67,14 +67,13 @@ pub(super) async fn post_events(shared: Arc<Shared>) -> Infallible {
 /// How long until the next event is due.
 fn idle_time(shared: &Shared) -> Duration {
     let due = shared.model().next_event_at();
-    let ms = due.map_or(SLEEP_MS_MAX, |at| at.get().saturating_sub(shared.now().get()));
-    Duration::from_millis(u64::try_from(ms.clamp(0, SLEEP_MS_MAX)).unwrap_or_default())
+    due.map_or(SLEEP_MAX, |at| at.since(shared.now()).min(SLEEP_MAX))
 }
 
 /// Makes one attempt to post an event. A missing webhook or an invalid secret counts as an attempt without a response.
-async fn post_once(shared: Arc<Shared>, due_event: DueEvent) {
+async fn post_once(shared: &Shared, due_event: DueEvent) {
     let number = due_event.number;
-    let status = match sign_event(&shared, due_event) {
+    let status = match sign_event(shared, due_event) {
         Some(provider_event) => post(provider_event).await.ok(),
         None => None,
     };

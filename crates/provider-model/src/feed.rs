@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use super::ledger::{AcceptedMailJson, Change};
+use super::ledger::Change;
 use super::shared::Shared;
 
 /// Returns each accepted mail once, and later its events. It does no work unless it is polled.
@@ -25,7 +25,7 @@ impl Feed {
                 json!({
                     "id": sent.id,
                     "lastEvent": sent.last_event,
-                    "mail": AcceptedMailJson::of(sent),
+                    "mail": sent,
                     "html": sent.mail.html,
                     "text": sent.mail.text,
                     "contents": contents.collect::<Vec<_>>(),

@@ -8,11 +8,10 @@ use std::sync::Arc;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::{Extension, Path, Query, Request, State};
-use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, header};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use futures_util::stream::{self, StreamExt};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::binding::{request_of, result_of};
@@ -23,38 +22,13 @@ use super::list::{MAILS_MAX, VALIDATION_HEADER, Validation, id_at};
 use super::model::{Call, Next, Outcome};
 use super::read::PageQuery;
 use super::response::{ErrorName, Refusal, Reply};
-use super::shared::{Options, Shared};
+use super::shared::{Options, Shared, SharedState};
 use super::{control, event_loop, platform};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
 /// The `Content-Length` that a stalling response declares if its body is empty, so that the client waits for more.
 const PROMISED_BYTES: usize = 64;
-
-/// Runs the provider model on a listener until the future is dropped.
-///
-/// # Errors
-/// The listener's error, if it cannot accept connections.
-#[cfg(not(target_arch = "wasm32"))]
-pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::Result<()> {
-    use axum::extract::ConnectInfo;
-    use axum::middleware::{self, Next as Handler};
-
-    use super::wire::CutListener;
-
-    let (app, _, post_events) = server(options);
-    let with_cut = async |ConnectInfo(cut): ConnectInfo<Cut>, mut request: Request, handler: Handler| {
-        request.extensions_mut().insert(cut);
-        handler.run(request).await
-    };
-    let app = app.layer(middleware::from_fn(with_cut));
-    let server = axum::serve(CutListener(listener), app.into_make_service_with_connect_info::<Cut>());
-    tokio::select! {
-        ended = server.into_future() => ended,
-        // The event loop never returns: its output type has no values.
-        never = post_events => match never {},
-    }
-}
 
 /// Returns the router, the feed of accepted mails, and a future that posts provider events while it is polled.
 ///
@@ -64,7 +38,7 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     let shared = Shared::new(options);
     let app = Router::new()
         .route("/emails", post(send).get(list))
-        .route("/emails/batch", post(send_list))
+        .route("/emails/batch", post(send_batch))
         .route("/binding", post(send_by_binding))
         .route("/emails/{id}", get(read))
         .nest("/_", control::routes())
@@ -74,32 +48,24 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     (app, Feed(Arc::clone(&shared)), event_loop::post_events(shared))
 }
 
-/// The headers that the model reads, and which endpoint was called. Invalid UTF-8 becomes replacement characters.
+/// The headers that the model reads, and which endpoint was called.
 #[derive(Debug)]
 struct RequestHead {
     authorization: Option<String>,
     user_agent: Option<String>,
     idempotency_key: Option<String>,
-    /// The header that selects how a batch's invalid mails are handled.
-    validation: Option<String>,
-    /// Whether the request is for `/emails/batch`, whose body is a list of mails.
-    is_list: bool,
+    /// For a batch, how invalid mails are handled. `None` for a single mail.
+    batch: Option<Validation>,
     is_binding: bool,
 }
 
 impl RequestHead {
-    fn of(headers: &HeaderMap) -> Self {
-        let text = |name: HeaderName| {
-            headers
-                .get(name)
-                .map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned())
-        };
+    fn new(headers: &HeaderMap) -> Self {
         Self {
-            authorization: text(header::AUTHORIZATION),
-            user_agent: text(header::USER_AGENT),
-            idempotency_key: text(HeaderName::from_static("idempotency-key")),
-            validation: text(HeaderName::from_static(VALIDATION_HEADER)),
-            is_list: false,
+            authorization: header_text(headers, "authorization"),
+            user_agent: header_text(headers, "user-agent"),
+            idempotency_key: header_text(headers, "idempotency-key"),
+            batch: None,
             is_binding: false,
         }
     }
@@ -110,82 +76,82 @@ impl RequestHead {
             user_agent: self.user_agent.as_deref(),
             idempotency_key: self.idempotency_key.as_deref(),
             body,
-            list: self.is_list.then(|| Validation::of(self.validation.as_deref())),
+            list: self.batch,
             is_binding: self.is_binding,
         }
     }
 }
 
-async fn send(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
-    let head = RequestHead::of(request.headers());
+/// Reads a header. Invalid UTF-8 becomes replacement characters.
+pub(super) fn header_text(headers: &HeaderMap, name: &str) -> Option<String> {
+    Some(String::from_utf8_lossy(headers.get(name)?.as_bytes()).into_owned())
+}
+
+async fn send(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
+    let head = RequestHead::new(request.headers());
     handle_send(shared, cut, head, request).await
 }
 
-async fn send_list(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
+async fn send_batch(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
     let head = RequestHead {
-        is_list: true,
-        ..RequestHead::of(request.headers())
+        batch: Some(Validation::of(
+            header_text(request.headers(), VALIDATION_HEADER).as_deref(),
+        )),
+        ..RequestHead::new(request.headers())
     };
     handle_send(shared, cut, head, request).await
 }
 
 /// `POST /binding`: stands in for Cloudflare's email binding when the Worker runs locally.
-async fn send_by_binding(
-    State(shared): State<Arc<Shared>>,
-    Extension(cut): Extension<Cut>,
-    request: Request,
-) -> Response {
+async fn send_by_binding(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
     // The binding has no API key or user agent, but the model requires both, so supply dummies.
     let head = RequestHead {
         authorization: Some("Bearer re_binding".to_owned()),
         user_agent: Some("binding".to_owned()),
         is_binding: true,
-        ..RequestHead::of(request.headers())
+        ..RequestHead::new(request.headers())
     };
-    let body = match whole_body(request)
-        .await
-        .ok_or("E_CONTENT_TOO_LARGE")
-        .and_then(|body| request_of(&body))
-    {
-        Ok(body) => Bytes::from(body),
-        Err(code) => return to_response(Reply::json(400, json!({ "code": code }).to_string())),
-    };
-    match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
-        Some(outcome) => {
-            let reply = result_of(&outcome.reply);
-            let wire = outcome.wire;
-            deliver(&shared, &cut, Outcome { reply, wire }).await
-        }
-        None => close_connection(&cut),
+    let message = whole_body(request).await.ok_or("E_CONTENT_TOO_LARGE");
+    match message.and_then(|message| request_of(&message)) {
+        Ok(body) => send_and_respond(shared, cut, head, body.into()).await,
+        Err(code) => Reply::json(400, json!({ "code": code })).into_response(),
     }
 }
 
 async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: Request) -> Response {
-    let endpoint = if head.is_list { "/emails/batch" } else { "/emails" };
     let Some(body) = whole_body(request).await else {
-        let text = "The request body is too large or was cut off.";
-        let refusal = Refusal::new(413, ErrorName::PayloadTooLarge, text);
-        let call = head.call(b"");
-        return to_response(
-            shared
-                .model()
-                .refuse_request(shared.now(), &call, "POST", endpoint, &refusal),
+        let refusal = Refusal::new(
+            413,
+            ErrorName::PayloadTooLarge,
+            "The request body is too large or was cut off.",
         );
+        return refuse_request(&shared, &head, "POST", head.call(b"").send_path(), refusal).into_response();
     };
+    send_and_respond(shared, cut, head, body).await
+}
+
+/// Runs a send, and then responds, stalls or closes the connection, as its outcome specifies.
+async fn send_and_respond(shared: Arc<Shared>, cut: Cut, head: RequestHead, body: Bytes) -> Response {
+    let is_binding = head.is_binding;
     // A separate task, because a real provider finishes the send even if the client disconnects.
-    match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
-        Some(outcome) => deliver(&shared, &cut, outcome).await,
-        // The task ended without a result, so there is no response to send.
-        None => close_connection(&cut),
+    let Some(Outcome { reply, wire }) = platform::run_detached(run_send(Arc::clone(&shared), head, body)).await else {
+        return close_connection(&cut);
+    };
+    let reply = if is_binding { result_of(&reply) } else { reply };
+    match wire {
+        Wire::Whole | Wire::AfterRelease => reply.into_response(),
+        Wire::Cut => close_connection(&cut),
+        Wire::Stall => {
+            shared.stall().await;
+            close_connection(&cut)
+        }
+        Wire::StallBody => stalled_response(&shared, reply),
     }
 }
 
 /// Reads the body. Returns `None` if it breaks off or is too large, which `Content-Length` may show without reading.
 async fn whole_body(request: Request) -> Option<Bytes> {
-    let declared = request
-        .headers()
-        .get(header::CONTENT_LENGTH)
-        .and_then(|value| value.to_str().ok());
+    let declared = header_text(request.headers(), "content-length");
     if declared
         .and_then(|value| value.parse::<usize>().ok())
         .is_some_and(|bytes| bytes > BODY_BYTES_MAX)
@@ -199,11 +165,7 @@ async fn whole_body(request: Request) -> Option<Bytes> {
 async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcome {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
-        let reply = Refusal::new(500, ErrorName::InternalServerError, text).reply();
-        return Outcome {
-            reply,
-            wire: Wire::Whole,
-        };
+        return Outcome::whole(Refusal::new(500, ErrorName::InternalServerError, text).reply());
     };
     let arrival = shared.model().arrive(shared.now(), &head.call(&body));
     shared.simulate_latency(arrival.wait_ms).await;
@@ -215,89 +177,70 @@ async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcom
     if held {
         shared.hold().await;
     }
-    let outcome = shared.model().finish(shared.now(), ticket, &id);
+    let mut outcome = shared.model().finish(shared.now(), ticket, &id);
     // Schedule events for every id that this send may have assigned. Unused ids, as after a repeated request, are
     // ignored.
-    let mails = if head.is_list { MAILS_MAX } else { 1 };
-    for place in 0..mails {
-        shared.schedule_events(&id_at(&id, place));
-    }
-    if outcome.wire != Wire::AfterRelease {
-        return outcome;
+    let mails = if head.batch.is_some() { MAILS_MAX } else { 1 };
+    for index in 0..mails {
+        shared.schedule_events(&id_at(&id, index));
     }
     // The fault `hold_accepted` suspends only the response. If the model is reset meanwhile, the connection closes.
-    shared.hold().await;
-    let wire = if shared.model().complete_after_release(ticket) {
-        Wire::Whole
-    } else {
-        Wire::Cut
-    };
-    Outcome {
-        reply: outcome.reply,
-        wire,
+    if outcome.wire == Wire::AfterRelease {
+        shared.hold().await;
+        if !shared.model().complete_after_release(ticket) {
+            outcome.wire = Wire::Cut;
+        }
     }
+    outcome
 }
 
 /// `GET /emails/{id}`. Faults apply only to sends, so reads have an extra delay of 0.
-async fn read(State(shared): State<Arc<Shared>>, Path(id): Path<String>, headers: HeaderMap) -> Response {
+async fn read(State(shared): SharedState, Path(id): Path<String>, headers: HeaderMap) -> Reply {
     shared.simulate_latency(0).await;
-    let reply = shared
+    shared
         .model()
-        .get(shared.now(), &RequestHead::of(&headers).call(b""), &id);
-    to_response(reply)
-}
-
-#[derive(Deserialize)]
-struct ListQuery {
-    limit: Option<String>,
-    after: Option<String>,
-    before: Option<String>,
+        .get(shared.now(), &RequestHead::new(&headers).call(b""), &id)
 }
 
 /// `GET /emails`: a page of the accepted mails.
-async fn list(State(shared): State<Arc<Shared>>, Query(query): Query<ListQuery>, headers: HeaderMap) -> Response {
+async fn list(State(shared): SharedState, Query(query): Query<PageQuery>, headers: HeaderMap) -> Reply {
     shared.simulate_latency(0).await;
-    let query = PageQuery {
-        limit: query.limit,
-        after: query.after,
-        before: query.before,
-    };
-    let reply = shared
+    shared
         .model()
-        .list(shared.now(), &RequestHead::of(&headers).call(b""), &query);
-    to_response(reply)
+        .list(shared.now(), &RequestHead::new(&headers).call(b""), &query)
 }
 
-async fn unknown_endpoint(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
+async fn unknown_endpoint(State(shared): SharedState, method: Method, uri: Uri, headers: HeaderMap) -> Reply {
     let refusal = Refusal::new(404, ErrorName::NotFound, "The requested endpoint does not exist");
-    refuse_request(&shared, &method, &uri, &headers, &refusal)
+    refuse_request(
+        &shared,
+        &RequestHead::new(&headers),
+        method.as_str(),
+        uri.path(),
+        refusal,
+    )
 }
 
-async fn wrong_method(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
-    let text = "This endpoint does not support the specified HTTP method.";
-    let refusal = Refusal::new(405, ErrorName::MethodNotAllowed, text);
-    refuse_request(&shared, &method, &uri, &headers, &refusal)
+async fn wrong_method(State(shared): SharedState, method: Method, uri: Uri, headers: HeaderMap) -> Reply {
+    let refusal = Refusal::new(
+        405,
+        ErrorName::MethodNotAllowed,
+        "This endpoint does not support the specified HTTP method.",
+    );
+    refuse_request(
+        &shared,
+        &RequestHead::new(&headers),
+        method.as_str(),
+        uri.path(),
+        refusal,
+    )
 }
 
-fn refuse_request(shared: &Shared, method: &Method, uri: &Uri, headers: &HeaderMap, refusal: &Refusal) -> Response {
-    let head = RequestHead::of(headers);
-    let reply = shared
+/// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
+fn refuse_request(shared: &Shared, head: &RequestHead, method: &str, path: &str, refusal: Refusal) -> Reply {
+    shared
         .model()
-        .refuse_request(shared.now(), &head.call(b""), method.as_str(), uri.path(), refusal);
-    to_response(reply)
-}
-
-/// Sends the response, or closes or stalls the connection, as `outcome.wire` specifies.
-async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response {
-    match outcome.wire {
-        Wire::Whole | Wire::AfterRelease => to_response(outcome.reply),
-        Wire::Cut => close_connection(cut),
-        Wire::Stall => {
-            shared.stall().await;
-            close_connection(cut)
-        }
-        Wire::StallBody => stalled_response(shared, outcome.reply),
-    }
+        .respond(shared.now(), &head.call(b""), method, path, Err(refusal))
 }
 
 /// Closes the connection. The returned response only satisfies the handler's type, and is never sent.
@@ -306,26 +249,23 @@ fn close_connection(cut: &Cut) -> Response {
     StatusCode::SERVICE_UNAVAILABLE.into_response()
 }
 
-/// Converts the model's reply to an HTTP response. Invalid header values are omitted.
-pub(super) fn to_response(reply: Reply) -> Response {
-    let body = reply.body.clone();
-    with_body(&reply, Body::from(body))
-}
-
-fn with_body(reply: &Reply, body: Body) -> Response {
-    let mut response = Response::new(body);
-    *response.status_mut() = StatusCode::from_u16(reply.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    let content_type = reply.content_type.map(|value| ("content-type", value.to_owned()));
-    for (name, value) in content_type.into_iter().chain(reply.headers.iter().cloned()) {
-        if let Ok(value) = HeaderValue::from_str(&value) {
-            response.headers_mut().append(HeaderName::from_static(name), value);
+impl IntoResponse for Reply {
+    /// Invalid header values are omitted.
+    fn into_response(self) -> Response {
+        let mut response = Response::new(Body::from(self.body));
+        *response.status_mut() = StatusCode::from_u16(self.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let content_type = self.content_type.map(|value| ("content-type", value.to_owned()));
+        for (name, value) in content_type.into_iter().chain(self.headers) {
+            if let Ok(value) = HeaderValue::from_str(&value) {
+                response.headers_mut().append(name, value);
+            }
         }
+        response
     }
-    response
 }
 
 /// Returns a response that declares its full length, sends half of its body and then stalls.
-fn stalled_response(shared: &Arc<Shared>, reply: Reply) -> Response {
+fn stalled_response(shared: &Shared, reply: Reply) -> Response {
     let promised = if reply.body.is_empty() {
         PROMISED_BYTES
     } else {
@@ -338,8 +278,9 @@ fn stalled_response(shared: &Arc<Shared>, reply: Reply) -> Response {
         stall.await;
         Err(io::ErrorKind::ConnectionAborted.into())
     });
-    let reply = reply.with_header("content-length", promised.to_string());
-    with_body(&reply, Body::from_stream(begin.chain(never)))
+    let mut response = reply.with_header("content-length", promised).into_response();
+    *response.body_mut() = Body::from_stream(begin.chain(never));
+    response
 }
 
 /// A random UUID (RFC 9562, version 4), as Resend's message ids look.
@@ -347,14 +288,11 @@ pub(super) fn fresh_id() -> Result<String, getrandom::Error> {
     let mut bytes = [0_u8; 16];
     getrandom::fill(&mut bytes)?;
     // Overwrite the four version bits with 4, and the two variant bits with binary 10.
-    let versioned = (u128::from_be_bytes(bytes) & !(0xf << 76) & !(0b11 << 62)) | (0x4 << 76) | (0b10 << 62);
-    let part = |shift: u32, mask: u128| (versioned >> shift) & mask;
-    Ok(format!(
-        "{:08x}-{:04x}-{:04x}-{:04x}-{:012x}",
-        part(96, 0xffff_ffff),
-        part(80, 0xffff),
-        part(64, 0xffff),
-        part(48, 0xffff),
-        part(0, 0xffff_ffff_ffff)
-    ))
+    bytes[6] = (bytes[6] & 0x0f) | 0x40;
+    bytes[8] = (bytes[8] & 0x3f) | 0x80;
+    let mut id = hex::encode(bytes);
+    for hyphen_index in [8, 13, 18, 23] {
+        id.insert(hyphen_index, '-');
+    }
+    Ok(id)
 }

@@ -27,7 +27,7 @@ pub enum KeyState {
     Free,
     /// The first request with this key is still in progress.
     Running,
-    /// The key was used with the same body. Holds that mail's id, or the response body of a batch.
+    /// The key was used with the same body. Holds that request's result: the mail's id, or the response body of a batch.
     Same(String),
     /// The key was used with a different body.
     Other,
@@ -36,7 +36,11 @@ pub enum KeyState {
 #[derive(Debug)]
 enum Entry {
     Running,
-    Done { body: BodyHash, id: String, at: Millis },
+    Done {
+        body_hash: BodyHash,
+        result: String,
+        at: Millis,
+    },
 }
 
 /// The stored idempotency keys.
@@ -48,13 +52,17 @@ pub struct Keys {
 }
 
 impl Keys {
-    /// Returns the state of `key` for a request whose body has the hash `body`.
-    pub fn look_up(&self, now: Millis, key: &str, body: &str) -> KeyState {
+    /// Returns the state of `key` for a request with this body.
+    pub fn look_up(&self, now: Millis, key: &str, body_hash: &str) -> KeyState {
         match self.entries.get(key) {
             None => KeyState::Free,
             Some(Entry::Running) => KeyState::Running,
             Some(Entry::Done { at, .. }) if is_expired(now, *at) => KeyState::Free,
-            Some(Entry::Done { body: used, id, .. }) if used == body => KeyState::Same(id.clone()),
+            Some(Entry::Done {
+                body_hash: first_hash,
+                result,
+                ..
+            }) if first_hash == body_hash => KeyState::Same(result.clone()),
             Some(Entry::Done { .. }) => KeyState::Other,
         }
     }
@@ -69,15 +77,14 @@ impl Keys {
         self.entries.insert(key.to_owned(), Entry::Running);
     }
 
-    /// Records that the request with this key was accepted. `body` is the hash of its body, and `id` is the mail's id
-    /// or, for a batch, the response body.
-    pub fn complete(&mut self, now: Millis, key: &str, body: &str, id: &str) {
+    /// Records that the request with this key was accepted. A repetition of it gets `result`.
+    pub fn complete(&mut self, now: Millis, key: &str, body_hash: &str, result: &str) {
         self.forget_old(now);
         self.entries.insert(
             key.to_owned(),
             Entry::Done {
-                body: body.to_owned(),
-                id: id.to_owned(),
+                body_hash: body_hash.to_owned(),
+                result: result.to_owned(),
                 at: now,
             },
         );
@@ -86,12 +93,11 @@ impl Keys {
 
     /// Deletes expired keys. Moving the clock back only delays the deletion, and `look_up` checks expiry itself.
     fn forget_old(&mut self, now: Millis) {
-        while let Some((at, key)) = self.by_age.front() {
-            if !is_expired(now, *at) {
-                return;
-            }
+        while let Some((at, key)) = self.by_age.front()
+            && is_expired(now, *at)
+        {
             // The key may have been used again since: then its entry is younger and stays.
-            if matches!(self.entries.get(key), Some(Entry::Done { at: kept, .. }) if kept == at) {
+            if matches!(self.entries.get(key), Some(Entry::Done { at: last_used_at, .. }) if last_used_at == at) {
                 self.entries.remove(key);
             }
             self.by_age.pop_front();

@@ -13,7 +13,7 @@
 //! - [`webhook`] builds and signs provider events, such as "delivered". [`courier`] schedules and retries them.
 //! - [`binding`] translates between the formats of Cloudflare Email Service and Resend.
 //!
-//! The HTTP server, [`serve`], wraps the core. It adds control endpoints under `/_/`, a [`Feed`] of accepted mails for
+//! The HTTP server, [`server`], wraps the core. It adds control endpoints under `/_/`, a [`Feed`] of accepted mails for
 //! the local inbox, and connections that can be closed without a response.
 
 pub mod access;
@@ -29,6 +29,7 @@ mod event_loop;
 pub mod fault;
 mod feed;
 mod http;
+mod json;
 pub mod keys;
 pub mod kind;
 pub mod ledger;
@@ -41,12 +42,8 @@ pub mod read;
 pub mod response;
 mod shared;
 pub mod webhook;
-#[cfg(not(target_arch = "wasm32"))]
-mod wire;
 
 pub use feed::Feed;
-#[cfg(not(target_arch = "wasm32"))]
-pub use http::serve;
 pub use http::server;
 #[cfg(target_arch = "wasm32")]
 pub use platform::{sleep, wall_ms};

@@ -5,6 +5,8 @@ use sealpost::mail::time::Millis;
 
 /// The window of Resend's policy header (`5;w=1`), in milliseconds.
 const WINDOW_MS: i64 = 1_000;
+/// The time until the next window, rounded up to whole seconds.
+const RESET_S: u32 = 1;
 
 /// A fixed window that opens with the first request after the last one closed.
 #[derive(Debug)]
@@ -21,7 +23,6 @@ pub struct RateDecision {
     pub allowed: bool,
     limit: u32,
     remaining: u32,
-    reset_s: i64,
 }
 
 impl Rate {
@@ -42,32 +43,19 @@ impl Rate {
             self.opened = now;
             self.used = 0;
         }
-        let left_ms = WINDOW_MS.saturating_sub(now.get().saturating_sub(self.opened.get()));
         let allowed = self.per_second == 0 || self.used < self.per_second;
         if allowed {
-            self.used = self.used.saturating_add(1);
+            self.used += 1;
         }
         RateDecision {
             allowed,
             limit: self.per_second,
             remaining: self.per_second.saturating_sub(self.used),
-            // Round up to whole seconds.
-            reset_s: (left_ms.saturating_add(999) / 1_000).max(1),
         }
     }
 }
 
 impl RateDecision {
-    /// The result for a request that was refused before the rate limit was checked.
-    pub const fn none() -> Self {
-        Self {
-            allowed: false,
-            limit: 0,
-            remaining: 0,
-            reset_s: 0,
-        }
-    }
-
     /// Adds the `ratelimit-*` headers, unless the limit is off.
     #[must_use]
     pub fn add_rate_headers(self, reply: Reply) -> Reply {
@@ -75,9 +63,9 @@ impl RateDecision {
             return reply;
         }
         reply
-            .with_header("ratelimit-limit", self.limit.to_string())
-            .with_header("ratelimit-remaining", self.remaining.to_string())
-            .with_header("ratelimit-reset", self.reset_s.to_string())
+            .with_header("ratelimit-limit", self.limit)
+            .with_header("ratelimit-remaining", self.remaining)
+            .with_header("ratelimit-reset", RESET_S)
             .with_header("ratelimit-policy", format!("{};w=1", self.limit))
     }
 
@@ -85,7 +73,7 @@ impl RateDecision {
     pub fn refusal(self) -> Reply {
         rate_limit_exceeded(self.limit)
             .reply()
-            .with_header("retry-after", self.reset_s.to_string())
+            .with_header("retry-after", RESET_S)
     }
 }
 

@@ -1,8 +1,10 @@
 //! The fake provider's `GET /emails/{id}` and `GET /emails`, which return accepted mails in Resend's format.
 
-use serde_json::{Map, Value, json};
+use serde::Deserialize;
+use serde_json::{Value, json};
 
 use super::access::{Purpose, admit};
+use super::json::merge;
 use super::ledger::{RecordedRequest, RequestOutcome, Sent};
 use super::model::{Call, Model};
 use super::response::{ErrorName, Refusal, Reply};
@@ -14,7 +16,7 @@ pub const PAGE_MAX: usize = 100;
 const PAGE_DEFAULT: usize = 20;
 
 /// The query parameters of `GET /emails`, not yet validated.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, Deserialize)]
 pub struct PageQuery {
     /// 1 to [`PAGE_MAX`].
     pub limit: Option<String>,
@@ -27,77 +29,40 @@ pub struct PageQuery {
 impl Model {
     /// `GET /emails/{id}`.
     pub fn get(&mut self, now: Millis, call: &Call<'_>, id: &str) -> Reply {
-        self.read(now, call, format!("/emails/{id}"), |model| {
-            match model.ledger.find(id) {
-                Some(sent) => Ok(details(sent)),
-                None => Err(Refusal::new(404, ErrorName::NotFound, "Email not found")),
-            }
-        })
+        let result = self.ledger.find(id).map(details).ok_or_else(not_found);
+        self.respond(now, call, "GET", &format!("/emails/{id}"), result)
     }
 
     /// `GET /emails`: newest first, without tags, html and text.
     pub fn list(&mut self, now: Millis, call: &Call<'_>, query: &PageQuery) -> Reply {
-        self.read(now, call, "/emails".to_owned(), |model| model.build_page(query))
+        self.respond(now, call, "GET", "/emails", self.build_page(query))
     }
 
-    /// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
-    pub fn refuse_request(
+    /// Records a request that sends no mail. Responds with `result` if the API key and the rate limit allow the request.
+    pub(super) fn respond(
         &mut self,
         now: Millis,
         call: &Call<'_>,
         method: &str,
         path: &str,
-        refusal: &Refusal,
+        result: Result<Value, Refusal>,
     ) -> Reply {
-        self.handle(now, call, method, path.to_owned(), |_| Err(refusal.clone()))
-    }
-
-    fn read(
-        &mut self,
-        now: Millis,
-        call: &Call<'_>,
-        path: String,
-        respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
-    ) -> Reply {
-        self.handle(now, call, "GET", path, respond)
-    }
-
-    /// Records the request, checks its API key and the rate limit, and calls `respond` if both pass.
-    fn handle(
-        &mut self,
-        now: Millis,
-        call: &Call<'_>,
-        method: &str,
-        path: String,
-        respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
-    ) -> Reply {
-        // The ledger is the model's log of requests and mails. It replaces `n: 0` with the request's number.
-        let n = self.ledger.log_request(RecordedRequest {
-            n: 0,
-            at: now,
-            method: method.to_owned(),
-            path,
-            idempotency_key: call.idempotency_key.map(str::to_owned),
-            body_sha256: None,
-            status: None,
-            to: Vec::new(),
-            outcome: RequestOutcome::Running,
-            fault: None,
-            id: None,
-        });
         let reply = match admit(&mut self.rate, now, call, Purpose::Read) {
-            Err((_, reply)) => reply,
-            Ok(decision) => decision.add_rate_headers(match respond(self) {
-                Ok(body) => Reply::json(200, body.to_string()),
+            Err(reply) => reply,
+            Ok(decision) => decision.add_rate_headers(match result {
+                Ok(body) => Reply::json(200, body),
                 Err(refusal) => refusal.reply(),
             }),
         };
-        let request_outcome = if reply.status < 400 {
-            RequestOutcome::Read
-        } else {
-            RequestOutcome::Refused
-        };
-        self.ledger.log_outcome(n, request_outcome, Some(reply.status), None);
+        self.ledger.log_request(RecordedRequest {
+            outcome: if reply.status < 400 {
+                RequestOutcome::Read
+            } else {
+                RequestOutcome::Refused
+            },
+            status: Some(reply.status),
+            ..RecordedRequest::new(now, call, method, path)
+        });
         reply
     }
 
@@ -109,79 +74,65 @@ impl Model {
                 _ => return Err(Refusal::field("The `limit` must be a number from 1 to 100.")),
             },
         };
-        let place = |id: &str| {
-            self.ledger
-                .index_of(id)
-                .ok_or_else(|| Refusal::new(404, ErrorName::NotFound, "Email not found"))
-        };
+        let index_of = |id| self.ledger.index_of(id).ok_or_else(not_found);
         let sent = self.ledger.sent();
-        // `sent` is ordered oldest first, and `oldest..end` are the candidates. The page lists them newest first.
-        let (oldest, end) = match (&query.after, &query.before) {
+        // `sent` is ordered oldest first, and the page newest first.
+        let candidates = match (&query.after, &query.before) {
             (Some(_), Some(_)) => {
                 return Err(Refusal::field(
                     "The `after` and `before` parameters cannot be used together.",
                 ));
             }
-            (None, None) => (0, sent.len()),
-            (Some(after), None) => (0, place(after)?),
-            (None, Some(before)) => (place(before)?.saturating_add(1), sent.len()),
+            (None, None) => 0..sent.len(),
+            (Some(after), None) => 0..index_of(after)?,
+            (None, Some(before)) => index_of(before)? + 1..sent.len(),
         };
-        let size = end.saturating_sub(oldest).min(limit);
+        let size = candidates.len().min(limit);
         // With `before`, the page holds the mails next to the cursor, rather than the newest of all.
         let start = if query.before.is_some() {
-            oldest
+            candidates.start
         } else {
-            end.saturating_sub(size)
+            candidates.end - size
         };
-        let has_more = end.saturating_sub(oldest) > size;
-        let data: Vec<Value> = sent
-            .range(start..start.saturating_add(size))
-            .rev()
-            .map(|sent| Value::Object(summary(sent)))
-            .collect();
-        Ok(json!({ "object": "list", "has_more": has_more, "data": data }))
+        let data: Vec<_> = sent.range(start..start + size).rev().map(summary).collect();
+        Ok(json!({ "object": "list", "has_more": candidates.len() > size, "data": data }))
     }
 }
 
+fn not_found() -> Refusal {
+    Refusal::new(404, ErrorName::NotFound, "Email not found")
+}
+
 /// The fields of a mail in `GET /emails`.
-fn summary(sent: &Sent) -> Map<String, Value> {
+fn summary(sent: &Sent) -> Value {
     let mail = &sent.mail;
-    let list = |addresses: &[String]| {
-        if addresses.is_empty() {
-            Value::Null
-        } else {
-            json!(addresses)
-        }
-    };
-    let fields = [
-        ("id", json!(sent.id)),
-        ("message_id", json!(format!("<{}@model.invalid>", sent.id))),
-        ("to", json!(mail.to)),
-        ("from", json!(mail.from)),
-        ("created_at", json!(created_at(sent.accepted_at))),
-        ("subject", json!(mail.subject)),
-        ("bcc", list(&mail.bcc)),
-        ("cc", list(&mail.cc)),
-        ("reply_to", list(&mail.reply_to)),
-        ("last_event", json!(sent.last_event)),
-        ("scheduled_at", json!(mail.scheduled_at)),
-    ];
-    fields
-        .into_iter()
-        .map(|(name, value)| (name.to_owned(), value))
-        .collect()
+    let list_or_null = |addresses: &[String]| (!addresses.is_empty()).then(|| json!(addresses));
+    json!({
+        "id": sent.id,
+        "message_id": format!("<{}@model.invalid>", sent.id),
+        "to": mail.to,
+        "from": mail.from,
+        "created_at": created_at(sent.accepted_at),
+        "subject": mail.subject,
+        "bcc": list_or_null(&mail.bcc),
+        "cc": list_or_null(&mail.cc),
+        "reply_to": list_or_null(&mail.reply_to),
+        "last_event": sent.last_event,
+        "scheduled_at": mail.scheduled_at,
+    })
 }
 
 /// The fields of a mail in `GET /emails/{id}`.
 fn details(sent: &Sent) -> Value {
     let mut fields = summary(sent);
-    fields.insert("object".to_owned(), json!("email"));
-    fields.insert("html".to_owned(), json!(sent.mail.html));
-    fields.insert("text".to_owned(), json!(sent.mail.text));
+    merge(
+        &mut fields,
+        json!({ "object": "email", "html": sent.mail.html, "text": sent.mail.text }),
+    );
     if !sent.mail.tags.is_empty() {
-        fields.insert("tags".to_owned(), json!(sent.mail.tags));
+        merge(&mut fields, json!({ "tags": sent.mail.tags }));
     }
-    Value::Object(fields)
+    fields
 }
 
 /// Formats a time as Resend does: `2023-04-03 22:13:42.674981+00`.
@@ -252,8 +203,8 @@ mod tests {
         (ids, body["has_more"].as_bool().unwrap())
     }
 
-    fn ids(of: &[usize]) -> Vec<String> {
-        of.iter().map(|n| format!("id-{n}")).collect()
+    fn ids(numbers: &[usize]) -> Vec<String> {
+        numbers.iter().map(|n| format!("id-{n}")).collect()
     }
 
     #[test]

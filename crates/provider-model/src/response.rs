@@ -1,5 +1,7 @@
 //! The fake provider's HTTP responses, including the error bodies of Resend's API.
 
+use std::fmt::Display;
+
 use serde::Serialize;
 
 /// An HTTP response as a plain value, for both the server and in-process tests.
@@ -15,42 +17,30 @@ pub struct Reply {
     pub body: String,
 }
 
-/// The `Content-Type` of the API's own responses.
-const JSON: &str = "application/json; charset=utf-8";
-/// The `Content-Type` of a proxy's error pages.
-const HTML: &str = "text/html; charset=utf-8";
-
 impl Reply {
-    /// A JSON response.
-    pub fn json(status: u16, body: impl Into<String>) -> Self {
+    fn with_body(status: u16, content_type: &'static str, body: String) -> Self {
         Self {
-            status,
-            content_type: Some(JSON),
-            headers: Vec::new(),
-            body: body.into(),
+            content_type: Some(content_type),
+            body,
+            ..Self::empty(status)
         }
+    }
+
+    /// A JSON response, from a JSON value or its text.
+    pub fn json(status: u16, body: impl Display) -> Self {
+        Self::with_body(status, "application/json; charset=utf-8", body.to_string())
     }
 
     /// An HTML page, as a load balancer or captive portal returns it.
     pub fn html(status: u16, title: &str) -> Self {
         let body =
             format!("<!doctype html><html><head><title>{title}</title></head><body><h1>{title}</h1></body></html>");
-        Self {
-            status,
-            content_type: Some(HTML),
-            headers: Vec::new(),
-            body,
-        }
+        Self::with_body(status, "text/html; charset=utf-8", body)
     }
 
     /// A plain text response, as the proxy in front of the provider returns it.
     pub fn text(status: u16, body: &str) -> Self {
-        Self {
-            status,
-            content_type: Some("text/plain; charset=utf-8"),
-            headers: Vec::new(),
-            body: body.to_owned(),
-        }
+        Self::with_body(status, "text/plain; charset=utf-8", body.to_owned())
     }
 
     /// A response that has a status and nothing else.
@@ -65,13 +55,13 @@ impl Reply {
 
     /// The response to an accepted send, and to every replay of it: `{"id": ...}`.
     pub fn accepted(id: &str) -> Self {
-        Self::json(200, serde_json::json!({ "id": id }).to_string())
+        Self::json(200, serde_json::json!({ "id": id }))
     }
 
     /// The same response with one more header.
     #[must_use]
-    pub fn with_header(mut self, name: &'static str, value: impl Into<String>) -> Self {
-        self.headers.push((name, value.into()));
+    pub fn with_header(mut self, name: &'static str, value: impl Display) -> Self {
+        self.headers.push((name, value.to_string()));
         self
     }
 
@@ -85,7 +75,8 @@ impl Reply {
 }
 
 /// The error names that Resend documents and this model uses.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum ErrorName {
     /// 400: the `Idempotency-Key` is empty or longer than 256 characters.
     InvalidIdempotencyKey,
@@ -127,51 +118,16 @@ pub enum ErrorName {
     ServiceUnavailable,
 }
 
-impl ErrorName {
-    /// The value of `name` in the error body.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::InvalidIdempotencyKey => "invalid_idempotency_key",
-            Self::ValidationError => "validation_error",
-            Self::MissingApiKey => "missing_api_key",
-            Self::RestrictedApiKey => "restricted_api_key",
-            Self::InvalidApiKey => "invalid_api_key",
-            Self::NotFound => "not_found",
-            Self::MethodNotAllowed => "method_not_allowed",
-            Self::InvalidIdempotentRequest => "invalid_idempotent_request",
-            Self::ConcurrentIdempotentRequests => "concurrent_idempotent_requests",
-            Self::PayloadTooLarge => "payload_too_large",
-            Self::MissingRequiredField => "missing_required_field",
-            Self::InvalidFromAddress => "invalid_from_address",
-            Self::InvalidAttachment => "invalid_attachment",
-            Self::RateLimitExceeded => "rate_limit_exceeded",
-            Self::DailyQuotaExceeded => "daily_quota_exceeded",
-            Self::MonthlyQuotaExceeded => "monthly_quota_exceeded",
-            Self::SecurityError => "security_error",
-            Self::InternalServerError => "internal_server_error",
-            Self::ServiceUnavailable => "service_unavailable",
-        }
-    }
-}
-
-/// An error of the API: the status and the body that go out.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An error of the API. It serialises as the response's body, with the fields in Resend's order.
+#[derive(Clone, Debug, Serialize)]
 pub struct Refusal {
     /// The HTTP status, which the body repeats.
+    #[serde(rename = "statusCode")]
     pub status: u16,
-    /// The machine-readable error name.
-    pub name: ErrorName,
     /// The text for a person. As with the real provider it may repeat an address from the request.
     pub message: String,
-}
-
-/// The body of an error, in the order of fields in which Resend writes it.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct ErrorBody<'a> {
-    status_code: u16,
-    message: &'a str,
-    name: &'a str,
+    /// The machine-readable error name.
+    pub name: ErrorName,
 }
 
 impl Refusal {
@@ -191,13 +147,8 @@ impl Refusal {
 
     /// The error as a response.
     pub fn reply(&self) -> Reply {
-        let body = ErrorBody {
-            status_code: self.status,
-            message: &self.message,
-            name: self.name.as_str(),
-        };
         // A struct of two strings and a number always serialises; an empty body would still carry the status.
-        Reply::json(self.status, serde_json::to_string(&body).unwrap_or_default())
+        Reply::json(self.status, serde_json::to_string(self).unwrap_or_default())
     }
 }
 

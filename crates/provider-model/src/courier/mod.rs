@@ -48,11 +48,10 @@ pub fn events_for(recipient: &str) -> &'static [&'static str] {
         .filter(|(_, domain)| *domain == TEST_DOMAIN)
         .map(|(local, _)| local.split_once('+').map_or(local, |(name, _label)| name));
     match name {
-        // `suppressed@` is the only test address that does not support a label.
-        Some("suppressed") if !address.starts_with("suppressed@") => &["email.sent", "email.delivered"],
         Some("bounced") => &["email.sent", "email.bounced"],
         Some("complained") => &["email.sent", "email.delivered", "email.complained"],
-        Some("suppressed") => &["email.suppressed"],
+        // This is the only test address that does not support a label.
+        Some("suppressed") if address.starts_with("suppressed@") => &["email.suppressed"],
         _ => &["email.sent", "email.delivered"],
     }
 }
@@ -68,11 +67,11 @@ pub struct EventCounts {
     /// Events that were dropped.
     pub given_up: u64,
     /// Events that are being posted, or wait for an attempt.
-    pub waiting: u64,
+    pub waiting: usize,
 }
 
 /// A pending event. `mail` is the provider's message id.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Event {
     mail: String,
     kind: &'static str,
@@ -124,16 +123,9 @@ impl Courier {
         }
     }
 
-    fn counts(&self) -> EventCounts {
-        EventCounts {
-            waiting: u64::try_from(self.waiting.len()).unwrap_or(u64::MAX),
-            ..self.counts
-        }
-    }
-
     fn give_up(&mut self, number: u64) {
         self.waiting.remove(&number);
-        self.counts.given_up = self.counts.given_up.saturating_add(1);
+        self.counts.given_up += 1;
     }
 
     /// Returns the oldest due event whose mail has no other event in flight.
@@ -156,24 +148,26 @@ impl Courier {
 /// Cloudflare sends an event for each recipient. Resend sends one for each address in `to`. For `cc` and `bcc` together
 /// it sends one, and only if nobody in `to` has an event of that type.
 fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
-    let of_kind = |kind: &'static str| {
-        // `email.sent` occurs once per mail, not once per recipient.
-        let gets_separate_event = move |address: &str| {
-            kind != "email.sent" && (sent.is_binding || sent.mail.to.iter().any(|to| to == address))
-        };
+    let mut events = Vec::new();
+    for kind in KINDS {
         let affected = sent
             .mail
             .recipients()
-            .filter(move |address| events_for(address).contains(&kind));
-        // The first affected recipient always gets an event. `recipients` lists `to` before `cc` and `bcc`.
-        affected
-            .enumerate()
-            .filter(move |(place, address)| *place == 0 || gets_separate_event(address))
-            .map(move |(_, address)| (kind, address.to_owned()))
-    };
-    // Cloudflare has no "sent" event.
-    let is_reported = |kind: &&str| !sent.is_binding || *kind != "email.sent";
-    KINDS.into_iter().filter(is_reported).flat_map(of_kind).collect()
+            .filter(|address| events_for(address).contains(&kind));
+        // `recipients` lists `to` before `cc` and `bcc`.
+        for (index, address) in affected.enumerate() {
+            let gets_event = if kind == "email.sent" {
+                // Resend reports this once for each mail, and Cloudflare never.
+                index == 0 && !sent.is_binding
+            } else {
+                index == 0 || sent.is_named_in_events(address)
+            };
+            if gets_event {
+                events.push((kind, address.to_owned()));
+            }
+        }
+    }
+    events
 }
 
 impl Model {
@@ -186,10 +180,10 @@ impl Model {
         };
         let due = Millis::new(now.get().saturating_add(FIRST_WAIT_MS));
         for (kind, recipient) in events {
-            self.courier.last_number = self.courier.last_number.saturating_add(1);
+            self.courier.last_number += 1;
             let number = self.courier.last_number;
-            match fresh_id().filter(|_| self.courier.waiting.len() < WAITING_MAX) {
-                Some(svix_id) => {
+            match fresh_id() {
+                Some(svix_id) if self.courier.waiting.len() < WAITING_MAX => {
                     let event = Event {
                         mail: mail.to_owned(),
                         kind,
@@ -201,7 +195,7 @@ impl Model {
                     };
                     self.courier.waiting.insert(number, event);
                 }
-                None => self.courier.give_up(number),
+                _ => self.courier.give_up(number),
             }
         }
     }
@@ -210,23 +204,18 @@ impl Model {
     pub fn next_event(&mut self, now: Millis) -> Option<DueEvent> {
         loop {
             let number = self.courier.next(now)?;
-            let event = self.courier.waiting.get(&number)?;
+            let event = self.courier.waiting.get(&number)?.clone();
             let is_binding = self.ledger.find(&event.mail).is_some_and(|sent| sent.is_binding);
-            let body = match event.body.clone() {
-                Some(body) => Some(body),
-                None => {
-                    let (mail, kind, id) = (event.mail.clone(), event.kind, event.svix_id.clone());
-                    let recipient = event.recipient.clone();
-                    let body = self.event_about(now, &mail, kind, &recipient, Map::new()).ok();
-                    body.and_then(|body| {
-                        if is_binding {
-                            to_cloudflare_event(&body, &id)
-                        } else {
-                            Some(body)
-                        }
-                    })
+            let body = event.body.or_else(|| {
+                let body = self
+                    .event_about(now, &event.mail, event.kind, &event.recipient, Map::new())
+                    .ok()?;
+                if is_binding {
+                    to_cloudflare_event(&body, &event.svix_id)
+                } else {
+                    Some(body)
                 }
-            };
+            });
             let (Some(body), Some(event)) = (body, self.courier.waiting.get_mut(&number)) else {
                 // The body cannot be built, because the mail was evicted from the model's size-limited record.
                 self.courier.give_up(number);
@@ -248,15 +237,15 @@ impl Model {
         let Some(event) = self.courier.waiting.get_mut(&number) else {
             return;
         };
-        if status.is_some_and(|status| (200..300).contains(&status)) {
+        if matches!(status, Some(200..300)) {
             self.courier.waiting.remove(&number);
-            self.courier.counts.sent = self.courier.counts.sent.saturating_add(1);
+            self.courier.counts.sent += 1;
             return;
         }
-        self.courier.counts.refused = self.courier.counts.refused.saturating_add(1);
+        self.courier.counts.refused += 1;
         match RETRY_WAITS_MS.get(event.failed_attempts) {
             Some(wait_ms) => {
-                event.failed_attempts = event.failed_attempts.saturating_add(1);
+                event.failed_attempts += 1;
                 event.state = State::Due(Millis::new(now.get().saturating_add(*wait_ms)));
             }
             None => self.courier.give_up(number),
@@ -274,7 +263,10 @@ impl Model {
 
     /// The counters of the automatic events.
     pub fn event_counts(&self) -> EventCounts {
-        self.courier.counts()
+        EventCounts {
+            waiting: self.courier.waiting.len(),
+            ..self.courier.counts
+        }
     }
 }
 

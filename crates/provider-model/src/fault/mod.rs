@@ -13,13 +13,13 @@ pub const DELAY_MS_MAX: u64 = 600_000;
 
 /// Selects the requests to which a rule applies. An absent field matches every request.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(deny_unknown_fields)]
 pub struct Match {
     /// A substring of the idempotency key.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
     /// A substring of any address in `to`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
 }
 
@@ -62,10 +62,10 @@ pub struct Fault {
     #[serde(default)]
     pub ms: u64,
     /// A `Retry-After` header for the response.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub retry_after: Option<RetryAfter>,
     /// Whether the mail is accepted despite the fault, for the kinds that allow both.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub accepts: Option<bool>,
 }
 
@@ -127,13 +127,10 @@ impl Fault {
         if !header.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic()) {
             return Err(FaultError::RetryAfter);
         }
-        match (self.kind.accepts(), self.accepts) {
-            (_, None)
-            | (Accepts::ByDefault(_), Some(_))
-            | (Accepts::Always, Some(true))
-            | (Accepts::Never, Some(false)) => Ok(()),
-            (Accepts::Always, Some(false)) | (Accepts::Never, Some(true)) => Err(FaultError::Accepts),
+        if self.accepts.is_some_and(|accepts| accepts != self.lets_through()) {
+            return Err(FaultError::Accepts);
         }
+        Ok(())
     }
 
     fn applies_to(&self, key: Option<&str>, to: &[String]) -> bool {
@@ -141,19 +138,18 @@ impl Fault {
             .matches
             .key
             .as_ref()
-            .is_none_or(|part| key.is_some_and(|key| key.contains(part.as_str())));
+            .is_none_or(|part| key.is_some_and(|key| key.contains(part)));
         let to_fits = self
             .matches
             .to
             .as_ref()
-            .is_none_or(|part| to.iter().any(|one| one.contains(part.as_str())));
+            .is_none_or(|part| to.iter().any(|one| one.contains(part)));
         key_fits && to_fits
     }
 }
 
 /// An active rule with its counters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Rule {
     /// The rule as it was submitted.
     #[serde(flatten)]
@@ -166,7 +162,7 @@ pub struct Rule {
 
 impl Rule {
     /// Whether the rule has hit `count` requests. With a `count` of -1, it never has.
-    pub fn is_used_up(&self) -> bool {
+    fn is_used_up(&self) -> bool {
         u64::try_from(self.fault.count).is_ok_and(|count| self.hits >= count)
     }
 }
@@ -198,34 +194,26 @@ impl Faults {
     /// Returns the fault for this request and counts the hit. The first matching rule wins, unless it still skips or is
     /// used up.
     pub fn take(&mut self, key: Option<&str>, to: &[String]) -> Option<Fault> {
-        self.choose(key, to).map(|rule| {
-            rule.hits = rule.hits.saturating_add(1);
-            rule.fault.clone()
-        })
-    }
-
-    /// Undoes `take` for a request that was refused before the fault had any effect, so that the next matching request
-    /// gets the fault.
-    pub fn undo_hit(&mut self, fault: &Fault) {
-        let given = self.rules.iter_mut().find(|rule| rule.hits > 0 && rule.fault == *fault);
-        if let Some(rule) = given {
-            rule.hits = rule.hits.saturating_sub(1);
-        }
-    }
-
-    /// Finds the rule that hits the request, and counts the request in each earlier rule that skips it.
-    fn choose(&mut self, key: Option<&str>, to: &[String]) -> Option<&mut Rule> {
         for rule in &mut self.rules {
             if rule.is_used_up() || !rule.fault.applies_to(key, to) {
                 continue;
             }
             if rule.skipped < rule.fault.skip {
-                rule.skipped = rule.skipped.saturating_add(1);
+                rule.skipped += 1;
                 continue;
             }
-            return Some(rule);
+            rule.hits += 1;
+            return Some(rule.fault.clone());
         }
         None
+    }
+
+    /// Undoes `take` for a request that was refused before the fault had any effect, so that the next matching request
+    /// gets the fault.
+    pub fn undo_hit(&mut self, fault: &Fault) {
+        if let Some(rule) = self.rules.iter_mut().find(|rule| rule.hits > 0 && rule.fault == *fault) {
+            rule.hits -= 1;
+        }
     }
 
     /// The rules with their counts.

@@ -6,9 +6,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde::{Serialize, Serializer};
 
+use super::call::Call;
 use super::fault::FaultKind;
 use super::keys::BodyHash;
-use super::mail::{Attached, Mail, Tag};
+use super::mail::Mail;
 use sealpost::mail::time::Millis;
 
 /// The maximum length of each list. Older entries are dropped, and `Counts` reports how many.
@@ -17,10 +18,11 @@ pub const ENTRIES_MAX: usize = 200_000;
 pub const MAIL_BYTES_MAX: usize = 512 * 1024 * 1024;
 
 /// The outcome of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RequestOutcome {
     /// The request has not finished yet.
+    #[default]
     Running,
     /// A mail went out.
     Accepted,
@@ -35,7 +37,7 @@ pub enum RequestOutcome {
 }
 
 /// A recorded request.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RecordedRequest {
     /// The request's number, counted from 1 since the last reset.
@@ -65,8 +67,22 @@ pub struct RecordedRequest {
     pub id: Option<String>,
 }
 
-/// One mail that went out.
-#[derive(Clone, Debug)]
+impl RecordedRequest {
+    /// A request that has just arrived. [`Ledger::log_request`] assigns its number.
+    pub(super) fn new(at: Millis, call: &Call<'_>, method: &str, path: &str) -> Self {
+        Self {
+            at,
+            method: method.to_owned(),
+            path: path.to_owned(),
+            idempotency_key: call.idempotency_key.map(str::to_owned),
+            ..Self::default()
+        }
+    }
+}
+
+/// An accepted mail. It serialises as an entry of `GET /_/accepted`.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Sent {
     /// The provider's message id.
     pub id: String,
@@ -74,36 +90,18 @@ pub struct Sent {
     pub idempotency_key: Option<String>,
     /// SHA-256 of the request body.
     pub body_sha256: BodyHash,
+    /// The mail's addresses and content.
+    #[serde(flatten)]
+    pub mail: Mail,
     /// When it was accepted.
+    #[serde(serialize_with = "rfc3339")]
     pub accepted_at: Millis,
     /// Resend's `last_event`.
+    #[serde(skip)]
     pub last_event: String,
     /// Whether the mail was sent through Cloudflare's email binding instead of Resend's API.
+    #[serde(skip)]
     pub is_binding: bool,
-    /// The mail's addresses and content.
-    pub mail: Mail,
-}
-
-/// A mail in the format of `GET /_/accepted`.
-#[derive(Debug, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct AcceptedMailJson<'a> {
-    id: &'a str,
-    idempotency_key: Option<&'a str>,
-    body_sha256: &'a str,
-    from: &'a str,
-    to: &'a [String],
-    cc: &'a [String],
-    bcc: &'a [String],
-    reply_to: &'a [String],
-    subject: &'a str,
-    headers: &'a BTreeMap<String, String>,
-    tags: &'a [Tag],
-    scheduled_at: Option<&'a str>,
-    #[serde(skip_serializing_if = "<[Attached]>::is_empty")]
-    attachments: &'a [Attached],
-    #[serde(serialize_with = "rfc3339")]
-    accepted_at: Millis,
 }
 
 /// A change that the local inbox has not fetched yet.
@@ -168,43 +166,42 @@ impl Ledger {
         }
     }
 
-    /// Records a request. Assigns `seen.n` and returns it.
-    pub fn log_request(&mut self, mut seen: RecordedRequest) -> u64 {
-        self.counts.requests = self.counts.requests.saturating_add(1);
-        seen.n = self.counts.requests;
-        let n = seen.n;
-        self.requests.push_back(seen);
+    /// Records a request. Assigns `request.n` and returns it.
+    pub fn log_request(&mut self, mut request: RecordedRequest) -> u64 {
+        self.counts.requests += 1;
+        request.n = self.counts.requests;
+        self.requests.push_back(request);
         if self.requests.len() > self.entries_max {
             self.requests.pop_front();
-            self.counts.requests_dropped = self.counts.requests_dropped.saturating_add(1);
+            self.counts.requests_dropped += 1;
         }
-        n
+        self.counts.requests
     }
 
     /// Records the outcome of request `n`, unless that request has been dropped.
     pub fn log_outcome(&mut self, n: u64, outcome: RequestOutcome, status: Option<u16>, id: Option<&str>) {
         // Requests are numbered from 1, so this is the number of the oldest one that is still listed.
-        let first = self.counts.requests_dropped.saturating_add(1);
+        let first = self.counts.requests_dropped + 1;
         let index = n.checked_sub(first).and_then(|index| usize::try_from(index).ok());
-        if let Some(seen) = index.and_then(|index| self.requests.get_mut(index)) {
-            seen.outcome = outcome;
-            seen.status = status;
-            seen.id = id.map(str::to_owned);
+        if let Some(request) = index.and_then(|index| self.requests.get_mut(index)) {
+            request.outcome = outcome;
+            request.status = status;
+            request.id = id.map(str::to_owned);
         }
     }
 
     /// Records an accepted mail, and drops the oldest mails if a limit is exceeded.
     pub fn accept(&mut self, sent: Sent) {
         self.position.insert(sent.id.clone(), self.counts.accepted);
-        self.counts.accepted = self.counts.accepted.saturating_add(1);
-        self.sent_bytes = self.sent_bytes.saturating_add(size_bytes(&sent));
+        self.counts.accepted += 1;
+        self.sent_bytes += size_bytes(&sent);
         self.sent.push_back(sent);
         // The newest mail is kept even if it alone exceeds the size limit.
         while self.sent.len() > self.entries_max || (self.sent_bytes > self.mail_bytes_max && self.sent.len() > 1) {
             let Some(oldest) = self.sent.pop_front() else { return };
             self.position.remove(&oldest.id);
-            self.sent_bytes = self.sent_bytes.saturating_sub(size_bytes(&oldest));
-            self.counts.accepted_dropped = self.counts.accepted_dropped.saturating_add(1);
+            self.sent_bytes -= size_bytes(&oldest);
+            self.counts.accepted_dropped += 1;
         }
     }
 
@@ -252,7 +249,7 @@ impl Ledger {
         }
         let position = self.next_unfetched.max(dropped);
         let sent = at(position)?;
-        self.next_unfetched = position.saturating_add(1);
+        self.next_unfetched = position + 1;
         Some(Change::Accepted(sent))
     }
 
@@ -263,30 +260,8 @@ impl Ledger {
 
     /// The accepted mails as a JSON array, oldest first.
     pub fn accepted_json(&self) -> String {
-        let lines: Vec<AcceptedMailJson<'_>> = self.sent.iter().map(AcceptedMailJson::of).collect();
         // Strings and numbers always serialise.
-        serde_json::to_string(&lines).unwrap_or_default()
-    }
-}
-
-impl<'a> AcceptedMailJson<'a> {
-    pub(super) fn of(sent: &'a Sent) -> Self {
-        Self {
-            id: &sent.id,
-            idempotency_key: sent.idempotency_key.as_deref(),
-            body_sha256: &sent.body_sha256,
-            from: &sent.mail.from,
-            to: &sent.mail.to,
-            cc: &sent.mail.cc,
-            bcc: &sent.mail.bcc,
-            reply_to: &sent.mail.reply_to,
-            subject: &sent.mail.subject,
-            headers: &sent.mail.headers,
-            tags: &sent.mail.tags,
-            scheduled_at: sent.mail.scheduled_at.as_deref(),
-            attachments: &sent.mail.attachments,
-            accepted_at: sent.accepted_at,
-        }
+        serde_json::to_string(&self.sent).unwrap_or_default()
     }
 }
 
@@ -295,9 +270,7 @@ fn size_bytes(sent: &Sent) -> usize {
     let html = sent.mail.html.as_ref().map_or(0, String::len);
     let text = sent.mail.text.as_ref().map_or(0, String::len);
     let files = sent.mail.attachments.iter().filter_map(|file| file.bytes);
-    files
-        .chain([html, text, sent.mail.subject.len()])
-        .fold(0, usize::saturating_add)
+    html + text + sent.mail.subject.len() + files.sum::<usize>()
 }
 
 fn rfc3339<S: Serializer>(at: &Millis, out: S) -> Result<S::Ok, S::Error> {

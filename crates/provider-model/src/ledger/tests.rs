@@ -4,22 +4,6 @@ use std::collections::BTreeMap;
 
 use super::*;
 
-fn seen() -> RecordedRequest {
-    RecordedRequest {
-        n: 0,
-        at: Millis::new(0),
-        method: "POST".into(),
-        path: "/emails".into(),
-        idempotency_key: None,
-        body_sha256: None,
-        status: None,
-        to: Vec::new(),
-        outcome: RequestOutcome::Running,
-        fault: None,
-        id: None,
-    }
-}
-
 /// An accepted mail with `html` bytes of HTML.
 fn sent(id: &str, html: usize) -> Sent {
     let mail = Mail {
@@ -51,7 +35,7 @@ fn sent(id: &str, html: usize) -> Sent {
 fn dropped_requests_are_counted_and_their_late_outcomes_are_ignored() {
     let mut ledger = Ledger::with_limits(3, 1_000);
     for _ in 0..5 {
-        ledger.log_request(seen());
+        ledger.log_request(RecordedRequest::default());
     }
     assert_eq!(ledger.counts().requests, 5);
     assert_eq!(ledger.counts().requests_dropped, 2);

@@ -1,7 +1,7 @@
 //! Validates the body of the fake provider's `POST /emails/batch`, a list of mails, and builds the response.
 
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::mail::{self, Mail};
 use super::response::{ErrorName, Refusal};
@@ -52,19 +52,22 @@ pub struct MailList {
 impl MailList {
     /// The response's body, once the mails have ids.
     pub fn respond(&self, ids: &[String]) -> String {
-        let data: Vec<_> = ids.iter().map(|id| serde_json::json!({ "id": id })).collect();
+        let data: Vec<_> = ids.iter().map(|id| json!({ "id": id })).collect();
         match &self.errors {
-            Some(errors) => serde_json::json!({ "data": data, "errors": errors }),
-            None => serde_json::json!({ "data": data }),
+            Some(errors) => json!({ "data": data, "errors": errors }),
+            None => json!({ "data": data }),
         }
         .to_string()
     }
 }
 
 /// Extracts the `to` addresses from an unvalidated batch, for the request log and for the rules that inject failures.
-pub fn recipients(body: Option<&Value>) -> Vec<String> {
-    let mails = body.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
-    mails.iter().flat_map(|mail| mail::recipients(Some(mail))).collect()
+pub fn recipients(body: &Value) -> Vec<String> {
+    body.as_array()
+        .into_iter()
+        .flatten()
+        .flat_map(mail::recipients)
+        .collect()
 }
 
 /// Validates the body of a batch. Like Resend, it refuses recipients at `example.com` and `test.com`, unless
@@ -72,8 +75,8 @@ pub fn recipients(body: Option<&Value>) -> Vec<String> {
 ///
 /// # Errors
 /// The first validation error. In permissive mode, only an error of the batch as a whole.
-pub fn check(body: Option<&Value>, validation: Validation, example_domains_allowed: bool) -> Result<MailList, Refusal> {
-    let Some(list) = body.and_then(Value::as_array) else {
+pub fn check(body: &Value, validation: Validation, example_domains_allowed: bool) -> Result<MailList, Refusal> {
+    let Some(list) = body.as_array() else {
         let text = "The request body is not an array of emails.";
         return Err(Refusal::new(400, ErrorName::ValidationError, text));
     };
@@ -83,8 +86,8 @@ pub fn check(body: Option<&Value>, validation: Validation, example_domains_allow
     }
     let mut mails = Vec::new();
     let mut errors = Vec::new();
-    for (index, one) in list.iter().enumerate() {
-        let checked = mail::check(Some(one), example_domains_allowed).and_then(|mail| {
+    for (index, entry) in list.iter().enumerate() {
+        let checked = mail::check(entry, example_domains_allowed).and_then(|mail| {
             if mail.attachments.is_empty() {
                 Ok(mail)
             } else {
@@ -108,12 +111,12 @@ pub fn check(body: Option<&Value>, validation: Validation, example_domains_allow
     })
 }
 
-/// Derives the id of the mail at index `place` from the batch's first id, by replacing the first eight digits.
-pub fn id_at(first: &str, place: usize) -> String {
-    match (place, first.get(8..)) {
+/// Derives the id of the mail at `index` from the batch's first id, by replacing the first eight digits.
+pub fn id_at(first: &str, index: usize) -> String {
+    match (index, first.get(8..)) {
         (0, _) => first.to_owned(),
-        (_, Some(rest)) => format!("{place:08x}{rest}"),
-        (_, None) => format!("{first}-{place}"),
+        (_, Some(rest)) => format!("{index:08x}{rest}"),
+        (_, None) => format!("{first}-{index}"),
     }
 }
 

@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use super::super::model::{Call, Model, Next, Settings};
-use super::super::response::ErrorName;
 use super::*;
 use sealpost::mail::time::Millis;
 
@@ -65,7 +64,7 @@ fn one_key_covers_the_whole_list() {
     let other = list(&[mail("a@example.com")]);
     let (status, response, sent) = send(&mut model, "k", &other, Validation::Strict);
     assert_eq!((status, sent), (409, 2));
-    assert_eq!(response["name"], ErrorName::InvalidIdempotentRequest.as_str());
+    assert_eq!(response["name"], "invalid_idempotent_request");
 }
 
 #[test]

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use email_address::{EmailAddress, Options};
 use serde::Serialize;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::attachment;
 pub use super::attachment::Attached;
+use super::json::{at, present};
 use super::response::{ErrorName, Refusal};
 
 /// The limit on `to`, `cc` and `bcc` together, and on `reply_to`.
@@ -30,8 +31,9 @@ pub struct Tag {
     pub value: String,
 }
 
-/// A validated mail.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A validated mail. Its JSON, for `GET /_/accepted`, omits the bodies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Mail {
     /// The sender, with or without a name.
     pub from: String,
@@ -46,8 +48,10 @@ pub struct Mail {
     /// Never empty.
     pub subject: String,
     /// At least one of `html` and `text` is there.
+    #[serde(skip)]
     pub html: Option<String>,
     /// The plain text.
+    #[serde(skip)]
     pub text: Option<String>,
     /// Extra mail headers.
     pub headers: BTreeMap<String, String>,
@@ -56,6 +60,7 @@ pub struct Mail {
     /// When the mail is to go out, as the request wrote it; the model does not wait for it.
     pub scheduled_at: Option<String>,
     /// Its files, in the order of the request.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub attachments: Vec<Attached>,
 }
 
@@ -67,42 +72,44 @@ impl Mail {
 }
 
 /// Extracts the `to` addresses from an unvalidated body, for the request log and for fault rules.
-pub fn recipients(body: Option<&Value>) -> Vec<String> {
-    match body.and_then(|value| value.get("to")) {
-        Some(Value::String(one)) => vec![one.clone()],
-        Some(Value::Array(many)) => many.iter().filter_map(Value::as_str).map(str::to_owned).collect(),
-        Some(Value::Null | Value::Bool(_) | Value::Number(_) | Value::Object(_)) | None => Vec::new(),
-    }
+pub fn recipients(body: &Value) -> Vec<String> {
+    let entries = one_or_list(at(body, "/to")).iter();
+    entries.filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+/// The elements of an array, or else the value itself as a list of one.
+fn one_or_list(value: &Value) -> &[Value] {
+    value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }
 
 /// Checks the body of a send.
 ///
 /// # Errors
 /// The first validation error, with the status, name and message that Resend returns.
-pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail, Refusal> {
-    let Some(fields) = body.and_then(Value::as_object) else {
+pub fn check(body: &Value, example_domains_allowed: bool) -> Result<Mail, Refusal> {
+    if !body.is_object() {
         return Err(Refusal::new(
             400,
             ErrorName::ValidationError,
             "The request body is not a JSON object.",
         ));
-    };
-    if present(fields, "template").is_some() {
+    }
+    if present(body, "template").is_some() {
         return Err(Refusal::field("Template not found: this model keeps no templates."));
     }
-    let from = required_text(fields, "from")?;
+    let from = required_text(body, "from")?;
     if !is_mailbox(&from) {
         return Err(Refusal::new(422, ErrorName::InvalidFromAddress, format_hint("from")));
     }
-    let to = mailboxes(fields, "to")?;
+    let to = mailboxes(body, "to")?;
     if to.is_empty() {
         return Err(missing("to"));
     }
-    let subject = required_text(fields, "subject")?;
-    if subject.chars().any(|found| found == '\r' || found == '\n') {
+    let subject = required_text(body, "subject")?;
+    if subject.contains(['\r', '\n']) {
         return Err(Refusal::field("The `subject` field must be a single line."));
     }
-    let (html, text) = (optional_text(fields, "html")?, optional_text(fields, "text")?);
+    let (html, text) = (optional_text(body, "html")?, optional_text(body, "text")?);
     if html.is_none() && text.is_none() {
         return Err(Refusal::new(
             422,
@@ -113,16 +120,16 @@ pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail
     let mail = Mail {
         from,
         to,
-        cc: mailboxes(fields, "cc")?,
-        bcc: mailboxes(fields, "bcc")?,
-        reply_to: mailboxes(fields, "reply_to")?,
+        cc: mailboxes(body, "cc")?,
+        bcc: mailboxes(body, "bcc")?,
+        reply_to: mailboxes(body, "reply_to")?,
         subject,
         html,
         text,
-        headers: headers(fields)?,
-        tags: tags(fields)?,
-        scheduled_at: optional_text(fields, "scheduled_at")?.filter(|time| !time.is_empty()),
-        attachments: present(fields, "attachments").map_or(Ok(Vec::new()), attachment::check)?,
+        headers: headers(body)?,
+        tags: tags(body)?,
+        scheduled_at: optional_text(body, "scheduled_at")?.filter(|time| !time.is_empty()),
+        attachments: present(body, "attachments").map_or(Ok(Vec::new()), attachment::check)?,
     };
     if mail.recipients().count() > RECIPIENTS_MAX {
         return Err(Refusal::field(format!(
@@ -137,11 +144,6 @@ pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail
     Ok(mail)
 }
 
-/// Returns a field unless it is absent or null.
-fn present<'a>(fields: &'a Map<String, Value>, name: &str) -> Option<&'a Value> {
-    fields.get(name).filter(|value| !value.is_null())
-}
-
 fn missing(name: &str) -> Refusal {
     Refusal::new(422, ErrorName::MissingRequiredField, format!("Missing `{name}` field."))
 }
@@ -152,42 +154,36 @@ fn format_hint(name: &str) -> String {
     )
 }
 
-fn optional_text(fields: &Map<String, Value>, name: &str) -> Result<Option<String>, Refusal> {
-    match present(fields, name) {
+fn optional_text(body: &Value, name: &str) -> Result<Option<String>, Refusal> {
+    match present(body, name) {
         None => Ok(None),
-        Some(value) => match value.as_str() {
-            Some(text) => Ok(Some(text.to_owned())),
-            None => Err(Refusal::field(format!("The `{name}` field must be a `string`."))),
-        },
+        Some(Value::String(text)) => Ok(Some(text.clone())),
+        Some(_) => Err(Refusal::field(format!("The `{name}` field must be a `string`."))),
     }
 }
 
-fn required_text(fields: &Map<String, Value>, name: &str) -> Result<String, Refusal> {
-    optional_text(fields, name)?
+fn required_text(body: &Value, name: &str) -> Result<String, Refusal> {
+    optional_text(body, name)?
         .filter(|text| !text.is_empty())
         .ok_or_else(|| missing(name))
 }
 
 /// A string or an array of strings, each an address; absent or `""` is an empty list.
-fn mailboxes(fields: &Map<String, Value>, name: &str) -> Result<Vec<String>, Refusal> {
-    let Some(value) = present(fields, name).filter(|value| *value != "") else {
+fn mailboxes(body: &Value, name: &str) -> Result<Vec<String>, Refusal> {
+    let Some(value) = present(body, name).filter(|value| *value != "") else {
         return Ok(Vec::new());
     };
-    let found: Vec<&str> = match (value.as_str(), value.as_array()) {
-        (Some(one), _) => vec![one],
-        (None, Some(many)) => many.iter().map(|item| item.as_str().unwrap_or_default()).collect(),
-        (None, None) => return Err(Refusal::field(format_hint(name))),
-    };
-    if found.len() > RECIPIENTS_MAX {
+    let entries = one_or_list(value);
+    if entries.len() > RECIPIENTS_MAX {
         return Err(Refusal::field(format!(
             "The `{name}` field must have at most {RECIPIENTS_MAX} items."
         )));
     }
-    if found.iter().all(|mailbox| is_mailbox(mailbox)) {
-        Ok(found.into_iter().map(str::to_owned).collect())
-    } else {
-        Err(Refusal::field(format_hint(name)))
-    }
+    let check_entry = |entry: &Value| match entry.as_str() {
+        Some(mailbox) if is_mailbox(mailbox) => Ok(mailbox.to_owned()),
+        _ => Err(Refusal::field(format_hint(name))),
+    };
+    entries.iter().map(check_entry).collect()
 }
 
 /// The bare address of `email@domain` or `Name <email@domain>`.
@@ -220,59 +216,57 @@ fn has_example_domain(mailbox: &str) -> bool {
     })
 }
 
-fn headers(fields: &Map<String, Value>) -> Result<BTreeMap<String, String>, Refusal> {
+fn headers(body: &Value) -> Result<BTreeMap<String, String>, Refusal> {
     // PHP encodes an empty map as `[]`, which Laravel sends for every mail without headers.
     let is_empty_list = |value: &Value| value.as_array().is_some_and(Vec::is_empty);
-    let Some(value) = present(fields, "headers").filter(|value| !is_empty_list(value)) else {
+    let Some(value) = present(body, "headers").filter(|value| !is_empty_list(value)) else {
         return Ok(BTreeMap::new());
     };
-    let wrong = || Refusal::field("The `headers` field must be an object of single-line strings.");
-    let object = value.as_object().ok_or_else(wrong)?;
-    let mut found = BTreeMap::new();
+    let invalid = || Refusal::field("The `headers` field must be an object of single-line strings.");
+    let object = value.as_object().ok_or_else(invalid)?;
+    let mut headers = BTreeMap::new();
     for (name, value) in object {
-        let value = value.as_str().ok_or_else(wrong)?;
+        let value = value.as_str().ok_or_else(invalid)?;
         let name_is_legal = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic() && byte != b':');
         if !name_is_legal || value.chars().any(char::is_control) {
-            return Err(wrong());
+            return Err(invalid());
         }
-        found.insert(name.clone(), value.to_owned());
+        headers.insert(name.clone(), value.to_owned());
     }
-    Ok(found)
+    Ok(headers)
 }
 
-fn tags(fields: &Map<String, Value>) -> Result<Vec<Tag>, Refusal> {
-    let Some(value) = present(fields, "tags") else {
+fn tags(body: &Value) -> Result<Vec<Tag>, Refusal> {
+    let Some(value) = present(body, "tags") else {
         return Ok(Vec::new());
     };
-    let wrong = || Refusal::field("The `tags` field must be an array of objects with a `name` and a `value`.");
-    let items = value.as_array().ok_or_else(wrong)?;
+    let invalid = || Refusal::field("The `tags` field must be an array of objects with a `name` and a `value`.");
+    let items = value.as_array().ok_or_else(invalid)?;
     if items.len() > TAGS_MAX {
         return Err(Refusal::field(format!(
             "The `tags` field must have at most {TAGS_MAX} items."
         )));
     }
-    let mut found: Vec<Tag> = Vec::with_capacity(items.len());
+    let mut tags = Vec::new();
     for item in items {
         let part = |name: &str| {
             item.get(name)
                 .and_then(Value::as_str)
                 .map(str::to_owned)
-                .ok_or_else(wrong)
+                .ok_or_else(invalid)
         };
         let tag = Tag {
             name: part("name")?,
             value: part("value")?,
         };
-        for text in [&tag.name, &tag.value] {
-            if !is_tag_text(text) {
-                return Err(Refusal::field(format!(
-                    "Tags should only contain ASCII letters, numbers, underscores, or dashes, and 1 to {TAG_CHARS_MAX} of them."
-                )));
-            }
+        if !is_tag_text(&tag.name) || !is_tag_text(&tag.value) {
+            return Err(Refusal::field(format!(
+                "Tags should only contain ASCII letters, numbers, underscores, or dashes, and 1 to {TAG_CHARS_MAX} of them."
+            )));
         }
-        found.push(tag);
+        tags.push(tag);
     }
-    Ok(found)
+    Ok(tags)
 }
 
 fn is_tag_text(text: &str) -> bool {

@@ -18,18 +18,18 @@ fn valid_body() -> Value {
 }
 
 /// Replaces one field of the valid body (`null` removes it), and returns the resulting status and error name.
-fn response_to(field: &str, value: Value) -> (u16, &'static str) {
+fn response_to(field: &str, value: Value) -> (u16, Value) {
     let mut body = valid_body();
     body[field] = value;
-    match check(Some(&body), true) {
-        Ok(_) => (200, ""),
-        Err(refusal) => (refusal.status, refusal.name.as_str()),
+    match check(&body, true) {
+        Ok(_) => (200, json!("")),
+        Err(refusal) => (refusal.status, json!(refusal.name)),
     }
 }
 
 #[test]
 fn a_good_body_is_kept_whole() {
-    let mail = check(Some(&valid_body()), true).unwrap();
+    let mail = check(&valid_body(), true).unwrap();
     assert_eq!(mail.to, ["ada@example.com"]);
     assert_eq!(
         mail.tags,
@@ -125,8 +125,12 @@ fn every_field_is_validated_as_resend_does() {
         ),
         ("template", json!({ "id": "t" }), WRONG),
     ];
-    for (field, value, expected) in cases {
-        assert_eq!(response_to(field, value.clone()), expected, "{field}: {value}");
+    for (field, value, (status, name)) in cases {
+        assert_eq!(
+            response_to(field, value.clone()),
+            (status, json!(name)),
+            "{field}: {value}"
+        );
     }
 }
 
@@ -156,26 +160,26 @@ fn a_file_is_the_same_in_every_form_that_an_sdk_sends() {
 
 #[test]
 fn a_non_object_body_gets_a_400() {
-    assert_eq!(check(None, true).unwrap_err().status, 400);
-    assert_eq!(check(Some(&json!([])), true).unwrap_err().status, 400);
+    assert_eq!(check(&Value::Null, true).unwrap_err().status, 400);
+    assert_eq!(check(&json!([]), true).unwrap_err().status, 400);
 }
 
 #[test]
 fn example_domains_are_refused_only_when_the_switch_says_so() {
-    assert!(check(Some(&valid_body()), true).is_ok());
-    let refusal = check(Some(&valid_body()), false).unwrap_err();
+    assert!(check(&valid_body(), true).is_ok());
+    let refusal = check(&valid_body(), false).unwrap_err();
     assert_eq!((refusal.status, refusal.name), (422, ErrorName::ValidationError));
     let mut request = valid_body();
     request["to"] = json!("ada@acme.test");
-    assert!(check(Some(&request), false).is_ok());
+    assert!(check(&request, false).is_ok());
     request["bcc"] = json!("Ada <ada@TEST.com>");
-    assert!(check(Some(&request), false).is_err());
+    assert!(check(&request, false).is_err());
 }
 
 #[test]
 fn recipients_are_read_from_any_body() {
-    assert_eq!(recipients(Some(&json!({ "to": "a@b.cc" }))), ["a@b.cc"]);
-    assert_eq!(recipients(Some(&json!({ "to": ["a@b.cc", 1] }))), ["a@b.cc"]);
-    assert!(recipients(Some(&json!([1]))).is_empty());
-    assert!(recipients(None).is_empty());
+    assert_eq!(recipients(&json!({ "to": "a@b.cc" })), ["a@b.cc"]);
+    assert_eq!(recipients(&json!({ "to": ["a@b.cc", 1] })), ["a@b.cc"]);
+    assert!(recipients(&json!([1])).is_empty());
+    assert!(recipients(&Value::Null).is_empty());
 }

@@ -3,23 +3,21 @@
 use super::{Duration, SignedEvent, WEBHOOK_MS_MAX};
 
 /// The machine's time in Unix milliseconds.
-pub(in super::super) fn wall_ms() -> i64 {
+pub(crate) fn wall_ms() -> i64 {
     jiff::Timestamp::now().as_millisecond()
 }
 
-pub(in super::super) async fn sleep(duration: Duration) {
+pub(crate) async fn sleep(duration: Duration) {
     tokio::time::sleep(duration).await;
 }
 
 /// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
-pub(in super::super) async fn run_detached<T: Send + 'static>(
-    task: impl Future<Output = T> + Send + 'static,
-) -> Option<T> {
+pub(crate) async fn run_detached<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
     tokio::spawn(task).await.ok()
 }
 
 /// Posts an event once, and returns the receiver's status.
-pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
+pub(crate) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
     let posted = tokio::task::spawn_blocking(move || {
         let agent: ureq::Agent = ureq::Agent::config_builder()
             .timeout_global(Some(Duration::from_millis(WEBHOOK_MS_MAX)))

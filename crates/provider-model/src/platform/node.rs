@@ -34,9 +34,7 @@ pub async fn sleep(duration: Duration) {
 }
 
 /// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
-pub(in super::super) async fn run_detached<T: Send + 'static>(
-    task: impl Future<Output = T> + Send + 'static,
-) -> Option<T> {
+pub(crate) async fn run_detached<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
     let (done, result) = oneshot::channel();
     spawn_local(async move {
         let _ = done.send(task.await);
@@ -45,17 +43,13 @@ pub(in super::super) async fn run_detached<T: Send + 'static>(
 }
 
 /// Posts an event once, and returns the receiver's status.
-pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
-    run_detached(async move {
-        let (done, status) = oneshot::channel();
-        spawn_local(async move {
-            let _ = done.send(fetch(&provider_event).await.ok_or("the receiver did not answer"));
-        });
-        status.await.unwrap_or(Err("the receiver did not answer"))
-    })
-    .await
-    .unwrap_or(Err("the receiver did not answer"))
-    .map_err(str::to_owned)
+pub(crate) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
+    let (done, received) = oneshot::channel();
+    spawn_local(async move {
+        let _ = done.send(fetch(&provider_event).await);
+    });
+    let status: Option<u16> = received.await.unwrap_or(None);
+    status.ok_or_else(|| "the receiver did not answer".to_owned())
 }
 
 async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
@@ -64,10 +58,10 @@ async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
         Reflect::set(&headers, &name.into(), &value.into()).ok()?;
     }
     // In JavaScript: `AbortSignal.timeout(WEBHOOK_MS_MAX)`.
-    let limit = Reflect::get(&js_sys::global(), &"AbortSignal".into()).ok()?;
-    let timeout: Function = Reflect::get(&limit, &"timeout".into()).ok()?.dyn_into().ok()?;
+    let abort_signal = Reflect::get(&js_sys::global(), &"AbortSignal".into()).ok()?;
+    let timeout: Function = Reflect::get(&abort_signal, &"timeout".into()).ok()?.dyn_into().ok()?;
     let signal = timeout
-        .call1(&limit, &u32::try_from(WEBHOOK_MS_MAX).unwrap_or(u32::MAX).into())
+        .call1(&abort_signal, &u32::try_from(WEBHOOK_MS_MAX).unwrap_or(u32::MAX).into())
         .ok()?;
     let init = Object::new();
     for (name, value) in [
@@ -85,7 +79,7 @@ async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
     let response = JsFuture::from(promise.dyn_into::<Promise>().ok()?).await.ok()?;
     let status = Reflect::get(&response, &"status".into()).ok()?.as_f64()?;
     // Rust has no checked conversion from `f64` to an integer, so convert through a string.
-    u16::try_from(status.to_string().parse::<u32>().ok()?).ok()
+    status.to_string().parse().ok()
 }
 
 fn global(name: &str) -> Function {

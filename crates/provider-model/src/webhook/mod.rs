@@ -7,6 +7,7 @@ use hmac::{Hmac, KeyInit, Mac};
 use serde_json::{Map, Value, json};
 use sha2::Sha256;
 
+use super::json::merge;
 use super::ledger::Sent;
 use super::mail::bare_address;
 use super::model::Model;
@@ -69,6 +70,13 @@ pub fn sign(secret: &str, id: &str, timestamp_s: i64, body: &str) -> Result<Stri
     Ok(format!("v1,{}", STANDARD.encode(mac.finalize().into_bytes())))
 }
 
+impl Sent {
+    /// Whether events name this recipient: Cloudflare's name everybody, and Resend's only those in `to`.
+    pub(super) fn is_named_in_events(&self, recipient: &str) -> bool {
+        self.is_binding || self.mail.to.iter().any(|address| address == recipient)
+    }
+}
+
 impl Model {
     /// Builds the body of an event about an accepted mail, and updates the mail's `last_event`.
     ///
@@ -90,15 +98,10 @@ impl Model {
         let sent = self.ledger.find_mut(id).ok_or(WebhookError::UnknownMail)?;
         event_type.clone_into(&mut sent.last_event);
         let mut data = data(sent);
-        if let Some((name, value)) = default_detail(event_type) {
-            data.insert(name.to_owned(), value);
-        }
-        for (name, value) in extra {
-            if value.is_null() {
-                data.remove(&name);
-            } else {
-                data.insert(name, value);
-            }
+        merge(&mut data, default_detail(event_type));
+        merge(&mut data, extra.into());
+        if let Value::Object(fields) = &mut data {
+            fields.retain(|_, value| !value.is_null());
         }
         Ok(json!({ "type": kind, "created_at": now.to_string(), "data": data }).to_string())
     }
@@ -126,7 +129,7 @@ impl Model {
             .recipients()
             .find(is_recipient)
             .ok_or(WebhookError::UnknownRecipient)?;
-        if sent.is_binding || sent.mail.to.iter().any(|address| address == matched_address) {
+        if sent.is_named_in_events(matched_address) {
             extra.entry("to").or_insert(json!([matched_address]));
         }
         self.event(now, id, kind, extra)
@@ -134,21 +137,22 @@ impl Model {
 }
 
 /// The data of every event about a mail. The tags, sent as an array, come back as an object.
-fn data(sent: &Sent) -> Map<String, Value> {
+fn data(sent: &Sent) -> Value {
     let mail = &sent.mail;
-    let mut data = Map::new();
-    data.insert("email_id".to_owned(), json!(sent.id));
-    data.insert("created_at".to_owned(), json!(sent.accepted_at.to_string()));
-    data.insert("from".to_owned(), json!(mail.from));
-    data.insert("to".to_owned(), json!(mail.to));
-    data.insert("subject".to_owned(), json!(mail.subject));
+    let mut data = json!({
+        "email_id": sent.id,
+        "created_at": sent.accepted_at.to_string(),
+        "from": mail.from,
+        "to": mail.to,
+        "subject": mail.subject,
+    });
     if !mail.tags.is_empty() {
         let tags: Map<String, Value> = mail
             .tags
             .iter()
             .map(|tag| (tag.name.clone(), json!(tag.value)))
             .collect();
-        data.insert("tags".to_owned(), Value::Object(tags));
+        merge(&mut data, json!({ "tags": tags }));
     }
     if !mail.headers.is_empty() {
         let headers: Vec<Value> = mail
@@ -156,34 +160,32 @@ fn data(sent: &Sent) -> Map<String, Value> {
             .iter()
             .map(|(name, value)| json!({ "name": name, "value": value }))
             .collect();
-        data.insert("headers".to_owned(), Value::Array(headers));
+        merge(&mut data, json!({ "headers": headers }));
     }
     data
 }
 
 /// The extra field that this event type has, with a typical value.
-fn default_detail(event_type: &str) -> Option<(&'static str, Value)> {
+fn default_detail(event_type: &str) -> Value {
     match event_type {
-        "bounced" => Some((
-            "bounce",
-            json!({
+        "bounced" => json!({
+            "bounce": {
                 "type": "Permanent",
                 "subType": "General",
                 "message": "The recipient's mail server rejected the mail.",
                 "diagnosticCode": ["smtp; 550 5.1.1 no such user"],
-            }),
-        )),
-        "failed" => Some(("failed", json!({ "reason": "reached_daily_quota" }))),
-        "suppressed" => Some((
-            "suppressed",
-            json!({
+            },
+        }),
+        "failed" => json!({ "failed": { "reason": "reached_daily_quota" } }),
+        "suppressed" => json!({
+            "suppressed": {
                 "type": "OnAccountSuppressionList",
                 "reason": "previous_bounce",
                 "message": "The recipient is on the suppression list.",
                 "diagnosticCode": [],
-            }),
-        )),
-        _ => None,
+            },
+        }),
+        _ => json!({}),
     }
 }
 

@@ -5,9 +5,11 @@ use std::io::{ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
+use sealpost_provider_model::Options;
 use sealpost_provider_model::model::Settings;
-use sealpost_provider_model::{Options, serve};
 use serde_json::{Value, json};
+
+use crate::listener::serve;
 
 /// The number of polls after which `until` fails. Each poll is a request, so this amounts to many seconds.
 pub(super) const POLLS_MAX: usize = 20_000;

@@ -13,5 +13,6 @@
 mod client;
 mod endpoints;
 mod faults;
+mod listener;
 mod message;
 mod provider_events;

@@ -1,4 +1,4 @@
-//! TCP connections that the fake provider can close without responding, to simulate a lost response.
+//! Serves the fake provider over TCP connections that it can close without responding, to simulate a lost response.
 //!
 //! An axum handler must always return a response. So every connection has a flag, `Cut`. Once a handler sets it, every
 //! read and write fails, which makes the server close the connection.
@@ -9,17 +9,44 @@ use std::pin::Pin;
 use std::task::{Context, Poll};
 
 use axum::extract::connect_info::Connected;
+use axum::extract::{ConnectInfo, Request};
+use axum::middleware::{self, Next};
 use axum::serve::{IncomingStream, Listener};
+use sealpost_provider_model::cut::Cut;
+use sealpost_provider_model::{Options, server};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::{TcpListener, TcpStream};
 
-use super::cut::Cut;
+/// Runs the fake provider on a listener until the future is dropped.
+pub(super) async fn serve(listener: TcpListener, options: Options) -> io::Result<()> {
+    let (app, _, post_events) = server(options);
+    let with_cut = async |ConnectInfo(connection): ConnectInfo<Connection>, mut request: Request, next: Next| {
+        request.extensions_mut().insert(connection.cut);
+        next.run(request).await
+    };
+    let app = app.layer(middleware::from_fn(with_cut));
+    let server = axum::serve(
+        CutListener(listener),
+        app.into_make_service_with_connect_info::<Connection>(),
+    );
+    tokio::select! {
+        ended = server.into_future() => ended,
+        // The event loop never returns: its output type has no values.
+        never = post_events => match never {},
+    }
+}
+
+/// What axum passes from a connection to each of its requests.
+#[derive(Clone)]
+struct Connection {
+    cut: Cut,
+}
 
 /// A listener whose connections can be cut.
-pub(super) struct CutListener(pub(super) TcpListener);
+struct CutListener(TcpListener);
 
 /// A connection that can be cut.
-pub(super) struct CutStream {
+struct CutStream {
     inner: TcpStream,
     cut: Cut,
 }
@@ -57,9 +84,11 @@ impl Listener for CutListener {
     }
 }
 
-impl Connected<IncomingStream<'_, CutListener>> for Cut {
+impl Connected<IncomingStream<'_, CutListener>> for Connection {
     fn connect_info(stream: IncomingStream<'_, CutListener>) -> Self {
-        stream.io().cut.clone()
+        Self {
+            cut: stream.io().cut.clone(),
+        }
     }
 }
 
