@@ -48,7 +48,8 @@ pub(super) fn type_of(file: &Attachment) -> &str {
 
 /// Like `type_of`, but adds the detected charset to a text type that lacks one, if the file's bytes are in memory.
 pub(super) fn type_with_charset(file: &Attachment) -> String {
-    let (given, lower) = (type_of(file), type_of(file).to_ascii_lowercase());
+    let given = type_of(file);
+    let lower = given.to_ascii_lowercase();
     if lower.starts_with("text/")
         && !lower.contains("charset")
         && let FileContent::Bytes(bytes) = &file.content
@@ -77,7 +78,8 @@ pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
         let valid = match str::from_utf8(&unchecked) {
             Ok(text) => text.len(),
             // An error without a length means that the chunk ends within a character. Any other rules out UTF-8.
-            Err(error) => error.error_len().is_none().then(|| error.valid_up_to())?,
+            Err(error) if error.error_len().is_none() => error.valid_up_to(),
+            Err(_) => return None,
         };
         unchecked.drain(..valid);
     }

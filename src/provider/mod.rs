@@ -6,6 +6,7 @@
 
 pub mod cloudflare;
 mod file_types;
+mod json;
 mod keywords;
 pub mod look_up;
 pub mod mime;
@@ -17,6 +18,7 @@ pub mod ses;
 pub mod settings;
 pub mod smtp;
 pub mod summary;
+mod unverified_sender;
 pub mod webhook;
 pub mod webhook_secrets;
 
@@ -322,12 +324,14 @@ pub fn without_reports() -> Vec<&'static str> {
 /// [`RenderError`]. Retrying with the same draft and templates gives the same error.
 pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>) -> Result<String, RenderError> {
     let message = compose(sender, draft)?;
-    let with_text = (!provider.makes_text_part())
-        .then(|| message.with_text_part())
-        .flatten();
     // The mail's size was validated without the generated text part, so omit that part if it does not fit.
-    let body = with_text.and_then(|message| checked_body(provider, &message, draft).ok());
-    body.map_or_else(|| checked_body(provider, &message, draft), Ok)
+    if !provider.makes_text_part()
+        && let Some(with_text) = message.with_text_part()
+        && let Ok(body) = checked_body(provider, &with_text, draft)
+    {
+        return Ok(body);
+    }
+    checked_body(provider, &message, draft)
 }
 
 /// Encodes a message, unless it exceeds the provider's limits or the maximum request size.

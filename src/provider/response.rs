@@ -8,6 +8,7 @@ use core::time::Duration;
 
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
+use crate::mail::id::is_message_id;
 use crate::mail::message::address::Address;
 
 /// How long to wait after a daily or monthly quota is exceeded.
@@ -106,7 +107,42 @@ pub enum ProviderResponse {
     },
 }
 
+/// A rejection that gives no hint of its cause.
+pub(crate) const UNEXPLAINED: ProviderResponse = ProviderResponse::Unexplained {
+    code: ProviderCode::RefusalUnexplained,
+};
+/// A rejection because the day's quota is used up.
+pub(crate) const OVER_DAILY_QUOTA: ProviderResponse = ProviderResponse::Throttled {
+    kind: ThrottleKind::Day,
+    wait: QUOTA_WAIT,
+};
+
+/// An ambiguous outcome, for which the provider requested no wait.
+pub(crate) const fn ambiguous(code: ProviderCode) -> ProviderResponse {
+    ProviderResponse::Ambiguous { code, wait: None }
+}
+
+/// A permanent rejection of the mail.
+pub(crate) const fn refused(code: ProviderCode) -> ProviderResponse {
+    ProviderResponse::Refused { code }
+}
+
+/// A rejection because of our configuration.
+pub(crate) const fn misconfigured(code: ProviderCode) -> ProviderResponse {
+    ProviderResponse::Misconfigured { code }
+}
+
 impl ProviderResponse {
+    /// Classifies a successful response by its message id. Without a valid one, the outcome is ambiguous.
+    pub(super) fn from_message_id(id: Option<&str>) -> Self {
+        match id {
+            Some(id) if is_message_id(id) => Self::Accepted {
+                message_id: id.to_owned(),
+            },
+            _ => ambiguous(ProviderCode::ResponseWithoutId),
+        }
+    }
+
     /// The provider's id of the mail, if it has accepted it.
     pub fn message_id(&self) -> Option<&str> {
         let Self::Accepted { message_id } = self else {

@@ -8,6 +8,7 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserializer as _, Serializer};
 use serde_json::{Map, Value as Json};
 
+use super::json::as_list;
 use crate::mail::message::address;
 use crate::mail::message::recipients::AllowList;
 
@@ -42,24 +43,21 @@ impl MailSummary {
 }
 
 /// Summarises a mail from its JSON members. Members that are missing or have another type are left empty.
-pub(super) fn summarize_members(mail: &Map<String, Json>) -> MailSummary {
+pub(super) fn summarize_members(mail: &Json) -> MailSummary {
     let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+    let recipients = ["to", "cc", "bcc"]
+        .into_iter()
+        .filter_map(|name| mail.get(name))
+        .flat_map(as_list);
     let headers = mail.get("headers").and_then(Json::as_object).into_iter().flatten();
     MailSummary {
         from: text("from"),
-        recipients: recipients(mail),
+        recipients: recipients.filter_map(Json::as_str).map(str::to_owned).collect(),
         subject: text("subject"),
         headers: headers
             .filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned())))
             .collect(),
     }
-}
-
-/// The texts in `to`, `cc` and `bcc` of a mail, each of which is one text or a list.
-fn recipients(mail: &Map<String, Json>) -> Vec<String> {
-    let fields = ["to", "cc", "bcc"].into_iter().filter_map(|name| mail.get(name));
-    let entries = fields.flat_map(|field| field.as_array().map_or(core::slice::from_ref(field), Vec::as_slice));
-    entries.filter_map(Json::as_str).map(str::to_owned).collect()
 }
 
 /// Serialises a list with one element as a string, and any other list as an array.
@@ -71,7 +69,7 @@ pub(super) fn one_or_list<S: Serializer>(list: &[String], out: S) -> Result<S::O
 }
 
 /// The members of a JSON object that are complete in `text`, which may be cut off anywhere.
-pub(super) fn leading_members(text: &str) -> Map<String, Json> {
+pub(super) fn leading_members(text: &str) -> Json {
     struct Collect<'a>(&'a mut Map<String, Json>);
 
     impl<'de> Visitor<'de> for Collect<'_> {
@@ -93,7 +91,7 @@ pub(super) fn leading_members(text: &str) -> Map<String, Json> {
     // A text that is cut off ends in an error, and the members before the cut are collected by then.
     let mut reader = serde_json::Deserializer::from_str(text);
     reader.deserialize_map(Collect(&mut members)).unwrap_or_default();
-    members
+    members.into()
 }
 
 #[cfg(test)]

@@ -19,10 +19,11 @@ const BODY_BYTES_MAX: usize = 128 * 1024;
 
 /// Parses one event. The `receipt_…` strings are the error codes under which an unusable event is stored.
 pub(super) fn read(body: &[u8]) -> Reading {
-    let event = (body.len() <= BODY_BYTES_MAX)
-        .then(|| serde_json::from_slice::<Json>(body).ok())
-        .flatten();
-    let text = |path: &str| event.as_ref()?.pointer(path)?.as_str();
+    if body.len() > BODY_BYTES_MAX {
+        return Reading::NotUnderstood("receipt_unreadable");
+    }
+    let event: Json = serde_json::from_slice(body).unwrap_or_default();
+    let text = |pointer| event.pointer(pointer)?.as_str();
     let Some(kind) = text("/type") else {
         return Reading::NotUnderstood("receipt_unreadable");
     };

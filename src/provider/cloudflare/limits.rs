@@ -62,49 +62,46 @@ const VALUES_ALLOWED: [(&str, [&str; 3], Fault); 5] = [
     (
         "auto-submitted",
         ["auto-generated", "auto-replied", "auto-notified"],
-        unsupported_value(
+        header_fault(
             "Send auto-generated, auto-replied or auto-notified: the provider of this family allows no other value.",
         ),
     ),
     (
         "importance",
         ["high", "normal", "low"],
-        unsupported_value("Send high, normal or low: the provider of this family allows no other value."),
+        header_fault("Send high, normal or low: the provider of this family allows no other value."),
     ),
     (
         "precedence",
         ["bulk", "list", "junk"],
-        unsupported_value("Send bulk, list or junk: the provider of this family allows no other value."),
+        header_fault("Send bulk, list or junk: the provider of this family allows no other value."),
     ),
     (
         "priority",
         ["normal", "non-urgent", "urgent"],
-        unsupported_value("Send normal, non-urgent or urgent: the provider of this family allows no other value."),
+        header_fault("Send normal, non-urgent or urgent: the provider of this family allows no other value."),
     ),
     (
         "sensitivity",
         ["personal", "private", "company-confidential"],
-        unsupported_value(
+        header_fault(
             "Send personal, private or company-confidential: the provider of this family allows no other value.",
         ),
     ),
 ];
 
-const UNSUPPORTED_HEADER: Fault = Fault::new(
-    FieldCode::HeaderNotTaken,
+const UNSUPPORTED_HEADER: Fault = header_fault(
     "Remove this header: the provider of this family does not support it. Names that begin with X- are allowed.",
 );
-const TOO_LARGE: Fault = Fault::new(
-    FieldCode::HeaderNotTaken,
+const TOO_LARGE: Fault = header_fault(
     "Send fewer or shorter headers: the provider of this family allows 16 KB of them, of which Sealpost's own may need 850 bytes.",
 );
-const TOO_MANY: Fault = Fault::new(
-    FieldCode::HeaderNotTaken,
+const TOO_MANY: Fault = header_fault(
     "Send at most 18 headers that do not begin with X-: the provider of this family allows 20, and the unsubscribe link needs two.",
 );
 
 const VALUE_TOO_LONG: Fault =
-    unsupported_value("Send at most 2048 bytes: the provider of this family allows no longer value.");
+    header_fault("Send at most 2048 bytes: the provider of this family allows no longer value.");
 const ONE_REPLY_ADDRESS: Fault = Fault::new(
     FieldCode::NotCarried,
     "Send one reply address: the provider of this family allows no more.",
@@ -114,7 +111,7 @@ const MESSAGE_TOO_LARGE: Fault = Fault::new(
     "Send less, or a link: the provider of this family allows 5 MiB for an encoded message, which is about 3.6 MiB of files.",
 );
 
-const fn unsupported_value(detail: &'static str) -> Fault {
+const fn header_fault(detail: &'static str) -> Fault {
     Fault::new(FieldCode::HeaderNotTaken, detail)
 }
 
@@ -161,7 +158,7 @@ fn encoded_text_bytes(text: &str) -> usize {
 /// Returns the first header that the service would refuse, or that takes the total size or count over its limit.
 fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
     // Start with the headers that Sealpost adds. An unsubscribe link needs two, which count as non-`X-` headers.
-    let (mut bytes, mut standard_headers): (usize, usize) = if mail.has_unsubscribe_link {
+    let (mut bytes, mut standard_headers) = if mail.has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
         (ID_HEADER_BYTES, 0)
@@ -172,21 +169,25 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
         reply_to: _,
         headers,
     } = mail.head;
-    // `Message-ID` is dropped when the request is encoded, so it is not checked.
-    let mut sent_headers = headers
-        .iter()
-        .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
-    sent_headers.find_map(|(name, value)| {
+    for (name, value) in headers {
+        // `Message-ID` is dropped when the request is encoded, so it is not checked.
         let lower = name.to_ascii_lowercase();
-        bytes = [name.len(), value.len(), ": \r\n".len()]
-            .into_iter()
-            .fold(bytes, usize::saturating_add);
-        standard_headers = standard_headers.saturating_add(usize::from(!lower.starts_with("x-")));
-        let fault = fault_of(&lower, value)
-            .or((bytes > HEADERS_BYTES_MAX).then_some(TOO_LARGE))
-            .or((standard_headers > STANDARD_HEADERS_MAX).then_some(TOO_MANY))?;
-        Some((name.as_str(), fault))
-    })
+        if lower == MESSAGE_ID {
+            continue;
+        }
+        if let Some(fault) = fault_of(&lower, value) {
+            return Some((name, fault));
+        }
+        bytes += name.len() + value.len() + ": \r\n".len();
+        if bytes > HEADERS_BYTES_MAX {
+            return Some((name, TOO_LARGE));
+        }
+        standard_headers += usize::from(!lower.starts_with("x-"));
+        if standard_headers > STANDARD_HEADERS_MAX {
+            return Some((name, TOO_MANY));
+        }
+    }
+    None
 }
 
 /// Validates one header, whose name is in lower case.
@@ -205,8 +206,6 @@ fn fault_of(name: &str, value: &str) -> Option<Fault> {
     let (_, values, fault) = VALUES_ALLOWED
         .into_iter()
         .find(|(header_name, ..)| *header_name == name)?;
-    (!values
-        .iter()
-        .any(|allowed_value| value.trim().eq_ignore_ascii_case(allowed_value)))
-    .then_some(fault)
+    let is_valid = values.contains(&value.trim().to_ascii_lowercase().as_str());
+    (!is_valid).then_some(fault)
 }

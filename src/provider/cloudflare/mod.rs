@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::file_types::type_with_charset;
+use super::json::text_at;
 use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
@@ -86,7 +87,7 @@ struct AttachmentJson<'a> {
 
 impl<'a> AttachmentJson<'a> {
     /// `is_shown` means that the HTML embeds the file through a `cid:` link.
-    fn of((attachment, is_shown): (&'a Attachment, bool)) -> Self {
+    fn new((attachment, is_shown): (&'a Attachment, bool)) -> Self {
         let Attachment {
             file_name,
             content_type: _,
@@ -97,14 +98,14 @@ impl<'a> AttachmentJson<'a> {
             filename: file_name,
             content_type: type_with_charset(attachment),
             disposition: if is_shown { "inline" } else { "attachment" },
-            content_id: content_id.as_deref().filter(|_| is_shown),
+            content_id: if is_shown { content_id.as_deref() } else { None },
             content: content.base64(),
         }
     }
 }
 
 impl Mailbox {
-    fn of(text: &str) -> Self {
+    fn parse(text: &str) -> Self {
         match address::parse(text) {
             Ok(address::Address {
                 email,
@@ -197,17 +198,17 @@ impl Provider for Cloudflare {
         }
         let emails = |role| recipients.of(role).map(|address| address.email.clone()).collect();
         serde_json::to_string(&BindingMessage {
-            from: Mailbox::of(from),
+            from: Mailbox::parse(from),
             to: emails(Role::To),
             cc: emails(Role::Cc),
             bcc: emails(Role::Bcc),
-            reply_to: reply_to.first().map(|mailbox| Mailbox::of(mailbox)),
+            reply_to: reply_to.first().map(|mailbox| Mailbox::parse(mailbox)),
             subject,
             html: html.as_deref(),
             text: text.as_deref(),
             headers,
             attachments: inline::with_shown(html.as_deref(), attachments)
-                .map(AttachmentJson::of)
+                .map(AttachmentJson::new)
                 .collect(),
         })
     }
@@ -215,10 +216,9 @@ impl Provider for Cloudflare {
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
         // The body may be truncated, so only its complete members are read. `from` is a string or `{ email, name }`.
         let mail = leading_members(body);
-        let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
-        let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
+        let from = text_at(&mail, "/from").or(text_at(&mail, "/from/email"));
         vec![MailSummary {
-            from: text("from").or_else(named_sender),
+            from: from.map(str::to_owned),
             ..summarize_members(&mail)
         }]
     }

@@ -3,14 +3,15 @@
 
 use core::time::Duration;
 
-use serde_json::Value as Json;
-
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::stored_message_id;
 use crate::ports::CallResult;
 use crate::provider::BINDING_MISSING;
+use crate::provider::json::response_json;
 use crate::provider::keywords::Words;
-use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::response::{
+    OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, ambiguous, misconfigured, refused,
+};
 
 /// The wait after a rate limit error, for which Cloudflare gives no retry time.
 const RATE_WAIT: Duration = Duration::from_secs(5);
@@ -18,24 +19,19 @@ const RATE_WAIT: Duration = Duration::from_secs(5);
 /// Classifies one call. The Worker passes a result as JSON with `messageId`, and an exception as JSON with `code` and
 /// `message`.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
-    let body = match response {
+    let json = match response {
         CallResult::TimedOut => return ambiguous(Code::TimedOut),
         CallResult::Disconnected => return ambiguous(Code::Disconnected),
-        CallResult::Response { body, .. } => body.as_deref(),
+        CallResult::Response { .. } => response_json(response),
     };
-    let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
-    let text = |name: &str| json.as_ref()?.get(name)?.as_str();
+    let text = |name: &str| json.get(name)?.as_str();
     let code = text("code").or_else(|| text("message").and_then(code_from_message));
     let words = Words::of(text("message").unwrap_or_default());
     match (text("messageId").and_then(stored_message_id), code) {
         (Some(message_id), _) => ProviderResponse::Accepted { message_id },
         // This code is generic. If its message has keywords such as "account" or "quota", the mail may not be at fault,
         // so it is kept for a retry (`Unexplained`) instead of failed.
-        (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blames_size() => {
-            ProviderResponse::Unexplained {
-                code: Code::RefusalUnexplained,
-            }
-        }
+        (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blames_size() => UNEXPLAINED,
         (None, Some(code)) => classify_error_code(code),
         // An exception without a code, such as "Network connection lost".
         (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
@@ -63,8 +59,6 @@ fn code_from_message(message: &str) -> Option<&'static str> {
 /// Classifies an error code. The codes come from Cloudflare's Workers API documentation, except for five that older
 /// copies of it lack, which were seen in public projects.
 fn classify_error_code(code: &str) -> ProviderResponse {
-    let refused = |code| ProviderResponse::Refused { code };
-    let misconfigured = |code| ProviderResponse::Misconfigured { code };
     match code {
         "E_VALIDATION_ERROR" => refused(Code::ValidationError),
         "E_FIELD_MISSING" => refused(Code::MissingRequiredField),
@@ -84,18 +78,11 @@ fn classify_error_code(code: &str) -> ProviderResponse {
             kind: ThrottleKind::Rate,
             wait: RATE_WAIT,
         },
-        "E_DAILY_LIMIT_EXCEEDED" => ProviderResponse::Throttled {
-            kind: ThrottleKind::Day,
-            wait: QUOTA_WAIT,
-        },
+        "E_DAILY_LIMIT_EXCEEDED" => OVER_DAILY_QUOTA,
         "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
         // Delivery to a recipient failed, but the error does not show whether the mail was accepted first.
         "E_DELIVERY_FAILED" => ambiguous(Code::UnclearDelivery),
         _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
         _ => ambiguous(Code::StatusUnexpected),
     }
-}
-
-fn ambiguous(code: Code) -> ProviderResponse {
-    ProviderResponse::Ambiguous { code, wait: None }
 }

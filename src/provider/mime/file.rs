@@ -40,38 +40,16 @@ pub(super) enum Segment<'a> {
 }
 
 impl FileMetadata {
-    /// Parses an attachment's content type. Malformed and repeated parameters are dropped, as is `name`, which would
-    /// compete with the file name.
-    pub(super) fn of(file: &Attachment, is_inline: bool) -> Self {
+    /// Parses an attachment's content type.
+    pub(super) fn new(file: &Attachment, is_inline: bool) -> Self {
         // `.eml` is recognised here and not in `type_of`, which also serves providers that build the MIME themselves.
         // They might base64-encode a `message/rfc822` part, which MIME forbids.
         let is_mail = file.content_type.is_none() && file.file_name.to_ascii_lowercase().ends_with(".eml");
         let given = if is_mail { "message/rfc822" } else { type_of(file) };
-        let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));
-        let mut parameters: Vec<(String, String)> = Vec::new();
-        // Each iteration consumes one `key=value` or `key="value"`. A quoted value may contain a semicolon.
-        while let Some((before, after)) = rest.split_once('=') {
-            let key = before
-                .rsplit(';')
-                .next()
-                .unwrap_or_default()
-                .trim()
-                .to_ascii_lowercase();
-            let quoted = after.trim_start().strip_prefix('"').and_then(unquote);
-            let (bare, after) = after.split_once(';').unwrap_or((after, ""));
-            let (value, after) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after));
-            rest = after;
-            let is_key = !key.is_empty()
-                && key
-                    .bytes()
-                    .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-            if is_key && !value.is_empty() && key != "name" && parameters.iter().all(|(other, _)| *other != key) {
-                parameters.push((key, value));
-            }
-        }
+        let (media_type, parameters) = given.split_once(';').unwrap_or((given, ""));
         Self {
             media_type: media_type.trim().to_ascii_lowercase(),
-            parameters,
+            parameters: parse_parameters(parameters),
             name: file.file_name.clone(),
             is_inline,
         }
@@ -105,16 +83,22 @@ impl FileMetadata {
 
     /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true.
     pub(super) fn to_segments<'a>(&self, bytes: Cow<'a, Bytes>) -> [Segment<'a>; 2] {
-        if self.type_starts_with("message/") && is_7bit_mail(&bytes) {
+        // Only a well-formed mail can be attached without encoding.
+        if self.type_starts_with("message/") && begins_with_headers(&bytes) && is_7bit(&bytes) {
             let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
             return [Segment::Text(head), Segment::Mail(bytes)];
         }
-        let charset = self.type_starts_with("text/").then(|| charset_of(&bytes)).flatten();
+        let charset = if self.type_starts_with("text/") {
+            charset_of(&bytes)
+        } else {
+            None
+        };
         // Mail programs offer to accept an invitation only if its type names the method.
-        let method = self
-            .type_starts_with("text/calendar")
-            .then(|| calendar_method(&bytes))
-            .flatten();
+        let method = if self.type_starts_with("text/calendar") {
+            calendar_method(&bytes)
+        } else {
+            None
+        };
         let head = self.head(&[("charset", charset), ("method", method.as_deref())]);
         [Segment::Text(head), Segment::Base64(bytes)]
     }
@@ -163,6 +147,33 @@ impl<'a> Segment<'a> {
     }
 }
 
+/// Parses the parameters of a content type. Malformed and repeated ones are dropped, as is `name`, which would compete
+/// with the file name.
+fn parse_parameters(mut rest: &str) -> Vec<(String, String)> {
+    let mut parameters: Vec<(String, String)> = Vec::new();
+    // Each iteration consumes one `key=value` or `key="value"`. A quoted value may contain a semicolon.
+    while let Some((before, after)) = rest.split_once('=') {
+        let key = before
+            .rsplit(';')
+            .next()
+            .unwrap_or_default()
+            .trim()
+            .to_ascii_lowercase();
+        let quoted = after.trim_start().strip_prefix('"').and_then(unquote);
+        let (bare, after) = after.split_once(';').unwrap_or((after, ""));
+        let (value, after) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after));
+        rest = after;
+        let is_key = !key.is_empty()
+            && key
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+        if is_key && !value.is_empty() && key != "name" && parameters.iter().all(|(other, _)| *other != key) {
+            parameters.push((key, value));
+        }
+    }
+    parameters
+}
+
 /// Breaks base64 into lines that end with CRLF.
 pub(super) fn wrap_base64(base64: &str) -> String {
     let lines = base64.as_bytes().chunks(LINE_DIGITS);
@@ -170,29 +181,30 @@ pub(super) fn wrap_base64(base64: &str) -> String {
     lines.flat_map(|line| [line, "\r\n"]).collect()
 }
 
-/// Whether a file is a mail that can be attached without encoding: it begins with headers and is 7bit data (RFC 2045,
-/// section 2.7).
-fn is_7bit_mail(bytes: &Bytes) -> bool {
+/// Whether a file begins with the headers of a mail.
+fn begins_with_headers(bytes: &Bytes) -> bool {
     let start = String::from_utf8_lossy(bytes.pieces().next().unwrap_or_default());
     let is_name = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic());
     let is_header = |line: &str| line.split_once(':').is_some_and(|(name, _)| is_name(name));
     let mut head = start.lines().take_while(|line| !line.is_empty());
-    let has_head =
-        head.next().is_some_and(is_header) && head.all(|line| line.starts_with([' ', '\t']) || is_header(line));
-    // The state is (line length, previous byte). A bare CR, a NUL, a non-ASCII byte or an overlong line gives `None`.
-    let step = |(column, last), &byte| match byte {
-        b'\n' => Some((0, byte)),
-        _ if last == b'\r' => None,
-        b'\r' => Some((column, byte)),
-        1..=127 if column < LINE_BYTES_MAX => Some((column + 1, byte)),
-        _ => None,
-    };
-    has_head
-        && bytes
-            .pieces()
-            .flatten()
-            .try_fold((0, b'\n'), step)
-            .is_some_and(|(_, last)| last != b'\r')
+    head.next().is_some_and(is_header) && head.all(|line| line.starts_with([' ', '\t']) || is_header(line))
+}
+
+/// Whether a file is 7bit data (RFC 2045, section 2.7): ASCII without a NUL, a bare CR or an overlong line.
+fn is_7bit(bytes: &Bytes) -> bool {
+    let mut line_length = 0;
+    let mut is_after_cr = false;
+    for &byte in bytes.pieces().flatten() {
+        match byte {
+            b'\n' => line_length = 0,
+            _ if is_after_cr => return false,
+            b'\r' => {}
+            1..=127 if line_length < LINE_BYTES_MAX => line_length += 1,
+            _ => return false,
+        }
+        is_after_cr = byte == b'\r';
+    }
+    !is_after_cr
 }
 
 /// Reads an iCalendar file's `METHOD:` line, such as `REQUEST` for an invitation.

@@ -162,7 +162,8 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
         "Q" | "q" => !text.contains(' ') && text.split('=').skip(1).all(is_escape),
         _ => false,
     };
-    parts.next()?.strip_prefix('=').filter(|_| is_charset && is_text)
+    let rest = parts.next()?.strip_prefix('=')?;
+    (is_charset && is_text).then_some(rest)
 }
 
 /// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.

@@ -15,15 +15,12 @@ use serde_json::{Map, Value as Json};
 
 use self::file::{FileMetadata, Segment};
 use super::outline::Outline;
-use super::response::ProviderResponse;
 use super::summary::{MailSummary, leading_members, summarize_members};
 use crate::mail::codes::FieldCode;
-use crate::mail::codes::provider::ProviderCode;
 use crate::mail::message::attachment::{DATABASE_BYTES_MAX, base64_len, from_base64, total_bytes};
 use crate::mail::message::recipients::Role;
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::frozen::Assembled;
-use crate::ports::CallResult;
 use crate::render::Message;
 use crate::render::message::REQUEST_BYTES_MAX;
 
@@ -61,8 +58,8 @@ pub(super) struct Frozen {
     /// A file in R2 is loaded only at send time, so `parts` has provisional headers, in the text part before the file.
     /// `Mime::of` replaces them with headers written from this metadata and the bytes. The provisional headers are
     /// valid too, so bodies without this member and older Worker versions still work.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    labels: Vec<Option<FileMetadata>>,
+    #[serde(rename = "labels", default, skip_serializing_if = "Vec::is_empty")]
+    file_metadata: Vec<Option<FileMetadata>>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -89,7 +86,7 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
             .map(|recipient| recipient.email.clone())
             .collect()
     };
-    let (parts, labels) = write::parts(message);
+    let (parts, file_metadata) = write::parts(message);
     let headers = message.headers.iter();
     serde_json::to_string(&Frozen {
         from: write::mailbox(&message.from).email,
@@ -104,7 +101,7 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
             .map(|(name, value)| ((*name).to_owned(), value.as_ref().into()))
             .collect(),
         parts,
-        labels,
+        file_metadata,
     })
 }
 
@@ -152,59 +149,11 @@ pub(super) fn health_check(from: &str) -> String {
     serde_json::to_string(&frozen).unwrap_or_default()
 }
 
-/// Reclassifies "unverified recipient" (the SES sandbox) as "unverified sender" if the error names the sender. SES uses
-/// the same errors for both, over its API and over SMTP.
-pub(super) fn detect_unverified_sender(
-    classification: ProviderResponse,
-    response: &CallResult,
-    body: &str,
-) -> ProviderResponse {
-    let misconfigured = |code| ProviderResponse::Misconfigured { code };
-    if classification == misconfigured(ProviderCode::TestingRecipient) && names_sender(response, body) {
-        misconfigured(ProviderCode::DomainNotVerified)
-    } else {
-        classification
-    }
-}
-
-/// Whether an SES error names the sender of the frozen `body`, either as `…identity/example.com` or in a list of
-/// addresses that are "not verified".
-fn names_sender(response: &CallResult, body: &str) -> bool {
-    let (
-        CallResult::Response {
-            body: Some(error_text), ..
-        },
-        Some(from),
-    ) = (response, summarize_members(&leading_members(body)).from)
-    else {
-        return false;
-    };
-    // The error is raw JSON, in which the `<` and `>` around an address may be escaped.
-    let error_text = String::from_utf8_lossy(error_text)
-        .replace("\\u003c", " ")
-        .replace("\\u003e", " ");
-    if let Some((_, rest)) = error_text.split_once("identity/") {
-        // An SES identity is an address or a domain. A parent of the sender's domain does not count, because it could
-        // be a recipient's.
-        let identity = rest
-            .split([' ', '\'', '`', '"', '\\'])
-            .next()
-            .unwrap_or_default()
-            .to_ascii_lowercase();
-        let from = from.to_ascii_lowercase();
-        return from == identity || from.ends_with(&format!("@{identity}"));
-    }
-    error_text.contains("not verified")
-        && error_text
-            .split([' ', ',', '<', '>', '"'])
-            .any(|word| word.eq_ignore_ascii_case(&from))
-}
-
 /// Extracts the sender, recipients, subject and headers from a frozen body. The body may be truncated.
 pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
     let members = leading_members(body);
     let mut summary = summarize_members(&members);
-    if !members.contains_key("headers") {
+    if members.get("headers").is_none() {
         summary.headers = written_headers(&members).unwrap_or_default();
     }
     vec![summary]
@@ -212,9 +161,9 @@ pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
 
 /// Reads the custom headers from the MIME text, where they may be encoded. Bodies frozen by 0.4.0 have no `headers`
 /// member.
-fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>> {
+fn written_headers(members: &Json) -> Option<Vec<(String, String)>> {
     // Custom headers are written between `Subject` and `MIME-Version`. The skipped line is the subject's value.
-    let start = members.get("parts")?.pointer("/0/text")?.as_str()?;
+    let start = members.pointer("/parts/0/text")?.as_str()?;
     let (head, _) = start.split_once("\r\nMIME-Version:")?;
     let unfolded = head.split_once("\r\nSubject:")?.1.replace("\r\n ", " ");
     let headers = unfolded.lines().skip(1).filter_map(|line| line.split_once(": "));
@@ -231,7 +180,9 @@ impl<'a> Mime<'a> {
         // The frozen JSON, and the bytes of the R2 files that it refers to, in order.
         let (text, files) = body.apart();
         let mut frozen: Frozen = serde_json::from_str(text).ok()?;
-        let (mut files, mut labels, mut segments) = (files.iter(), frozen.labels.iter(), Vec::new());
+        let mut files = files.iter();
+        let mut file_metadata = frozen.file_metadata.iter();
+        let mut segments = Vec::new();
         for part in core::mem::take(&mut frozen.parts) {
             let content = match part {
                 Part::Text(text) => {
@@ -246,7 +197,7 @@ impl<'a> Mime<'a> {
             } else {
                 None
             };
-            if let Some(Some(metadata)) = labels.next() {
+            if let Some(Some(metadata)) = file_metadata.next() {
                 // Replace the file's provisional headers, which are the previous segment, with headers based on its
                 // bytes.
                 segments.pop();

@@ -22,18 +22,47 @@ use crate::render::{Message, inline};
 /// The second list has an entry for each file. It is `Some` for text files and attached mails, whose headers depend on
 /// their bytes and are rewritten at send time.
 pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadata>>) {
+    let boundary = boundary(message);
+    // A file is "shown" if the HTML embeds it through a `cid:` link.
+    let files = inline::with_shown(message.html.as_deref(), message.attachments);
+    let (shown, attached): (Vec<_>, Vec<_>) = files.partition(|(_, is_shown)| *is_shown);
+
+    let mut alternatives = Vec::new();
+    if let Some(text) = &message.text {
+        alternatives.push(text_part("text/plain", text));
+    }
+    if let Some(html) = &message.html {
+        let mut related = vec![text_part("text/html", html)];
+        related.extend(shown.iter().copied().map(file_part));
+        alternatives.push(multipart("related", &boundary, related));
+    }
+    let mut mixed = vec![multipart("alternative", &boundary, alternatives)];
+    mixed.extend(attached.iter().copied().map(file_part));
+    let mut parts = vec![Part::Text(message_headers(message))];
+    parts.extend(multipart("mixed", &boundary, mixed));
+
+    let file_metadata = shown
+        .into_iter()
+        .chain(attached)
+        .map(|(file, is_shown)| Some(FileMetadata::new(file, is_shown)).filter(FileMetadata::needs_bytes));
+    (parts, file_metadata.collect())
+}
+
+/// Writes the headers from `Date` to `MIME-Version`.
+fn message_headers(message: &Message<'_>) -> String {
     let Message {
         from,
         recipients,
         reply_to,
         subject,
-        html,
-        text,
         headers,
         message_id,
-        outbox_id,
-        attachments,
         date,
+        // These make up the body.
+        html: _,
+        text: _,
+        outbox_id: _,
+        attachments: _,
         // Tags could only be sent as headers, which the recipient can read.
         tags: _,
         environment: _,
@@ -53,52 +82,24 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadat
     head += &header::encode_header("Subject", subject);
     head.extend(message_id.as_deref().map(|id| fold_header("Message-ID", id)));
     head.extend(headers.iter().map(|(name, value)| header::encode_header(name, value)));
-    head += "MIME-Version: 1.0\r\n";
+    head + "MIME-Version: 1.0\r\n"
+}
 
-    // The multipart boundary is a hash of the content. No content can contain its own hash, so it cannot end a part
-    // early.
-    let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
-    let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
-    let send_time_metadata = |file, is_shown| Some(FileMetadata::of(file, is_shown)).filter(FileMetadata::needs_bytes);
-    // An attached mail may be sent unencoded, so it is hashed too. Whether a file is inline (`false`) is irrelevant
-    // here.
-    let contents = attachments
-        .iter()
-        .filter_map(|file| send_time_metadata(file, false).and_then(|_| file.content.base64()));
-    let hash = contents.fold(hash, Sha256::chain_update).finalize();
-    let boundary = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
-
-    // A file is "shown" if the HTML embeds it through a `cid:` link.
-    let files = inline::with_shown(html.as_deref(), attachments);
-    let (shown, attached): (Vec<_>, Vec<_>) = files.partition(|(_, is_shown)| *is_shown);
-    let followed_by_files = |first, files: &[_]| {
-        core::iter::once(first)
-            .chain(files.iter().copied().map(file_part))
-            .collect()
-    };
-    let plain_part = text.as_deref().map(|text| text_part("text/plain", text));
-    let html_part = html.as_deref().map(|html| {
-        multipart(
-            "related",
-            &boundary,
-            followed_by_files(text_part("text/html", html), &shown),
-        )
-    });
-    let content = multipart(
-        "alternative",
-        &boundary,
-        plain_part.into_iter().chain(html_part).collect(),
-    );
-    let mut parts = vec![Part::Text(head)];
-    parts.extend(multipart("mixed", &boundary, followed_by_files(content, &attached)));
-    (
-        parts,
-        shown
-            .iter()
-            .chain(&attached)
-            .map(|(file, is_shown)| send_time_metadata(file, *is_shown))
-            .collect(),
-    )
+/// The multipart boundary is a hash of the content. No content can contain its own hash, so it cannot end a part early.
+fn boundary(message: &Message<'_>) -> String {
+    let texts = [
+        message.html.as_deref(),
+        message.text.as_deref(),
+        Some(message.outbox_id),
+    ];
+    let mut hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
+    for file in message.attachments {
+        // An attached mail may be sent unencoded, so it is hashed too. Whether it is inline (`false`) is irrelevant here.
+        if FileMetadata::new(file, false).needs_bytes() {
+            hash.update(file.content.base64().unwrap_or_default());
+        }
+    }
+    hex::encode(hash.finalize().first_chunk::<16>().unwrap_or(&[0; 16]))
 }
 
 /// Parses a mailbox that has already been validated.
@@ -149,14 +150,14 @@ fn text_part(content_type: &'static str, text: &str) -> Vec<Part> {
 /// Returns a file's `Content-ID` header (or an empty text), its other headers, and its content.
 fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
     // Outlook treats any part with a `Content-ID` as inline, and hides it from the list of attachments.
-    let id = inline::id_of(file).filter(|_| is_shown);
+    let id_header = match inline::id_of(file) {
+        Some(id) if is_shown => fold_header("Content-ID", &format!("<{id}>")),
+        _ => String::new(),
+    };
     vec![
-        Part::Text(
-            id.map(|id| fold_header("Content-ID", &format!("<{id}>")))
-                .unwrap_or_default(),
-        ),
+        Part::Text(id_header),
         // The empty list means that no parameters have been detected from the file's bytes yet.
-        Part::Text(FileMetadata::of(file, is_shown).head(&[])),
+        Part::Text(FileMetadata::new(file, is_shown).head(&[])),
         Part::File(file.content.base64().unwrap_or_default()),
     ]
 }

@@ -1,16 +1,11 @@
 //! Builds requests for Resend's batch endpoint, and classifies its responses. The request is a JSON array of mails, and
 //! the response lists their ids.
 
-use std::collections::BTreeSet;
-
-use serde_json::Value as Json;
-
 use super::classify::classify;
-use crate::mail::codes::provider::ProviderCode;
-use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::CallResult;
 use crate::provider::Batching;
+use crate::provider::json::{array_at, response_json, text_at};
 use crate::provider::response::ProviderResponse;
 
 /// A batch request is the JSON array of its mails' own bodies, byte for byte and in their order.
@@ -33,35 +28,19 @@ impl Batching for JsonArray {
 /// If that list has the wrong length, every mail is ambiguous (it may have been sent). So is a mail whose id is
 /// unusable or occurs twice.
 pub(super) fn classify_batch(response: &CallResult, mails: usize, now: Millis) -> Vec<ProviderResponse> {
-    if let CallResult::Response { status, body, .. } = response
-        && (200..=299).contains(status)
-    {
-        let json = body
-            .as_deref()
-            .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
-        let ids = json
-            .as_ref()
-            .and_then(|json| json.as_object()?.get("data")?.as_array())
-            .filter(|ids| ids.len() == mails);
-        let id_at = |index: usize| {
-            let id = ids?.get(index)?.as_object()?.get("id")?.as_str()?;
-            is_message_id(id).then_some(id)
-        };
-        let (mut seen, mut duplicates) = (BTreeSet::new(), BTreeSet::new());
-        duplicates.extend((0..mails).filter_map(id_at).filter(|id| !seen.insert(*id)));
-        return (0..mails)
-            .map(|index| match id_at(index).filter(|id| !duplicates.contains(id)) {
-                Some(id) => ProviderResponse::Accepted {
-                    message_id: id.to_owned(),
-                },
-                None => ProviderResponse::Ambiguous {
-                    code: ProviderCode::ResponseWithoutId,
-                    wait: None,
-                },
-            })
-            .collect();
+    if !matches!(response.status(), Some(200..=299)) {
+        return vec![classify(response, now); mails];
     }
-    vec![classify(response, now); mails]
+    let json = response_json(response);
+    let entries = array_at(&json, "/data");
+    if entries.len() != mails {
+        return vec![ProviderResponse::from_message_id(None); mails];
+    }
+    let ids: Vec<_> = entries.iter().map(|entry| text_at(entry, "/id")).collect();
+    let is_unique = |id: &&str| ids.iter().flatten().filter(|other| *other == id).count() == 1;
+    ids.iter()
+        .map(|id| ProviderResponse::from_message_id(id.filter(is_unique)))
+        .collect()
 }
 
 #[cfg(test)]

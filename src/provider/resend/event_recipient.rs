@@ -1,32 +1,34 @@
 //! Finds which recipient a Resend event is about. A bounce or complaint can put that address on the suppression list,
 //! so the recipient is never guessed.
 
-use serde_json::{Map, Value as Json};
+use serde_json::Value as Json;
 
 use crate::mail::delivery::{EventKind, Named};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::recipients::RECIPIENTS_MAX;
+use crate::provider::json::{as_list, value_at};
 
 /// Returns the only recipient in `to` or, if there are several, the only one that the event's details mention.
 ///
 /// `Named::Several` means that the recipient cannot be determined, and `Named::Nobody` that `to` has no valid address.
-pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
-    let mut list = Recipients::default();
-    match data.get("to") {
-        Some(Json::Array(entries)) => {
-            for entry in entries.iter().take(RECIPIENTS_MAX) {
-                list.add(entry);
-            }
-            list.has_unparsed_entry |= entries.len() > RECIPIENTS_MAX;
+pub(super) fn named(data: &Json, event_type: EventKind) -> Named {
+    let entries = as_list(value_at(data, "/to"));
+    let mut has_unparsed_entry = entries.len() > RECIPIENTS_MAX;
+    let mut addresses: Vec<Address> = Vec::new();
+    for entry in entries.iter().take(RECIPIENTS_MAX) {
+        let Some(Ok(address)) = entry.as_str().map(address::parse) else {
+            // `null` is ignored, but any other value may represent a recipient.
+            has_unparsed_entry |= !entry.is_null();
+            continue;
+        };
+        // Skip duplicates, comparing the addresses in lower case and without display names.
+        if addresses.iter().all(|other| other.hash_input() != address.hash_input()) {
+            addresses.push(address);
         }
-        Some(entry) => list.add(entry),
-        None => {}
     }
-    let Recipients {
-        addresses,
-        has_unparsed_entry,
-    } = list;
-    if let ([recipient], false) = (addresses.as_slice(), has_unparsed_entry) {
+    if let [recipient] = addresses.as_slice()
+        && !has_unparsed_entry
+    {
         return Named::One(recipient.clone());
     }
     if addresses.is_empty() {
@@ -35,42 +37,10 @@ pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
     let Some(detail) = detail_of(event_type).and_then(|name| data.get(name)) else {
         return Named::Several;
     };
-    let texts = texts(detail);
-    let mut mentioned = addresses
-        .into_iter()
-        .filter(|address| texts.iter().any(|text| address.is_in(text)));
+    let mut mentioned = addresses.into_iter().filter(|address| mentions(detail, address));
     match (mentioned.next(), mentioned.next()) {
         (Some(recipient), None) => Named::One(recipient),
         (Some(_), Some(_)) | (None, _) => Named::Several,
-    }
-}
-
-/// The parsed entries of an event's `to`.
-#[derive(Default)]
-struct Recipients {
-    /// The valid addresses, without duplicates.
-    addresses: Vec<Address>,
-    /// Whether some entry was unreadable, or beyond the limit.
-    has_unparsed_entry: bool,
-}
-
-impl Recipients {
-    fn add(&mut self, entry: &Json) {
-        match entry {
-            Json::String(text) => match address::parse(text) {
-                Ok(address) => {
-                    // Compare the addresses in lower case, without display names.
-                    let person = address.hash_input();
-                    if self.addresses.iter().all(|other| other.hash_input() != person) {
-                        self.addresses.push(address);
-                    }
-                }
-                Err(_) => self.has_unparsed_entry = true,
-            },
-            // `null` is ignored, but any other value may represent a recipient.
-            Json::Null => {}
-            Json::Bool(_) | Json::Number(_) | Json::Array(_) | Json::Object(_) => self.has_unparsed_entry = true,
-        }
     }
 }
 
@@ -90,20 +60,14 @@ const fn detail_of(event_type: EventKind) -> Option<&'static str> {
     }
 }
 
-/// Collects all strings in a JSON value, including object keys.
-fn texts(value: &Json) -> Vec<&str> {
-    let mut strings = Vec::new();
-    let mut pending = vec![value];
-    while let Some(value) = pending.pop() {
-        match value {
-            Json::String(text) => strings.push(text.as_str()),
-            Json::Array(elements) => pending.extend(elements),
-            Json::Object(members) => {
-                strings.extend(members.keys().map(String::as_str));
-                pending.extend(members.values());
-            }
-            Json::Null | Json::Bool(_) | Json::Number(_) => {}
-        }
+/// Whether any string or object key in a JSON value contains the address. The parser has limited the value's depth.
+fn mentions(value: &Json, address: &Address) -> bool {
+    match value {
+        Json::String(text) => address.is_in(text),
+        Json::Array(elements) => elements.iter().any(|element| mentions(element, address)),
+        Json::Object(members) => members
+            .iter()
+            .any(|(name, member)| address.is_in(name) || mentions(member, address)),
+        Json::Null | Json::Bool(_) | Json::Number(_) => false,
     }
-    strings
 }

@@ -79,7 +79,7 @@ struct AttachmentJson<'a> {
 }
 
 impl<'a> AttachmentJson<'a> {
-    fn of(attachment: &'a Attachment) -> Self {
+    fn new(attachment: &'a Attachment) -> Self {
         let Attachment {
             file_name,
             content_type,
@@ -200,7 +200,7 @@ impl Provider for Resend {
             text: text.as_deref(),
             headers,
             tags: tags.collect(),
-            attachments: attachments.iter().map(AttachmentJson::of).collect(),
+            attachments: attachments.iter().map(AttachmentJson::new).collect(),
         })
     }
 
@@ -208,7 +208,7 @@ impl Provider for Resend {
     /// truncated.
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
         match serde_json::from_str::<Vec<Map<String, Json>>>(body) {
-            Ok(batch) => batch.iter().map(summarize_members).collect(),
+            Ok(batch) => batch.into_iter().map(|mail| summarize_members(&mail.into())).collect(),
             Err(_) => vec![summarize_members(&leading_members(body))],
         }
     }

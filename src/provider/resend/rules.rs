@@ -4,20 +4,23 @@
 //! Resend's documentation disagrees with itself on the status for a bad API key (400, 401 or 403), so some rules match
 //! on the message. Messages are compared in lower case.
 
-use crate::mail::codes::provider::ProviderCode;
+use self::Classification::{
+    Ambiguous, Decline, InProgress, Misconfigured, NotAccepted, PayloadConflict, Refuse, Throttle,
+};
+use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::response::ThrottleKind;
 
 /// The result of a rule. `classify` turns it into a `ProviderResponse` and adds the wait.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Classification {
     /// The status or error name blames this mail. It is refused permanently, unless the message mentions our account.
-    Refuse(ProviderCode),
+    Refuse(Code),
     /// The mail was not accepted. It is refused permanently only if the message blames it.
-    NotAccepted(ProviderCode),
+    NotAccepted(Code),
     /// This mail is refused, but a retry may succeed.
-    Decline(ProviderCode),
+    Decline(Code),
     /// Our set-up is wrong, and a person must act.
-    Misconfigured(ProviderCode),
+    Misconfigured(Code),
     /// A rate limit or quota was exceeded.
     Throttle(ThrottleKind),
     /// An earlier request with this idempotency key is still running.
@@ -25,11 +28,11 @@ pub(crate) enum Classification {
     /// The idempotency key was already used with a different body.
     PayloadConflict,
     /// The mail may have been accepted.
-    Ambiguous(ProviderCode),
+    Ambiguous(Code),
 }
 
 /// One rule of the table. All its conditions must match.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub(crate) struct Rule {
     /// The lowest matching status.
     pub(crate) from: u16,
@@ -107,9 +110,6 @@ pub(crate) const MALFORMED_WORDS: [&str; 9] = [
     "missing `subject` field",
     "missing `html` or `text` field",
 ];
-
-use Classification::{Ambiguous, Decline, InProgress, Misconfigured, NotAccepted, PayloadConflict, Refuse, Throttle};
-use ProviderCode as Code;
 
 /// The table.
 pub(crate) static RULES: &[Rule] = &[

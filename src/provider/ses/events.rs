@@ -11,6 +11,7 @@ use crate::mail::message::address;
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
+use crate::provider::json::{array_at, text_at};
 
 /// The event's JSON, if the body is a message of SNS.
 fn message(body: &[u8]) -> Option<String> {
@@ -23,7 +24,7 @@ fn message(body: &[u8]) -> Option<String> {
 pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     // SNS's notices about the topic itself are plain text. They become `null` here, and are ignored below.
     let event: Json = serde_json::from_str(&message(body).unwrap_or_default()).unwrap_or_default();
-    let text = |path: &str| event.pointer(path)?.as_str();
+    let text = |pointer: &str| text_at(&event, pointer);
     // SES gives each tag as a list of values. Sealpost sends the values escaped, and `tags::restore` unescapes them.
     let tag = |name: &str| text(&format!("/mail/tags/{name}/0"));
     let Some(kind) = text("/eventType").or_else(|| text("/notificationType")) else {
@@ -60,13 +61,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     let Some(message_id) = text("/mail/messageId").filter(|id| is_message_id(id)) else {
         return Reading::NotUnderstood("receipt_without_mail");
     };
-    let entries = event.get(member).and_then(|member| member.get(list)?.as_array());
-    let entries = entries.map_or(&[][..], Vec::as_slice);
-    let addresses = entries
-        .iter()
-        .take(RECIPIENTS_MAX)
-        .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
-    let addresses = Vec::from_iter(addresses);
+    let entries = array_at(&event, &format!("/{member}/{list}"));
     let is_bounce = event_type == EventKind::Bounced;
     Reading::About(DeliveryEvent {
         event_type,
@@ -84,19 +79,28 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         at,
         message_id: message_id.to_owned(),
         tagged_id: tag(OUTBOX_ID_TAG).and_then(tags::restore).filter(|id| is_outbox_id(id)),
-        // Match on (valid addresses, number of entries). `Each` applies the event to every address, while `Several`
-        // means that the affected recipient is unknown.
-        named: match (addresses.as_slice(), entries.len()) {
-            ([], 0) => Named::Nobody,
-            ([recipient], 1) => Named::One(recipient.clone()),
-            ([], _) => Named::Several,
-            // If the mailbox provider hides who complained, SES lists all recipients at that provider.
-            _ if event_type == EventKind::Complained => Named::Several,
-            _ => Named::Each(addresses),
-        },
+        named: affected_recipients(entries, event_type),
         subject: None,
         event_id: None,
     })
+}
+
+/// Finds whom an event is about, from its list of recipients. `Each` applies the event to every address, while
+/// `Several` means that the affected recipient is unknown.
+fn affected_recipients(entries: &[Json], event_type: EventKind) -> Named {
+    let addresses = entries
+        .iter()
+        .take(RECIPIENTS_MAX)
+        .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
+    let addresses = Vec::from_iter(addresses);
+    match (addresses.as_slice(), entries.len()) {
+        ([], 0) => Named::Nobody,
+        ([recipient], 1) => Named::One(recipient.clone()),
+        ([], _) => Named::Several,
+        // If the mailbox provider hides who complained, SES lists all recipients at that provider.
+        _ if event_type == EventKind::Complained => Named::Several,
+        _ => Named::Each(addresses),
+    }
 }
 
 /// Extracts an event's details, such as a bounce message, for the app and for support.

@@ -19,7 +19,7 @@ use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
-use super::{Access, Call, Provider};
+use super::{Access, Call, Provider, unverified_sender};
 use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::problem::FieldError;
@@ -46,54 +46,23 @@ impl Provider for Ses {
 
     /// Reads and validates the settings. In the result, `key` is the AWS secret key, and `others` has the rest by name.
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
-        let names = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL];
-        // A missing secret key is reported last, after any error in the other settings.
-        let key = settings.required("AWS_SECRET_ACCESS_KEY");
-        let mut access = Access::default();
-        access.others.extend(
-            names
-                .into_iter()
-                .filter_map(|name| Some((name, settings.optional(name)?))),
-        );
-        let region = settings.required(REGION)?;
-        settings.required(KEY_ID)?;
-        let is_name = |text: &str| {
-            text.bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
-        };
-        let is_region = |text: &str| {
-            let has_form = text.split('-').count() >= 3 && text.ends_with(|last: char| last.is_ascii_digit());
-            has_form && is_name(text) && text == text.to_ascii_lowercase()
-        };
-        let is_word = |text: &str| text.bytes().all(|byte| byte.is_ascii_graphic());
-        let is_topic = |arn: &str| match *Vec::from_iter(arn.split(':')) {
-            ["arn", _, "sns", its_region, account, name] => {
-                its_region == region && !account.is_empty() && !name.is_empty()
-            }
-            _ => false,
-        };
-        let check = |name, is_valid: &dyn Fn(&str) -> bool, rule| {
-            let is_right = access.other(name).is_none_or(is_valid);
-            is_right.then_some(()).ok_or(BadSetting::Invalid(name, rule))
-        };
-        check(REGION, &is_region, "must be a region of AWS, such as eu-west-1")?;
-        check(KEY_ID, &is_name, "must be the id of an access key: letters and digits")?;
-        check(SESSION_TOKEN, &is_word, "must be one word")?;
-        check(
-            CONFIGURATION_SET,
-            &is_name,
-            "must be a name of letters, digits, - and _",
-        )?;
-        check(
-            TOPIC,
-            &is_topic,
-            "must be the ARN of an SNS topic in SES_REGION: arn:aws:sns:REGION:ACCOUNT:NAME",
-        )?;
+// Every setting is read before the first error is returned, and a missing secret key is reported last.
+let key = settings.required("AWS_SECRET_ACCESS_KEY");
+let values = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL].map(|name| (name, settings.optional(name)));
+let region = settings.required(REGION)?;
+settings.required(KEY_ID)?;
+let mut access = Access::default();
+for (name, value) in values {
+let Some(value) = value else { continue };
+if let Some(rule) = broken_rule(name, &value, &region) { return Err(BadSetting::Invalid(name, rule)); }
+access.others.insert(name, value);
+}
         access.url = match access.other(URL) {
             Some(_) => settings.address(URL)?,
             None => format!("https://email.{region}.amazonaws.com"),
         };
-        Ok(Access { key: key?, ..access })
+        access.key = key?;
+        Ok(access)
     }
 
     /// The bounce and complaint rates at which AWS reviews an account.
@@ -194,7 +163,7 @@ impl Provider for Ses {
     ) -> Vec<ProviderResponse> {
         // SES uses one error for an unverified sender and an unverified recipient, so compare it with the mail's
         // sender.
-        vec![mime::detect_unverified_sender(
+        vec![unverified_sender::reclassify(
             responses::classify(response),
             response,
             body,
@@ -225,6 +194,31 @@ impl Provider for Ses {
     fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
         events::details(body, event_type)
     }
+}
+
+/// Validates the value of a setting, and returns the rule that it breaks.
+fn broken_rule(setting: &str, value: &str, region: &str) -> Option<&'static str> {
+    let is_name = value
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    let is_region = is_name
+        && value.split('-').count() >= 3
+        && value.ends_with(|last: char| last.is_ascii_digit())
+        && value == value.to_ascii_lowercase();
+    let is_topic = match *Vec::from_iter(value.split(':')) {
+        ["arn", _, "sns", topic_region, account, name] => {
+            topic_region == region && !account.is_empty() && !name.is_empty()
+        }
+        _ => false,
+    };
+    Some(match setting {
+        REGION if !is_region => "must be a region of AWS, such as eu-west-1",
+        KEY_ID if !is_name => "must be the id of an access key: letters and digits",
+        SESSION_TOKEN if !value.bytes().all(|byte| byte.is_ascii_graphic()) => "must be one word",
+        CONFIGURATION_SET if !is_name => "must be a name of letters, digits, - and _",
+        TOPIC if !is_topic => "must be the ARN of an SNS topic in SES_REGION: arn:aws:sns:REGION:ACCOUNT:NAME",
+        _ => return None,
+    })
 }
 
 /// Generates the request's JSON in chunks. SES replaces the message's `From` with `FromEmailAddress`, so that field

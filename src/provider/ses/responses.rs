@@ -3,26 +3,25 @@
 
 use core::time::Duration;
 
-use serde_json::Value as Json;
-
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::mail::id::is_message_id;
 use crate::ports::CallResult;
+use crate::provider::json::response_json;
 use crate::provider::keywords::Words;
-use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::response::{
+    OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, ambiguous, misconfigured, refused,
+};
 
 /// The wait after too many calls a second.
 const RATE_WAIT: Duration = Duration::from_secs(1);
 
 /// Classifies one response.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
-    let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
-    let (status, body) = match response {
+    let status = match response {
         CallResult::TimedOut => return ambiguous(Code::TimedOut),
         CallResult::Disconnected => return ambiguous(Code::Disconnected),
-        CallResult::Response { status, body, .. } => (*status, body.as_deref().unwrap_or_default()),
+        CallResult::Response { status, .. } => *status,
     };
-    let json: Json = serde_json::from_slice(body).unwrap_or_default();
+    let json = response_json(response);
     let text = |name: &str| json.get(name)?.as_str();
     // The error's name may come as `namespace#Name:url`, of which only `Name` is kept.
     let name = response.header("x-amzn-errortype").or_else(|| text("__type"));
@@ -31,31 +30,24 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         .or_else(|| text("Message"))
         .unwrap_or_default()
         .to_ascii_lowercase();
-    let (misconfigured, refused) = (
-        |code| ProviderResponse::Misconfigured { code },
-        |code| ProviderResponse::Refused { code },
-    );
     // A mail fails permanently only on keywords such as "virus" or "too large". Other rejections are `Unexplained`,
     // which keeps the mail for a retry.
     let is_mail_at_fault = Words::of(&message).blames_mail();
     match (status, name.unwrap_or_default()) {
-        (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
-            Some(id) => ProviderResponse::Accepted {
-                message_id: id.to_owned(),
-            },
-            None => ambiguous(Code::ResponseWithoutId),
-        },
+        (200..=299, _) => ProviderResponse::from_message_id(text("MessageId")),
         (503, _) => ambiguous(Code::ServiceUnavailable),
         (500.., _) => ambiguous(Code::ServerError),
         (408, _) | (_, "RequestTimeoutException" | "RequestAbortedException") => ambiguous(Code::RequestInterrupted),
         (429, _)
         | (_, "TooManyRequestsException" | "ThrottlingException" | "Throttling" | "LimitExceededException") => {
-            let (kind, wait) = if message.contains("daily") {
-                (ThrottleKind::Day, QUOTA_WAIT)
+            if message.contains("daily") {
+                OVER_DAILY_QUOTA
             } else {
-                (ThrottleKind::Rate, RATE_WAIT)
-            };
-            ProviderResponse::Throttled { kind, wait }
+                ProviderResponse::Throttled {
+                    kind: ThrottleKind::Rate,
+                    wait: RATE_WAIT,
+                }
+            }
         }
         (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
         (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
@@ -74,9 +66,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (_, "MessageRejected") if is_mail_at_fault => refused(Code::RequestRefused),
         (_, "BadRequestException") if is_mail_at_fault => refused(Code::BadRequest),
         (400..=499, "") => ambiguous(Code::ResponseUnreadable),
-        (400..=499, _) => ProviderResponse::Unexplained {
-            code: Code::RefusalUnexplained,
-        },
+        (400..=499, _) => UNEXPLAINED,
         _ => ambiguous(Code::StatusUnexpected),
     }
 }

@@ -57,21 +57,12 @@ impl<'a> Envelope<'a> {
     /// Parses a message, and checks that it names our topic and that its URLs point to SNS (or to `SES_URL`, if set).
     ///
     /// `access` is the SES configuration, if there is one. Its method `other` reads a setting by name.
-    fn of(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
-        let (access, topic) = access
-            .and_then(|access| Some((access, access.other(TOPIC)?)))
-            .ok_or(CLOSED)?;
+    fn parse(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
+        let access = access.ok_or(CLOSED)?;
+        let topic = access.other(TOPIC).ok_or(CLOSED)?;
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
-        let sns = format!("https://sns.{}.amazonaws.com", access.other(REGION).unwrap_or_default());
-        // Returns a URL's path, or `None` if its origin is not allowed.
-        let path_of = |url: &'_ str| {
-            let mut hosts = [Some(sns.as_str()), access.other(URL).map(|_| access.url.as_str())]
-                .into_iter()
-                .flatten();
-            hosts.find_map(|host| Some(url.strip_prefix(host)?.strip_prefix('/')?.to_owned()))
-        };
         // Allow no query string: with one, an attacker could make the SNS API echo a certificate of their choice.
-        let is_file = |path: String| {
+        let is_file = |path: &str| {
             path.ends_with(".pem")
                 && path
                     .bytes()
@@ -79,11 +70,11 @@ impl<'a> Envelope<'a> {
         };
         let is_ours = envelope.topic_arn == topic
             && is_message_id(envelope.message_id)
-            && path_of(&envelope.signing_cert_url).is_some_and(is_file)
+            && path_at_sns(access, &envelope.signing_cert_url).is_some_and(is_file)
             && envelope
                 .subscribe_url
                 .as_deref()
-                .is_none_or(|url| path_of(url).is_some());
+                .is_none_or(|url| path_at_sns(access, url).is_some());
         if is_ours { Ok(envelope) } else { Err(INVALID) }
     }
 
@@ -128,14 +119,26 @@ impl<'a> Envelope<'a> {
     }
 }
 
+/// Returns a URL's path, or `None` unless it points to SNS in our region, or to `SES_URL` if that is set.
+fn path_at_sns<'a>(access: &Access, url: &'a str) -> Option<&'a str> {
+    let sns = format!(
+        "https://sns.{}.amazonaws.com/",
+        access.other(REGION).unwrap_or_default()
+    );
+    match url.strip_prefix(&sns) {
+        None if access.other(URL).is_some() => url.strip_prefix(&access.url)?.strip_prefix('/'),
+        path => path,
+    }
+}
+
 /// Returns the validated URL from which the caller must fetch the certificate for `verify`.
 pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<String, WebhookRefusal> {
-    Envelope::of(access, body).map(|envelope| envelope.signing_cert_url)
+    Envelope::parse(access, body).map(|envelope| envelope.signing_cert_url)
 }
 
 /// Verifies a message's topic and signature. Its age is not checked, because a replayed event changes nothing.
 pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a>, WebhookRefusal> {
-    let envelope = Envelope::of(trust.access, body)?;
+    let envelope = Envelope::parse(trust.access, body)?;
     envelope.verify_signature(trust.certificate).ok_or(INVALID)?;
     Ok(Verified {
         event_id: envelope.message_id,
@@ -146,7 +149,9 @@ pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a
 /// would subscribe again.
 pub(super) fn confirmation_url(body: &[u8]) -> Option<String> {
     let envelope: Envelope<'_> = serde_json::from_slice(body).ok()?;
-    envelope
-        .subscribe_url
-        .filter(|_| envelope.r#type == "SubscriptionConfirmation")
+    if envelope.r#type == "SubscriptionConfirmation" {
+        envelope.subscribe_url
+    } else {
+        None
+    }
 }

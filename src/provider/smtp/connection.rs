@@ -14,6 +14,11 @@ use crate::provider::mime::Mime;
 /// Message text is buffered up to this size, because consecutive small writes can stall on the server's delayed ACK.
 const WRITE_BYTES_MIN: usize = 16 * 1024;
 
+/// The first digit of a reply to a command that has succeeded.
+const SUCCESS: u16 = 2;
+/// The first digit of a reply that asks for more input.
+const CONTINUE: u16 = 3;
+
 pub(super) struct Connection<S> {
     socket: S,
     /// Bytes received but not parsed yet.
@@ -71,18 +76,17 @@ impl<S: Socket> Connection<S> {
             pipelined: 0,
             is_in_transaction: false,
         };
-        // Here and in `command`, the number is the expected first digit of the reply code.
-        expect_class(connection.reply().await?, 2)?;
+        expect_class(connection.reply().await?, SUCCESS)?;
         // A Worker has no host name, so it greets with the sender's domain. `frozen` is the mail as stored for sending.
         let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
-        let mut ehlo_reply = connection.command(&hello, 2).await?;
+        let mut ehlo_reply = connection.command(&hello, SUCCESS).await?;
         if server.security == Security::StartTls {
             ehlo_reply.extension("STARTTLS").ok_or(Stop::Insecure)?;
-            connection.command("STARTTLS", 2).await?;
+            connection.command("STARTTLS", SUCCESS).await?;
             // Discard input from before the handshake, where an attacker could have injected replies.
             connection.unread.clear();
             connection.socket.start_tls().await.map_err(|_| Stop::Insecure)?;
-            ehlo_reply = connection.command(&hello, 2).await?;
+            ehlo_reply = connection.command(&hello, SUCCESS).await?;
         }
         connection.supports_size = ehlo_reply.extension("SIZE").is_some();
         connection.supports_pipelining = ehlo_reply.extension("PIPELINING").is_some();
@@ -93,11 +97,11 @@ impl<S: Socket> Connection<S> {
             };
             if mechanisms.split(' ').any(|name| name == "PLAIN") {
                 let login = STANDARD.encode(format!("\0{user}\0{password}"));
-                connection.command(&format!("AUTH PLAIN {login}"), 2).await?;
+                connection.command(&format!("AUTH PLAIN {login}"), SUCCESS).await?;
             } else {
-                connection.command("AUTH LOGIN", 3).await?;
-                connection.command(&STANDARD.encode(user), 3).await?;
-                connection.command(&STANDARD.encode(password), 2).await?;
+                connection.command("AUTH LOGIN", CONTINUE).await?;
+                connection.command(&STANDARD.encode(user), CONTINUE).await?;
+                connection.command(&STANDARD.encode(password), SUCCESS).await?;
             }
         }
         Ok(connection)
@@ -110,22 +114,24 @@ impl<S: Socket> Connection<S> {
             self.reset().await?;
         }
         self.is_in_transaction = true;
-        let size = self
-            .supports_size
-            .then(|| mail.pieces().map(|piece| piece.len()).sum::<usize>());
-        let size = size.map(|bytes| format!(" SIZE={bytes}")).unwrap_or_default();
-        let sender = format!("MAIL FROM:<{}>{size}", mail.frozen.from);
+        let mut sender = format!("MAIL FROM:<{}>", mail.frozen.from);
+        if self.supports_size {
+            let bytes: usize = mail.pieces().map(|piece| piece.len()).sum();
+            sender = format!("{sender} SIZE={bytes}");
+        }
         if self.supports_pipelining {
-            let envelope = recipients::of(&mail.frozen);
+            let envelope = recipients::envelope(&mail.frozen);
             let mut group = vec![sender.clone()];
             group.extend(envelope.iter().map(|recipient| rcpt(recipient.email)));
             // With several recipients, their replies decide whether DATA follows.
-            group.extend((envelope.len() == 1).then(|| "DATA".to_owned()));
+            if envelope.len() == 1 {
+                group.push("DATA".to_owned());
+            }
             self.socket.write((group.join("\r\n") + "\r\n").as_bytes()).await?;
             self.pipelined = group.len();
         }
         // If the command was pipelined above, this only reads its reply.
-        self.command(&sender, 2).await
+        self.command(&sender, SUCCESS).await
     }
 
     /// Sends `RCPT TO`, `DATA` and the message, but holds back the last chunk with the final dot, and returns it for
@@ -138,14 +144,14 @@ impl<S: Socket> Connection<S> {
         waited: Waited,
         report: &mut Report,
     ) -> Result<String, Stop> {
-        let mut envelope = recipients::of(&mail.frozen);
+        let mut envelope = recipients::envelope(&mail.frozen);
         // Only a health check has no recipients. It ends here, with the reply to `RSET`.
         if envelope.is_empty() {
             return Err(Stop::Reply(self.reset().await?));
         }
         report.step = Step::Recipient;
         for recipient in &mut envelope {
-            match self.command(&rcpt(recipient.email), 2).await {
+            match self.command(&rcpt(recipient.email), SUCCESS).await {
                 // Note whether anybody in `to` was accepted, as opposed to `cc` and `bcc`.
                 Ok(_) => report.reaches_to |= !recipient.is_copy,
                 Err(Stop::Reply(reply)) => {
@@ -163,7 +169,7 @@ impl<S: Socket> Connection<S> {
             return Err(Stop::Reply(reply.clone()));
         }
         report.step = Step::Content;
-        self.command("DATA", 3).await?;
+        self.command("DATA", CONTINUE).await?;
         let (mut buffer, mut has_line_end) = (String::new(), true);
         for piece in mail.pieces().filter(|piece| !piece.is_empty()) {
             // Double each dot at the start of a line (RFC 5321, section 4.5.2). No chunk begins with a dot.
@@ -183,7 +189,7 @@ impl<S: Socket> Connection<S> {
     /// Writes the end of the message with the final dot, and returns the reply.
     pub(super) async fn finish(&mut self, end: &str) -> Result<Reply, Stop> {
         self.socket.write(end.as_bytes()).await?;
-        let reply = expect_class(self.reply().await?, 2)?;
+        let reply = expect_class(self.reply().await?, SUCCESS)?;
         self.is_in_transaction = false;
         Ok(reply)
     }
@@ -196,12 +202,12 @@ impl<S: Socket> Connection<S> {
     async fn reset(&mut self) -> Result<Reply, Stop> {
         for _ in 0..core::mem::take(&mut self.pipelined) {
             // The server accepted a pipelined DATA, which can only be aborted by disconnecting.
-            if self.reply().await?.code / 100 == 3 {
+            if self.reply().await?.code / 100 == CONTINUE {
                 return Err(Stop::Broken);
             }
         }
         self.is_in_transaction = false;
-        self.command("RSET", 2).await
+        self.command("RSET", SUCCESS).await
     }
 
     /// Sends a command unless it was already pipelined, and expects a reply whose code begins with the digit `class`.

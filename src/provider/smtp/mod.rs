@@ -22,7 +22,7 @@ use super::response::{ProviderResponse, RefusedRecipient};
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::EventChannels;
-use super::{Access, Call, Provider};
+use super::{Access, Call, Provider, unverified_sender};
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{CallResult, MailRequest};
@@ -126,7 +126,7 @@ impl Provider for Smtp {
     ) -> Vec<ProviderResponse> {
         // Amazon SES gives the same error for an unverified sender as for an unverified recipient. To tell them apart,
         // check whether the error names the sender in `body`.
-        vec![mime::detect_unverified_sender(
+        vec![unverified_sender::reclassify(
             responses::classify(response),
             response,
             body,

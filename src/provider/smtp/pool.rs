@@ -40,7 +40,7 @@ impl<C> Pool<C> {
 
     /// Connections that are open or being opened.
     pub(super) fn size(&self) -> usize {
-        self.busy.get().saturating_add(self.idle.borrow().len())
+        self.busy.get() + self.idle.borrow().len()
     }
 
     /// Whether the next mail would have to wait for a slot.
@@ -54,7 +54,7 @@ impl<C> Pool<C> {
         let mut queue = self.queue.borrow_mut();
         queue.retain(|other| other.strong_count() > 0);
         let ahead = queue.iter().take_while(|other| !other.ptr_eq(ticket)).count();
-        self.busy.get().saturating_add(ahead) >= self.limit.get()
+        self.busy.get() + ahead >= self.limit.get()
     }
 
     pub(super) fn return_count(&self) -> usize {
@@ -70,7 +70,7 @@ impl<C> Pool<C> {
         let ticket = Rc::new(());
         self.queue.borrow_mut().push(Rc::downgrade(&ticket));
         self.wait_until(|| !self.is_full_before(&Rc::downgrade(&ticket))).await;
-        self.busy.set(self.busy.get().saturating_add(1));
+        self.busy.set(self.busy.get() + 1);
         Slot(self)
     }
 
@@ -91,7 +91,7 @@ impl<C> Slot<'_, C> {
     /// Returns the connection to the pool for reuse.
     pub(super) fn return_connection(self, connection: C) {
         self.0.idle.borrow_mut().push(connection);
-        self.0.return_count.set(self.0.return_count().saturating_add(1));
+        self.0.return_count.set(self.0.return_count() + 1);
     }
 
     /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other

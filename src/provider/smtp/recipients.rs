@@ -26,8 +26,14 @@ pub(super) struct Recipient<'a> {
     pub(super) refusal: Option<Reply>,
 }
 
+impl Recipient<'_> {
+    const fn is_accepted(&self) -> bool {
+        self.refusal.is_none()
+    }
+}
+
 /// Lists the recipients of a stored request without duplicates, those in `to` first.
-pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
+pub(super) fn envelope(mail: &Frozen) -> Vec<Recipient<'_>> {
     let mut recipients: Vec<Recipient<'_>> = Vec::new();
     for (index, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
         if !recipients.iter().any(|other| other.email.eq_ignore_ascii_case(email)) {
@@ -52,30 +58,50 @@ pub(super) fn stops_whole_mail(reply: &Reply) -> bool {
 /// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
 /// mail has already been retried.
 pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
-    let last_accepted = recipients.iter().rposition(|recipient| recipient.refusal.is_none());
+    let is_any_accepted = recipients.iter().any(Recipient::is_accepted);
     let is_any_to_accepted = recipients
         .iter()
-        .any(|recipient| !recipient.is_copy && recipient.refusal.is_none());
-    let refusal_to_wait_for = recipients.iter().enumerate().find_map(|(index, recipient)| {
+        .any(|recipient| !recipient.is_copy && recipient.is_accepted());
+    for (index, recipient) in recipients.iter().enumerate() {
+        let Some(reply) = &recipient.refusal else { continue };
         // A recipient who can never get the mail, such as an unknown user, is not worth waiting for.
-        let reply = recipient
-            .refusal
-            .as_ref()
-            .filter(|reply| !is_final_for_the_recipient(reply))?;
-        // How long the mail must have waited before this recipient is left out. It waits longer for `to` than for a
-        // copy, and longer if our account may be the cause. Other accepted recipients do not rule that out: a sending
-        // limit may exempt local addresses, or be reached between two recipients.
-        let required_wait = match (recipient.is_copy, may_be_account_or_server_fault(reply)) {
-            // Always stop if nobody was accepted, or if this recipient is in `to` and only copies were accepted.
-            _ if last_accepted.is_none() || !(recipient.is_copy || is_any_to_accepted) => return Some(reply),
-            // A permanent refusal followed by an accepted recipient is specific to this address, so do not wait.
-            (_, false) if reply.is_permanent() && last_accepted > Some(index) => Waited::Briefly,
-            (true, false) => Waited::Tries,
-            (true, true) | (false, false) => Waited::Minutes,
-            (false, true) => Waited::ToTheEnd,
+        if is_final_for_the_recipient(reply) {
+            continue;
+        }
+        // A copy may be left out for the sake of anybody else, but an address in `to` only for another in `to`.
+        let may_be_left_out = if recipient.is_copy {
+            is_any_accepted
+        } else {
+            is_any_to_accepted
         };
-        (waited < required_wait).then_some(reply)
-    });
-    // If every recipient was refused for good, there is nobody to send to. Report the last refusal.
-    refusal_to_wait_for.or_else(|| recipients.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
+        let is_later_one_accepted = recipients.iter().skip(index).any(Recipient::is_accepted);
+        if !may_be_left_out || waited < required_wait(recipient, reply, is_later_one_accepted) {
+            return Some(reply);
+        }
+    }
+    if is_any_accepted {
+        return None;
+    }
+    // Every recipient was refused for good, so there is nobody to send to. Report the last refusal.
+    recipients.last()?.refusal.as_ref()
+}
+
+/// How long the mail must have been retried before this refused recipient is left out.
+fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> Waited {
+    if may_be_account_or_server_fault(reply) {
+        // Accepted recipients do not rule out our account as the cause: a sending limit may exempt local addresses, or
+        // be reached between two recipients.
+        if recipient.is_copy {
+            Waited::Minutes
+        } else {
+            Waited::ToTheEnd
+        }
+    } else if reply.is_permanent() && is_later_one_accepted {
+        // The refusal is specific to this address, so do not wait.
+        Waited::Briefly
+    } else if recipient.is_copy {
+        Waited::Tries
+    } else {
+        Waited::Minutes
+    }
 }

@@ -19,13 +19,24 @@ use super::reply::Reply;
 use super::responses::Step;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::keywords::{LIMIT, Words};
-use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::response::{
+    OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, misconfigured, refused,
+};
 
 /// The result when our other mails have used up the server's connections or rate limit.
 pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     kind: ThrottleKind::Rate,
     wait: Duration::from_secs(1),
 };
+
+// Reply codes (RFC 5321, RFC 4954 and RFC 7504).
+const CLOSING: u16 = 421;
+const NO_STORAGE: u16 = 452;
+const LOGIN_REQUIRED: u16 = 530;
+const LOGIN_INVALID: u16 = 535;
+const DOMAIN_ACCEPTS_NO_MAIL: u16 = 556;
+/// The enhanced status code with which Gmail reports its daily limit.
+const GMAIL_DAILY_LIMIT: &str = "5.4.5";
 
 /// SMTP-specific keywords which suggest that our side or the server is at fault.
 const US_OR_THE_SERVER: &str =
@@ -42,7 +53,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     if let Some(response) = account_or_server_fault(step, reply) {
         return response;
     }
-    let (words, refused) = (reply.words(), |code| ProviderResponse::Refused { code });
+    let words = reply.words();
     let is_recipient_fault = step == Step::Recipient && is_about_the_recipient(reply);
     if !reply.is_permanent() {
         return if is_recipient_fault || words.contains_any(GREYLISTING) {
@@ -53,7 +64,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
             // The enhanced status codes 4.3.x report a problem in the mail system itself.
             unexplained(Code::ServiceUnavailable)
         } else {
-            unexplained(Code::RefusalUnexplained)
+            UNEXPLAINED
         };
     }
     let may_have_other_cause = words.contains_any(US_OR_THE_SERVER)
@@ -66,60 +77,78 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
         // The content can be at fault only at `Step::End`, when the server has received the whole message.
         refused(Code::RefusedByServer)
     } else {
-        unexplained(Code::RefusalUnexplained)
+        UNEXPLAINED
     }
 }
 
 /// Classifies a refusal caused by the server or our configuration, and returns `None` for any other. If this mail could
 /// also be the cause, the result is `Unexplained`.
 pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
-    let (words, status) = (reply.words(), reply.status().unwrap_or_default());
-    let misconfigured = |code| ProviderResponse::Misconfigured { code };
+    let words = reply.words();
     let unavailable = ProviderResponse::Unavailable {
         code: Code::ServiceUnavailable,
     };
-    // Gmail reports its daily limit as 5.4.5. The enhanced codes x.1.7 and x.1.8 mean a bad sender address.
-    let is_daily_quota = status == "5.4.5" || words.contains_any("submissionquota|daily message quota|daily sending");
+    let is_daily_quota = reply.status() == Some(GMAIL_DAILY_LIMIT)
+        || words.contains_any("submissionquota|daily message quota|daily sending");
+    if limits_connections(reply) || words.contains_any("maximum sending rate") {
+        return Some(BUSY);
+    }
+    match (step, reply.code) {
+        (Step::Greeting, 500..) => Some(misconfigured(Code::Forbidden)),
+        (Step::Login, 500..) | (_, LOGIN_REQUIRED | LOGIN_INVALID) => Some(misconfigured(Code::Unauthorized)),
+        (Step::Greeting | Step::Login, _) => Some(unavailable),
+        _ if is_daily_quota => Some(OVER_DAILY_QUOTA),
+        // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's size or sender.
+        (Step::Sender, ..500) if reply.code != NO_STORAGE && !is_about_the_sender(reply) => Some(unavailable),
+        (_, CLOSING) => Some(unexplained(Code::ServiceUnavailable)),
+        _ => configuration_fault(step, reply),
+    }
+}
+
+/// Recognises a mistake in our configuration by the reply's wording. `TestingRecipient` means that our account may mail
+/// only certain recipients, and `DomainNotVerified` that it may not use this sender.
+fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
+    let words = reply.words();
+    // It is unclear whom a limit applies to: "Sender address is over its limit" is no configuration error.
+    if words.contains_any(LIMIT) {
+        return None;
+    }
     let denies_relay = words.contains_any("relay") && words.contains_any("denied|not permitted|not allowed|unable");
-    let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.contains_any(SENDER_KEYWORDS);
-    Some(match (step, reply.code) {
-        _ if limits_connections(reply) || words.contains_any("maximum sending rate") => BUSY,
-        (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
-        // 530 is "authentication required", and 535 is "invalid credentials".
-        (Step::Login, 500..) | (_, 530 | 535) => misconfigured(Code::Unauthorized),
-        (Step::Greeting | Step::Login, _) => unavailable,
-        _ if is_daily_quota => ProviderResponse::Throttled {
-            kind: ThrottleKind::Day,
-            wait: QUOTA_WAIT,
-        },
-        // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's sender or its size (452).
-        (Step::Sender, code @ ..500) if code != 452 && !names_sender => unavailable,
-        // 421 means that the server is closing the connection.
-        (_, 421) => unexplained(Code::ServiceUnavailable),
-        // It is unclear whom any other limit applies to. Stop here, so that "Sender address is over its limit"
-        // is not mistaken for a configuration error below.
-        _ if words.contains_any(LIMIT) => return None,
-        // `TestingRecipient` means that our account may mail only certain recipients.
-        (Step::Recipient, _) if denies_relay => misconfigured(Code::TestingRecipient),
-        // The remaining rules apply only to permanent refusals.
-        (_, ..500) => return None,
-        // The next three match the wording of Amazon SES.
-        _ if words.contains_any("identities failed") || reply.text.contains("identity/") => {
+    if step == Step::Recipient && denies_relay {
+        return Some(misconfigured(Code::TestingRecipient));
+    }
+    // The remaining rules apply only to permanent refusals. The first three match the wording of Amazon SES.
+    if reply.code < 500 {
+        return None;
+    }
+    let requires_login = words.contains_any("authenticat");
+    Some(
+        if words.contains_any("identities failed") || reply.text.contains("identity/") {
             misconfigured(Code::TestingRecipient)
-        }
-        _ if words.contains_any("not authorized to perform") => misconfigured(Code::Unauthorized),
-        _ if words.contains_any("sending paused|sending suspended") => misconfigured(Code::AccountSuspended),
-        _ if words.contains_any("client host rejected|helo command rejected") => misconfigured(Code::Unauthorized),
-        _ if names_sender && !words.contains_any("this recipient") => misconfigured(Code::DomainNotVerified),
-        (Step::Sender, _) if words.contains_any("authenticat") => unexplained(Code::Unauthorized),
-        (Step::Sender, _) if denies_relay || words.contains_any("sender|domain|from ") => {
+        } else if words.contains_any("not authorized to perform") {
+            misconfigured(Code::Unauthorized)
+        } else if words.contains_any("sending paused|sending suspended") {
+            misconfigured(Code::AccountSuspended)
+        } else if words.contains_any("client host rejected|helo command rejected") {
+            misconfigured(Code::Unauthorized)
+        } else if is_about_the_sender(reply) && !words.contains_any("this recipient") {
             misconfigured(Code::DomainNotVerified)
-        }
-        (Step::Recipient, _) if words.contains_any("authenticat") && !is_about_the_recipient(reply) => {
+        } else if step == Step::Sender && requires_login {
             unexplained(Code::Unauthorized)
-        }
-        _ => return None,
-    })
+        } else if step == Step::Sender && (denies_relay || words.contains_any("sender|domain|from ")) {
+            misconfigured(Code::DomainNotVerified)
+        } else if step == Step::Recipient && requires_login && !is_about_the_recipient(reply) {
+            unexplained(Code::Unauthorized)
+        } else {
+            return None;
+        },
+    )
+}
+
+/// Whether a reply is about the sender's address, by its keywords or the enhanced status codes x.1.7 and x.1.8.
+fn is_about_the_sender(reply: &Reply) -> bool {
+    let status = reply.status().unwrap_or_default();
+    status.ends_with(".1.7") || status.ends_with(".1.8") || reply.words().contains_any(SENDER_KEYWORDS)
 }
 
 /// Whether the server says that we have too many connections. Microsoft 365 does so only after the final dot.
@@ -130,43 +159,60 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
         && words.contains_any("too many|limit|exceed|maximum")
 }
 
+/// What an enhanced status code (RFC 3463) says about a recipient.
+enum RecipientStatus {
+    BadAddress,
+    MailboxDisabled,
+    MailboxFull,
+}
+
+fn recipient_status(reply: &Reply) -> Option<RecipientStatus> {
+    // Skip the first digit, which only tells a temporary refusal from a permanent one.
+    match reply.status()?.get(2..)? {
+        "1.1" | "1.2" | "1.3" | "1.6" | "1.10" => Some(RecipientStatus::BadAddress),
+        "2.1" => Some(RecipientStatus::MailboxDisabled),
+        "2.2" => Some(RecipientStatus::MailboxFull),
+        _ => None,
+    }
+}
+
 /// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
 fn is_about_the_recipient(reply: &Reply) -> bool {
     let words = cause_words(reply);
-    let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
-    let has_no_other_cause = |words: &Words| {
-        !words.may_blame_our_account()
-            && !words.contains_any(US_OR_THE_SERVER)
-            && !words.contains_any("send|spam|block|polic|denied")
-    };
-    // Match the enhanced status code without its first digit: 1.x is a bad address, and 2.2 is a full mailbox.
-    match reply.status().and_then(|status| status.get(2..)) {
-        // Exchange replies `RESOLVER.RST.AuthRequired` for a group that accepts no outside mail.
-        _ if words.contains_any("resolver rst") => true,
-        // RFC 7504: the recipient's domain accepts no mail.
-        _ if reply.code == 556 => true,
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.contains_any(NO_SUCH_USER) => {
-            // "User unknown, check your spelling" does not blame us, despite the "your".
-            has_no_other_cause(&words.without("you|account|verif"))
-        }
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => has_no_other_cause(&words),
-        Some("2.2") if is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota") => {
-            has_no_other_cause(&words.without("quota|exceed"))
-        }
-        _ => {
-            (words.contains_any(NO_SUCH_USER) || (is_full_or_disabled && words.contains_any("mailbox")))
-                && has_no_other_cause(&words)
-        }
+    // Exchange replies `RESOLVER.RST.AuthRequired` for a group that accepts no outside mail.
+    if reply.code == DOMAIN_ACCEPTS_NO_MAIL || words.contains_any("resolver rst") {
+        return true;
     }
+    let is_unknown_user = words.contains_any(NO_SUCH_USER);
+    let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
+    // First find evidence against the recipient, and drop the words that are normal in such a reply.
+    let other_words = match recipient_status(reply) {
+        // "User unknown, check your spelling" does not blame us, despite the "your".
+        Some(RecipientStatus::BadAddress) if is_unknown_user => words.without("you|account|verif"),
+        Some(RecipientStatus::BadAddress) => words,
+        Some(RecipientStatus::MailboxFull)
+            if is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota") =>
+        {
+            words.without("quota|exceed")
+        }
+        _ if is_unknown_user || (is_full_or_disabled && words.contains_any("mailbox")) => words,
+        _ => return false,
+    };
+    // Then make sure that the other words suggest no different cause.
+    !other_words.may_blame_our_account()
+        && !other_words.contains_any(US_OR_THE_SERVER)
+        && !other_words.contains_any("send|spam|block|polic|denied")
 }
 
 /// Whether a reply to `RCPT TO` suggests that our side or the server is the cause, so that a later attempt may succeed.
 pub(super) fn may_be_account_or_server_fault(reply: &Reply) -> bool {
-    let words = match reply.status().and_then(|status| status.get(2..)) {
+    let words = match recipient_status(reply) {
         // Ignore keywords that are normal in a reply about the recipient's address or mailbox.
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => cause_words(reply).without("you|from|account|verif"),
-        Some("2.1" | "2.2") => cause_words(reply).without("quota|exceed"),
-        _ => reply.words(),
+        Some(RecipientStatus::BadAddress) => cause_words(reply).without("you|from|account|verif"),
+        Some(RecipientStatus::MailboxDisabled | RecipientStatus::MailboxFull) => {
+            cause_words(reply).without("quota|exceed")
+        }
+        None => reply.words(),
     };
     words.may_blame_our_account() || words.contains_any(US_OR_THE_SERVER) || words.contains_any(GREYLISTING)
 }

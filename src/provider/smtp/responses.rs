@@ -14,7 +14,7 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::message::address;
 use crate::ports::CallResult;
 use crate::provider::mime::HEALTH_CHECK_ID;
-use crate::provider::response::{ProviderResponse, RefusedRecipient};
+use crate::provider::response::{ProviderResponse, RefusedRecipient, ambiguous, misconfigured, refused};
 
 /// The maximum length of a server's queue id that is included in the message id.
 const QUEUE_ID_CHARS_MAX: usize = 60;
@@ -72,7 +72,7 @@ impl Report {
         }
     }
 
-    pub(super) fn of(response: &CallResult) -> Option<Self> {
+    fn from_response(response: &CallResult) -> Option<Self> {
         let CallResult::Response { body, .. } = response else {
             return None;
         };
@@ -82,62 +82,21 @@ impl Report {
 
 /// Classifies the outcome of one dialogue.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
-    let ambiguous = |code| ProviderResponse::Ambiguous { code, wait: None };
-    let Some(Report {
-        id,
-        step,
-        reply,
-        refused,
-        has_timed_out,
-        has_waited,
-        reaches_to,
-    }) = Report::of(response)
-    else {
+    let Some(report) = Report::from_response(response) else {
         return ambiguous(Code::Disconnected);
     };
-    let all_refusals_match =
-        |predicate: fn(&Reply) -> bool| !refused.is_empty() && refused.iter().all(|(_, reply)| predicate(reply));
-    // Code 0 means that no reply arrived, so `..400` covers both a lost connection and an out-of-sequence reply.
-    let response = match (step, reply.code) {
-        (Step::End, 200..=299) => ProviderResponse::Accepted {
-            message_id: message_id(&id, &reply),
-        },
-        (Step::End, 0) if has_timed_out => ambiguous(Code::TimedOut),
-        (Step::End, 0) => ambiguous(Code::Disconnected),
-        (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
-        // The mail spent part of its timeout waiting behind our other mails, so treat this like a rate limit.
-        _ if has_timed_out && has_waited => BUSY,
-        (Step::Tls, _) => ProviderResponse::Misconfigured { code: Code::TlsFailed },
-        // The login stopped without an error reply, for example because the server offers no AUTH.
-        (Step::Login, 200..=399) => ProviderResponse::Misconfigured {
-            code: Code::Unauthorized,
-        },
-        // A successful health check stops after MAIL FROM. Report it as the HTTP providers do: refused for lack of a
-        // recipient.
-        (Step::Sender, 200..=299) => ProviderResponse::Refused {
-            code: Code::MissingRequiredField,
-        },
-        // This mail's recipient or size may be what breaks the connection, so do not report the server as down.
-        (Step::Recipient | Step::Content, ..400) => ProviderResponse::Unexplained {
-            code: Code::Unreachable,
-        },
-        (_, ..400) => ProviderResponse::Unavailable {
-            code: Code::Unreachable,
-        },
-        (Step::Recipient, 500..) if all_refusals_match(is_unknown_recipient) => ProviderResponse::Refused {
-            code: Code::RecipientUnknown,
-        },
-        _ => refusal::classification(step, &reply),
-    };
-    match (&response, step) {
+    let response = classify_last_reply(&report);
+    match (&response, report.step) {
         // A health check has no mail that could be at fault.
-        (&ProviderResponse::Unexplained { code }, Step::Sender) if id == HEALTH_CHECK_ID => {
+        (&ProviderResponse::Unexplained { code }, Step::Sender) if report.id == HEALTH_CHECK_ID => {
             ProviderResponse::Unavailable { code }
         }
         // The server accepted another recipient, so the account works. Retry only this mail: one bad address, such as a
         // `bcc` on every mail, must neither pause sending nor fail the mail for the others.
         (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
-            if reaches_to && reply.code >= 400 && refusal::account_or_server_fault(step, &reply).is_none() =>
+            if report.reaches_to
+                && report.reply.code >= 400
+                && refusal::account_or_server_fault(report.step, &report.reply).is_none() =>
         {
             ProviderResponse::Declined {
                 code: Code::DeferredByServer,
@@ -147,9 +106,41 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     }
 }
 
+/// Classifies a dialogue by the step at which it ended, and the reply there.
+fn classify_last_reply(report: &Report) -> ProviderResponse {
+    let are_all_unknown =
+        !report.refused.is_empty() && report.refused.iter().all(|(_, reply)| is_unknown_recipient(reply));
+    // Code 0 means that no reply arrived, so `..400` covers both a lost connection and an out-of-sequence reply.
+    match (report.step, report.reply.code) {
+        (Step::End, 200..=299) => ProviderResponse::Accepted {
+            message_id: message_id(&report.id, &report.reply),
+        },
+        (Step::End, 0) if report.has_timed_out => ambiguous(Code::TimedOut),
+        (Step::End, 0) => ambiguous(Code::Disconnected),
+        (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
+        // The mail spent part of its timeout waiting behind our other mails, so treat this like a rate limit.
+        _ if report.has_timed_out && report.has_waited => BUSY,
+        (Step::Tls, _) => misconfigured(Code::TlsFailed),
+        // The login stopped without an error reply, for example because the server offers no AUTH.
+        (Step::Login, 200..=399) => misconfigured(Code::Unauthorized),
+        // A successful health check stops after MAIL FROM. Report it as the HTTP providers do: refused for lack of a
+        // recipient.
+        (Step::Sender, 200..=299) => refused(Code::MissingRequiredField),
+        // This mail's recipient or size may be what breaks the connection, so do not report the server as down.
+        (Step::Recipient | Step::Content, ..400) => ProviderResponse::Unexplained {
+            code: Code::Unreachable,
+        },
+        (_, ..400) => ProviderResponse::Unavailable {
+            code: Code::Unreachable,
+        },
+        (Step::Recipient, 500..) if are_all_unknown => refused(Code::RecipientUnknown),
+        _ => refusal::classification(report.step, &report.reply),
+    }
+}
+
 /// Returns every refused recipient if the mail may have been sent. Otherwise returns only the permanently refused ones.
 pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
-    let report = Report::of(response).unwrap_or_default();
+    let report = Report::from_response(response).unwrap_or_default();
     let may_be_accepted = report.step == Step::End && report.reply.code < 400;
     let refused = report
         .refused
@@ -170,7 +161,7 @@ pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient>
 pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
     let Report {
         step, reply, refused, ..
-    } = Report::of(response)?;
+    } = Report::from_response(response)?;
     let line = |reply: &Reply| format!("{} {}", reply.code, reply.text);
     let mut lines = Vec::from_iter(refused.iter().map(|(email, reply)| format!("{email}: {}", line(reply))));
     if reply.code >= 400 && step != Step::Login && refused.iter().all(|(_, other)| *other != reply) {

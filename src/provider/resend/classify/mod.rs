@@ -15,58 +15,50 @@ use serde_json::Value as Json;
 
 use super::rules::{Classification, MALFORMED_WORDS, RULES, Rule};
 use crate::mail::codes::provider::ProviderCode;
-use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::CallResult;
+use crate::provider::json::{response_json, text_at};
 use crate::provider::keywords::Words;
-use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
+use crate::provider::response::{
+    ProviderResponse, QUOTA_WAIT, ThrottleKind, UNEXPLAINED, ambiguous, misconfigured, refused,
+};
 use crate::provider::retry_after;
 
 /// The wait after a rate limit error without `Retry-After`. Resend's limit is per second.
-pub const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
+const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
 /// The default wait while an earlier request with the same key is still running. Most calls finish within it.
-pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
+const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
 /// How many bytes of an error's message are examined. All known messages are shorter.
 const MESSAGE_BYTES_MAX: usize = 1024;
 
 /// Classifies one response. `now` converts a date in `Retry-After` into a wait.
 pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
-    match response {
-        CallResult::TimedOut => ambiguous(ProviderCode::TimedOut),
-        CallResult::Disconnected => ambiguous(ProviderCode::Disconnected),
-        CallResult::Response { status, body, .. } => {
-            let json = body
-                .as_deref()
-                .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
-            if (200..=299).contains(status) {
-                return match json.as_ref().and_then(usable_id) {
-                    Some(id) => ProviderResponse::Accepted {
-                        message_id: id.to_owned(),
-                    },
-                    None => ambiguous(ProviderCode::ResponseWithoutId),
-                };
-            }
-            let requested_wait = response
-                .header(retry_after::HEADER)
-                .and_then(|header| retry_after::parse(header, now));
-            let error = ErrorBody::read(json.as_ref());
-            match first_rule(*status, &error).map(|(_, rule)| rule.classification) {
-                // `Malformed` is stronger than a refusal: no earlier call with the same bytes can have been accepted
-                // either.
-                Some(Classification::Refuse(code) | Classification::NotAccepted(code))
-                    if is_malformed(*status, &error) =>
-                {
-                    ProviderResponse::Malformed { code }
-                }
-                Some(classification) => apply(classification, &Words::of(&error.message), requested_wait),
-                None => ambiguous(ProviderCode::StatusUnexpected),
-            }
-        }
+    let status = match response {
+        CallResult::TimedOut => return ambiguous(ProviderCode::TimedOut),
+        CallResult::Disconnected => return ambiguous(ProviderCode::Disconnected),
+        CallResult::Response { status, .. } => *status,
+    };
+    let json = response_json(response);
+    if (200..=299).contains(&status) {
+        return ProviderResponse::from_message_id(text_at(&json, "/id"));
     }
+    let error = ErrorBody::read(&json);
+    let Some(rule) = RULES.iter().find(|rule| rule_matches(rule, status, &error)) else {
+        return ambiguous(ProviderCode::StatusUnexpected);
+    };
+    // `Malformed` is stronger than a refusal: no earlier call with the same bytes can have been accepted either.
+    if let Classification::Refuse(code) | Classification::NotAccepted(code) = rule.classification
+        && is_malformed(status, &error)
+    {
+        return ProviderResponse::Malformed { code };
+    }
+    let requested_wait = response
+        .header(retry_after::HEADER)
+        .and_then(|header| retry_after::parse(header, now));
+    apply(rule.classification, &Words::of(&error.message), requested_wait)
 }
 
 /// The parts of an error body that the rules match on.
-#[derive(Debug, Default)]
 struct ErrorBody<'a> {
     /// The body is a JSON object: the provider's application wrote it.
     is_object: bool,
@@ -76,29 +68,23 @@ struct ErrorBody<'a> {
 }
 
 impl<'a> ErrorBody<'a> {
-    fn read(json: Option<&'a Json>) -> Self {
-        let Some(object) = json.and_then(Json::as_object) else {
-            return Self::default();
-        };
-        let text = |field: &str| object.get(field).and_then(Json::as_str).unwrap_or_default();
+    fn read(json: &'a Json) -> Self {
+        let text = |pointer| text_at(json, pointer).unwrap_or_default();
         // The cut may split a character, which is harmless because the rules match only ASCII text.
-        let message = text("message").bytes().take(MESSAGE_BYTES_MAX).collect::<Vec<u8>>();
+        let message = text("/message").bytes().take(MESSAGE_BYTES_MAX).collect::<Vec<u8>>();
         Self {
-            is_object: true,
-            name: text("name"),
+            is_object: json.is_object(),
+            name: text("/name"),
             message: String::from_utf8_lossy(&message).to_ascii_lowercase(),
         }
     }
 }
 
-/// Returns the first matching rule, with its index.
-fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule)> {
-    RULES.iter().enumerate().find(|(_, rule)| {
-        (rule.from..=rule.to).contains(&status)
-            && rule.name.is_none_or(|name| name == body.name)
-            && rule.message_contains.is_none_or(|words| body.message.contains(words))
-            && (!rule.needs_json_body || body.is_object)
-    })
+fn rule_matches(rule: &Rule, status: u16, body: &ErrorBody<'_>) -> bool {
+    (rule.from..=rule.to).contains(&status)
+        && rule.name.is_none_or(|name| name == body.name)
+        && rule.message_contains.is_none_or(|words| body.message.contains(words))
+        && (!rule.needs_json_body || body.is_object)
 }
 
 /// Whether the error comes from Resend's field validation, which depends only on the request.
@@ -112,22 +98,20 @@ fn apply(classification: Classification, words: &Words, requested_wait: Option<D
     match classification {
         // The error's name blames the mail, which is final unless the message points to our account. Words that begin
         // with "limit" or "exceed" are ignored, because here they refer to a limit on the mail.
-        Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => {
-            ProviderResponse::Refused { code }
-        }
+        Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => refused(code),
         // Only the message can blame the mail here. An invalid `from` does not count, because our account's
         // configuration may be the cause.
-        Classification::NotAccepted(code) if words.blames_mail() && !words.contains_any("from field") => {
-            ProviderResponse::Refused { code }
-        }
-        Classification::Refuse(_) | Classification::NotAccepted(_) => ProviderResponse::Unexplained {
-            code: ProviderCode::RefusalUnexplained,
-        },
+        Classification::NotAccepted(code) if words.blames_mail() && !words.contains_any("from field") => refused(code),
+        Classification::Refuse(_) | Classification::NotAccepted(_) => UNEXPLAINED,
         Classification::Decline(code) => ProviderResponse::Declined { code },
-        Classification::Misconfigured(code) => ProviderResponse::Misconfigured { code },
+        Classification::Misconfigured(code) => misconfigured(code),
         Classification::Throttle(kind) => ProviderResponse::Throttled {
             kind,
-            wait: throttle_wait(kind, requested_wait),
+            wait: match kind {
+                ThrottleKind::Rate => requested_wait.unwrap_or(RATE_WAIT_DEFAULT),
+                // `Retry-After` is ignored for quotas, because it may refer to the rate limit.
+                ThrottleKind::Day | ThrottleKind::Month => QUOTA_WAIT,
+            },
         },
         Classification::InProgress => ProviderResponse::InProgress {
             wait: requested_wait.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
@@ -138,24 +122,6 @@ fn apply(classification: Classification, words: &Words, requested_wait: Option<D
             wait: requested_wait,
         },
     }
-}
-
-/// Chooses the wait. `Retry-After` is ignored for quotas, because it may refer to the rate limit.
-fn throttle_wait(kind: ThrottleKind, requested_wait: Option<Duration>) -> Duration {
-    match kind {
-        ThrottleKind::Rate => requested_wait.unwrap_or(RATE_WAIT_DEFAULT),
-        ThrottleKind::Day | ThrottleKind::Month => QUOTA_WAIT,
-    }
-}
-
-/// The message id of an acceptance.
-fn usable_id(json: &Json) -> Option<&str> {
-    let id = json.as_object()?.get("id")?.as_str()?;
-    is_message_id(id).then_some(id)
-}
-
-fn ambiguous(code: ProviderCode) -> ProviderResponse {
-    ProviderResponse::Ambiguous { code, wait: None }
 }
 
 #[cfg(test)]

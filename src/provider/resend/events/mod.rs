@@ -7,22 +7,22 @@
 //! names, deep nesting or long numbers even in ignored members. Size is bounded by [`BODY_BYTES_MAX`], and depth by
 //! `serde_json`'s limit of 128 levels.
 
-use serde_json::{Map, Value as Json};
+use serde_json::Value as Json;
 
 use super::event_recipient::named;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
 use crate::mail::id::{has_our_shape, is_message_id, is_outbox_id, parse_message_id};
 use crate::mail::message::address;
+use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
+use crate::provider::json::{array_at, as_list, text_at, value_at};
 use crate::provider::webhook::{ForeignEvent, UnlabelledMail};
 
 /// The maximum body size. A real event has a few kilobytes, and parsed JSON can need many times its size in memory.
 pub(super) const BODY_BYTES_MAX: usize = 512 * 1024;
-/// Tags of one event that are looked at; a mail has at most 75.
-const TAGS_LOOKED_AT_MAX: usize = 100;
-/// Headers of one event that are looked at; a mail of ours has few.
-const HEADERS_LOOKED_AT_MAX: usize = 100;
+/// How many of an event's tags, or of its headers, are searched. Our mails have at most 75 tags, and few headers.
+const ENTRIES_MAX: usize = 100;
 
 /// The prefix of event types that concern a mail.
 const MAIL_PREFIX: &str = "email.";
@@ -30,8 +30,6 @@ const MAIL_PREFIX: &str = "email.";
 const OTHER_PREFIXES: [&str; 3] = ["contact.", "domain.", "suppression."];
 /// The event type for an inbound mail.
 const RECEIVED: &str = "email.received";
-/// The header with a mail's unique id (RFC 5322, section 3.6.4). Ours contains the mail's id and environment.
-const MESSAGE_ID_HEADER: &str = "message-id";
 
 // The results for unusable events, each with the error code under which the event is stored for an operator.
 const UNREADABLE: Reading = Reading::NotUnderstood("receipt_unreadable");
@@ -45,18 +43,15 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     if body.len() > BODY_BYTES_MAX {
         return UNREADABLE;
     }
-    let Ok(Json::Object(event)) = serde_json::from_slice(body) else {
-        return UNREADABLE;
-    };
-    let Some(kind) = event.get("type").and_then(Json::as_str) else {
+    let event: Json = serde_json::from_slice(body).unwrap_or_default();
+    let Some(kind) = text_at(&event, "/type") else {
         return UNREADABLE;
     };
     if kind == RECEIVED || OTHER_PREFIXES.iter().any(|prefix| kind.starts_with(prefix)) {
         return Reading::NotAboutAMail;
     }
-    let empty_data = Map::new();
-    let data = event.get("data").and_then(Json::as_object).unwrap_or(&empty_data);
-    let header = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
+    let data = value_at(&event, "/data");
+    let header = message_id_header(data).and_then(parse_message_id);
     // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
     // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
     // deployment that sent the mail.
@@ -76,35 +71,20 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         // Ignore an unknown event type about another program's mail, instead of storing it for an operator.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
-    let Some(at) = event.get("created_at").and_then(Json::as_str).and_then(event_time) else {
+    let Some(at) = created_at(&event) else {
         return TIME_INVALID;
     };
-    let message_id = data
-        .get("email_id")
-        .and_then(Json::as_str)
-        .filter(|id| is_message_id(id))
-        .map(str::to_owned);
     // Our tag alone identifies the mail but proves no acceptance; that needs the provider's id.
-    let Some(message_id) = message_id else {
+    let Some(message_id) = text_at(data, "/email_id").filter(|id| is_message_id(id)) else {
         return WITHOUT_MAIL;
     };
+    let is_bounce = event_type == EventKind::Bounced;
     Reading::About(DeliveryEvent {
         event_type,
-        bounce: match event_type {
-            EventKind::Bounced => Some(bounce_kind(data)),
-            EventKind::Scheduled
-            | EventKind::Sent
-            | EventKind::Delayed
-            | EventKind::Delivered
-            | EventKind::Opened
-            | EventKind::Clicked
-            | EventKind::Failed
-            | EventKind::Suppressed
-            | EventKind::Complained => None,
-        },
-        is_refusal: event_type == EventKind::Bounced && data.get("bounce").is_some_and(is_refusal),
+        bounce: is_bounce.then(|| bounce_kind(data)),
+        is_refusal: is_bounce && is_refusal(data),
         at,
-        message_id,
+        message_id: message_id.to_owned(),
         tagged_id,
         // The recipient whom the event is about, if that can be determined.
         named: named(data, event_type),
@@ -120,35 +100,35 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
 /// An inbound mail's headers are not checked, because its sender controls them.
 pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     let event: Json = serde_json::from_slice(body).ok()?;
-    let event_type = event.get("type")?.as_str()?;
+    let event_type = text_at(&event, "/type")?;
     let is_sent_mail = event_type.starts_with(MAIL_PREFIX) && event_type != RECEIVED;
-    let data = event.get("data").and_then(Json::as_object).filter(|_| is_sent_mail);
-    if data.is_some_and(has_label) {
+    let data = value_at(&event, "/data");
+    if is_sent_mail && has_label(data) {
         return None;
     }
-    // Keep the fields that could still match the event to one of our mails. A Resend broadcast is never one of ours.
-    let mail = data
-        .filter(|data| data.get("broadcast_id").is_none_or(Json::is_null))
-        .and_then(|data| {
-            let text = |name: &str| Some(data.get(name)?.as_str()?.to_owned());
-            let to = data.get("to").map(|to| to.get(0).unwrap_or(to))?.as_str()?;
-            Some(UnlabelledMail {
-                message_id: text("email_id")?,
-                to: address::parse(to).ok()?,
-                subject: text("subject")?,
-                created_at: text("created_at").as_deref().and_then(event_time),
-            })
-        });
+    // A Resend broadcast is never one of our mails.
+    let may_be_ours = is_sent_mail && value_at(data, "/broadcast_id").is_null();
     Some(ForeignEvent {
         event_type: event_type.to_owned(),
-        mail,
+        mail: if may_be_ours { unlabelled_mail(data) } else { None },
+    })
+}
+
+/// Reads the fields that could still match an event to one of our mails.
+fn unlabelled_mail(data: &Json) -> Option<UnlabelledMail> {
+    let to = as_list(data.get("to")?).first()?.as_str()?;
+    Some(UnlabelledMail {
+        message_id: text_at(data, "/email_id")?.to_owned(),
+        to: address::parse(to).ok()?,
+        subject: text_at(data, "/subject")?.to_owned(),
+        created_at: created_at(data),
     })
 }
 
 /// Whether a mail has a tag or `Message-ID` from any Sealpost deployment. Other programs write similar headers, so the
 /// id's format is checked too.
-fn has_label(data: &Map<String, Json>) -> bool {
-    let names = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
+fn has_label(data: &Json) -> bool {
+    let names = message_id_header(data).and_then(parse_message_id);
     tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
 }
 
@@ -201,71 +181,58 @@ fn event_type_of(word: &str) -> Option<EventKind> {
 }
 
 /// A bounce counts as permanent only if Resend states it, because a permanent bounce suppresses the recipient.
-fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
-    let kind = data
-        .get("bounce")
-        .and_then(|bounce| bounce.get("type"))
-        .and_then(Json::as_str);
+fn bounce_kind(data: &Json) -> BounceKind {
+    let kind = text_at(data, "/bounce/type").unwrap_or_default();
     BounceKind::ALL
         .into_iter()
-        .find(|candidate| kind.is_some_and(|kind| kind.eq_ignore_ascii_case(candidate.as_str())))
+        .find(|candidate| kind.eq_ignore_ascii_case(candidate.as_str()))
         .unwrap_or(BounceKind::Undetermined)
 }
 
 /// Whether a bounce is a real rejection. An out-of-office reply also arrives as a bounce, with the subtype `General`
 /// and no SMTP diagnostic.
-fn is_refusal(bounce: &Json) -> bool {
-    let subtype = bounce.get("subType").and_then(Json::as_str);
-    let codes = bounce.get("diagnosticCode").and_then(Json::as_array);
-    let mut codes = codes.into_iter().flatten().filter_map(Json::as_str);
+fn is_refusal(data: &Json) -> bool {
+    let subtype = text_at(data, "/bounce/subType");
+    let mut codes = array_at(data, "/bounce/diagnosticCode").iter().filter_map(Json::as_str);
     subtype.is_some_and(|subtype| !subtype.eq_ignore_ascii_case("General"))
         || codes.any(|code| code.to_ascii_lowercase().starts_with("smtp"))
 }
 
-/// A time as the provider writes it: RFC 3339, and in older events the form of its database,
-/// `2023-04-03 22:13:42.674981+00`.
-fn event_time(text: &str) -> Option<Millis> {
-    if let Ok(at) = Millis::parse_rfc3339(text) {
-        return Some(at);
-    }
-    let (date, time) = text.split_once(' ')?;
-    let offset_lacks_minutes = match time.as_bytes() {
-        [.., b'+' | b'-', tens, ones] => tens.is_ascii_digit() && ones.is_ascii_digit(),
-        _ => false,
-    };
-    let minutes = if offset_lacks_minutes { ":00" } else { "" };
-    Millis::parse_rfc3339(&format!("{date}T{time}{minutes}")).ok()
+/// Reads the time of an event or a mail. The parser also accepts Resend's older form, `2023-04-03 22:13:42.674981+00`.
+fn created_at(json: &Json) -> Option<Millis> {
+    Millis::parse_rfc3339(text_at(json, "/created_at")?).ok()
 }
 
 /// The value of a tag. Sent as a list of names and values, tags come back as an object; both are read.
-fn tag<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
-    match data.get("tags")? {
-        Json::Object(tags) => tags.get(name)?.as_str(),
-        Json::Array(tags) => find_named_value(tags, TAGS_LOOKED_AT_MAX, |other| other == name),
-        Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
+fn tag<'a>(data: &'a Json, name: &str) -> Option<&'a str> {
+    let tags = data.get("tags")?;
+    match tags.as_array() {
+        Some(list) => find_named_value(list, |other| other == name),
+        None => tags.get(name)?.as_str(),
     }
 }
 
-/// The value of a header, whatever the case of its name.
-fn header<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
-    let name_matches = |other: &str| other.eq_ignore_ascii_case(name);
-    match data.get("headers")? {
-        Json::Object(headers) => headers
-            .iter()
-            .take(HEADERS_LOOKED_AT_MAX)
-            .find_map(|(other, value)| value.as_str().filter(|_| name_matches(other))),
-        Json::Array(headers) => find_named_value(headers, HEADERS_LOOKED_AT_MAX, name_matches),
-        Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
+/// The mail's `Message-ID`. Like tags, the headers can be a list or an object.
+fn message_id_header(data: &Json) -> Option<&str> {
+    let name_matches = |name: &str| name.eq_ignore_ascii_case(MESSAGE_ID);
+    let headers = data.get("headers")?;
+    if let Some(list) = headers.as_array() {
+        return find_named_value(list, name_matches);
     }
+    headers
+        .as_object()?
+        .iter()
+        .take(ENTRIES_MAX)
+        .filter(|(name, _)| name_matches(name))
+        .find_map(|(_, value)| value.as_str())
 }
 
-/// The first value in a list of `{name, value}` whose name fits; entries of another form are skipped.
-fn find_named_value(list: &[Json], looked_at_max: usize, name_matches: impl Fn(&str) -> bool) -> Option<&str> {
-    list.iter().take(looked_at_max).find_map(|entry| {
-        let name = entry.get("name")?.as_str()?;
-        let value = entry.get("value")?.as_str()?;
-        name_matches(name).then_some(value)
-    })
+/// The first value in a list of `{name, value}` whose name matches; entries of another form are skipped.
+fn find_named_value(list: &[Json], name_matches: impl Fn(&str) -> bool) -> Option<&str> {
+    list.iter()
+        .take(ENTRIES_MAX)
+        .filter(|entry| text_at(entry, "/name").is_some_and(&name_matches))
+        .find_map(|entry| text_at(entry, "/value"))
 }
 
 #[cfg(test)]

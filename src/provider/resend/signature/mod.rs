@@ -46,9 +46,8 @@ const HEADER_NAMES: [[&str; 3]; 2] = [
     ["webhook-id", "webhook-timestamp", "webhook-signature"],
 ];
 
-/// Why verification failed. `Display` prints the error code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.code())]
+/// Why verification failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SignatureError {
     /// Our configuration has no secret.
     EndpointClosed,
@@ -65,33 +64,32 @@ pub enum SignatureError {
 }
 
 impl SignatureError {
-    /// The code of the response.
-    pub const fn refusal(self) -> RefusalCode {
-        match self {
-            Self::EndpointClosed => RefusalCode::ProviderEventEndpointClosed,
-            Self::SecretInvalid => RefusalCode::ProviderEventSecretInvalid,
-            Self::Missing => RefusalCode::SignatureMissing,
-            Self::Malformed => RefusalCode::SignatureMalformed,
-            Self::Expired => RefusalCode::SignatureExpired,
-            Self::Invalid => RefusalCode::SignatureInvalid,
-        }
-    }
-
-    /// The text of the response.
-    const fn detail(self) -> &'static str {
-        match self {
-            Self::EndpointClosed => "No secret is configured for this endpoint.",
-            Self::SecretInvalid => "The secret of this endpoint cannot be read.",
-            Self::Missing => "Send the id, the timestamp and the signature as headers.",
-            Self::Malformed => "The headers of the signature cannot be read.",
-            Self::Expired => "The event was signed more than five minutes from now.",
-            Self::Invalid => "No signature fits this body.",
-        }
-    }
-
-    /// The same code as a text, for the log.
-    pub const fn code(self) -> &'static str {
-        self.refusal().as_str()
+    /// The error response.
+    const fn refusal(self) -> WebhookRefusal {
+        let (code, detail) = match self {
+            Self::EndpointClosed => (
+                RefusalCode::ProviderEventEndpointClosed,
+                "No secret is configured for this endpoint.",
+            ),
+            Self::SecretInvalid => (
+                RefusalCode::ProviderEventSecretInvalid,
+                "The secret of this endpoint cannot be read.",
+            ),
+            Self::Missing => (
+                RefusalCode::SignatureMissing,
+                "Send the id, the timestamp and the signature as headers.",
+            ),
+            Self::Malformed => (
+                RefusalCode::SignatureMalformed,
+                "The headers of the signature cannot be read.",
+            ),
+            Self::Expired => (
+                RefusalCode::SignatureExpired,
+                "The event was signed more than five minutes from now.",
+            ),
+            Self::Invalid => (RefusalCode::SignatureInvalid, "No signature fits this body."),
+        };
+        WebhookRefusal { code, detail }
     }
 }
 
@@ -116,10 +114,7 @@ pub(in crate::provider) fn verify_webhook<'a>(
         timestamp,
         signature,
     };
-    verify(secrets, headers, webhook.body, now).map_err(|error| WebhookRefusal {
-        code: error.refusal(),
-        detail: error.detail(),
-    })
+    verify(secrets, headers, webhook.body, now).map_err(SignatureError::refusal)
 }
 
 /// Checks an event's headers against its body, byte for byte as it came.

@@ -3,7 +3,7 @@
 //! `send` and `converse` send a number of mails to a mock server that plays back the given replies, and return the
 //! results and a transcript of the client's writes. In it, `[connect]` marks a new connection, and `[handover]` the
 //! callback that records the attempt before the final dot. `SUCCESS_REPLIES` is the script of a successful send; tests
-//! replace its entry 3, the reply to EHLO that lists the server's extensions.
+//! replace its entry `EHLO`, the reply that lists the server's extensions.
 
 use core::cell::Cell;
 
@@ -14,7 +14,7 @@ fn written(message: &str, extensions: &str) -> String {
     let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
     body["parts"] = serde_json::json!([{ "text": message }]);
     let offer = format!("250-hi\r\n250-{extensions}\r\n250 AUTH PLAIN");
-    let script = [&SUCCESS_REPLIES[..3], &[&offer], &SUCCESS_REPLIES[4..]].concat();
+    let script = [&SUCCESS_REPLIES[..EHLO], &[&offer], &SUCCESS_REPLIES[AUTH..]].concat();
     converse(&script, &body.to_string(), 1, Waited::Briefly, Some(TIMEOUT)).1
 }
 
@@ -34,7 +34,10 @@ fn the_size_is_announced_to_a_server_that_asks() {
 #[test]
 fn auth_login_is_used_if_plain_is_not_offered() {
     let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
-    let (responses, written) = send(&[&SUCCESS_REPLIES[..3], &login, &SUCCESS_REPLIES[4..]].concat(), 1);
+    let (responses, written) = send(
+        &[&SUCCESS_REPLIES[..EHLO], &login, &SUCCESS_REPLIES[AUTH..]].concat(),
+        1,
+    );
     assert_eq!(classification(&responses[0]), "Accepted");
     // The user `ada` and the password `p@ss`, in base64.
     assert!(written.contains("AUTH LOGIN\r\nYWRh\r\ncEBzcw==\r\nMAIL"), "{written}");
@@ -53,7 +56,7 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
     ];
     let body = body_with_recipients(&["a@example.net"], &[]);
     let (_, written) = converse(
-        &[&SUCCESS_REPLIES[..3], &rest].concat(),
+        &[&SUCCESS_REPLIES[..EHLO], &rest].concat(),
         &body,
         2,
         Waited::Briefly,
@@ -91,15 +94,24 @@ fn a_status_is_three_numbers() {
     }
 }
 
-/// A server that accepts only plain connections, or none if the script is `None`. The cell counts the attempts.
-struct PlainOnly(Option<Script>, Cell<usize>);
+/// A server that accepts only plain connections, or none if the script is `None`.
+struct PlainOnly {
+    script: Option<Script>,
+    attempts: Cell<usize>,
+}
 
 impl Sockets for PlainOnly {
     type Socket = Script;
 
     async fn connect(&self, _host: &str, _port: u16, security: Security) -> Result<Script, Broken> {
-        assert!(self.1.replace(self.1.get() + 1) < 2, "it connects a third time");
-        self.0.clone().filter(|_| security == Security::Plain).ok_or(Broken)
+        assert!(
+            self.attempts.replace(self.attempts.get() + 1) < 2,
+            "it connects a third time"
+        );
+        if security != Security::Plain {
+            return Err(Broken);
+        }
+        self.script.clone().ok_or(Broken)
     }
 }
 
@@ -113,12 +125,15 @@ fn a_bad_certificate_is_distinguished_from_a_server_that_is_down() {
         // With STARTTLS, connecting involves no certificate.
         ("smtp://a:b@host", true, "Unavailable Unreachable"),
     ] {
-        let client = Client::new(PlainOnly(is_up.then(|| script.clone()), Cell::new(0)));
+        let client = Client::new(PlainOnly {
+            script: is_up.then(|| script.clone()),
+            attempts: Cell::new(0),
+        });
         let response = client
             .send(&Server::parse(url).unwrap(), &mail, &script, TIMEOUT)
             .now_or_never();
         assert_eq!(classification(&response.unwrap()), wanted, "{url}");
     }
     // Nothing was written to the unencrypted connection.
-    assert_eq!(script.0.take().1, "");
+    assert_eq!(script.transcript.take(), "");
 }

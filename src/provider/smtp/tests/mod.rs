@@ -26,18 +26,22 @@ use crate::ports::handover::{Handover, Waited};
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
-/// A mock server: (replies, transcript). Each read returns the next reply, and fails when none is left. The transcript
-/// records the client's writes, with markers such as `[connect]`.
+/// A mock server. Its clones share their state, and serve as its connections.
 #[derive(Clone, Default)]
-struct Script(Rc<RefCell<(VecDeque<String>, String)>>);
+struct Script {
+    /// Each read returns the next reply, and fails when none is left.
+    replies: Rc<RefCell<VecDeque<String>>>,
+    /// The client's writes, with markers such as `[connect]`.
+    transcript: Rc<RefCell<String>>,
+}
 
 impl Sockets for Script {
     type Socket = Self;
 
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Self, Broken> {
-        self.0.borrow_mut().1 += "[connect]";
+        *self.transcript.borrow_mut() += "[connect]";
         assert!(
-            self.0.borrow().1.matches("[connect]").count() < 10,
+            self.transcript.borrow().matches("[connect]").count() < 10,
             "it connects without end"
         );
         Ok(self.clone())
@@ -56,37 +60,41 @@ impl Clock for Script {
 
 impl Socket for Script {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
-        let reply = self.0.borrow_mut().0.pop_front().ok_or(Broken)?;
+        let reply = self.replies.borrow_mut().pop_front().ok_or(Broken)?;
         Ok(format!("{reply}\r\n").into_bytes())
     }
 
     async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
-        self.0.borrow_mut().1 += str::from_utf8(bytes).unwrap();
+        *self.transcript.borrow_mut() += str::from_utf8(bytes).unwrap();
         Ok(())
     }
 
     async fn start_tls(&mut self) -> Result<(), Broken> {
-        self.0.borrow_mut().1 += "[tls]";
+        *self.transcript.borrow_mut() += "[tls]";
         Ok(())
     }
 
     fn close_after(self, bytes: &[u8]) {
-        self.0.borrow_mut().1 += str::from_utf8(bytes).unwrap();
+        *self.transcript.borrow_mut() += str::from_utf8(bytes).unwrap();
     }
 }
 
-/// Mocks the callback before the final dot, and adds `[handover]` to the transcript. The last field is the timeout for
-/// the final reply; `None` cancels the mail.
-struct MockHandover(Script, Waited, Option<Duration>);
+/// Mocks the callback before the final dot, and adds `[handover]` to the transcript.
+struct MockHandover {
+    script: Script,
+    waited: Waited,
+    /// `None` cancels the mail.
+    final_reply_timeout: Option<Duration>,
+}
 
 impl Handover for MockHandover {
     fn waited(&self) -> Waited {
-        self.1
+        self.waited
     }
 
     async fn begin(&self) -> Option<Duration> {
-        self.0.0.borrow_mut().1 += "[handover]";
-        self.2
+        *self.script.transcript.borrow_mut() += "[handover]";
+        self.final_reply_timeout
     }
 }
 
@@ -108,6 +116,11 @@ const SUCCESS_REPLIES: [&str; 11] = [
     "250 2.0.0 Ok: queued as 4XyZ",
 ];
 // Indexes into the replies above.
+const GREETING: usize = 0;
+const FIRST_EHLO: usize = 1;
+const STARTTLS: usize = 2;
+const EHLO: usize = 3;
+const AUTH: usize = 4;
 const SENDER: usize = 5;
 const TO: usize = 6;
 const CC: usize = 7;
@@ -133,18 +146,17 @@ fn converse(
 ) -> (Vec<CallResult>, String) {
     let script = Script::default();
     script
-        .0
+        .replies
         .borrow_mut()
-        .0
         .extend(replies.iter().map(|reply| (*reply).to_owned()));
-    let (client, mock_handover) = (
-        Client::new(script.clone()),
-        MockHandover(script.clone(), waited, final_reply_timeout),
-    );
-    let (server, mail) = (
-        Server::parse(URL).unwrap(),
-        Mime::of(Assembled::new(body, &[])).unwrap(),
-    );
+    let client = Client::new(script.clone());
+    let mock_handover = MockHandover {
+        script: script.clone(),
+        waited,
+        final_reply_timeout,
+    };
+    let server = Server::parse(URL).unwrap();
+    let mail = Mime::of(Assembled::new(body, &[])).unwrap();
     let responses = Vec::from_iter((0..mails).map(|_| {
         client
             .send_in_dialogue(&server, &mail, &script, TIMEOUT, &mock_handover)
@@ -152,7 +164,7 @@ fn converse(
             .unwrap()
     }));
     drop(client);
-    (responses, script.0.take().1)
+    (responses, script.transcript.take())
 }
 
 /// Classifies a response, and formats it as variant and code, such as `Misconfigured TlsFailed`.
@@ -198,14 +210,14 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
     );
 
     // If the reply to the first EHLO offers no STARTTLS, the client does not log in.
-    let (response, written) = send_with_reply(1, "250-hi\r\n250 AUTH PLAIN");
+    let (response, written) = send_with_reply(FIRST_EHLO, "250-hi\r\n250 AUTH PLAIN");
     assert_eq!(
         (classification(&response).as_str(), written.contains("AUTH")),
         ("Misconfigured TlsFailed", false)
     );
     // A reply injected before the TLS handshake is discarded.
     assert_eq!(
-        classification(&send_with_reply(2, "220 go on\r\n554 slipped in").0),
+        classification(&send_with_reply(STARTTLS, "220 go on\r\n554 slipped in").0),
         "Accepted"
     );
 }
@@ -254,7 +266,7 @@ fn without_a_handover_the_connection_is_cut_before_the_dot() {
 #[test]
 fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
     let opening = [
-        &SUCCESS_REPLIES[..3],
+        &SUCCESS_REPLIES[..EHLO],
         &["250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN", "235 ok"],
     ]
     .concat();

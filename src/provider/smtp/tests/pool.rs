@@ -27,16 +27,29 @@ struct MockServer {
     excess_greeting: &'static str,
     /// The delay of the reply to the final dot, which ends a message.
     last_reply_after: Duration,
-    /// Overrides one reply: ((connection index, reply index), text, delay in seconds).
-    overridden_reply: Option<((usize, usize), &'static str, u64)>,
+    overridden_reply: Option<OverriddenReply>,
     /// The number of connection attempts so far.
     connections: Cell<usize>,
     now: Cell<Duration>,
     sleepers: RefCell<Vec<Waker>>,
 }
 
-/// A connection: (server, next reply, its delay, (connection index, reply index)).
-struct MockConnection<'a>(&'a MockServer, &'static str, Duration, (usize, usize));
+/// Replaces one reply on one connection. Both are counted from 0.
+#[derive(Clone, Copy, Debug)]
+struct OverriddenReply {
+    connection: usize,
+    reply_index: usize,
+    text: &'static str,
+    delay_s: u64,
+}
+
+struct MockConnection<'a> {
+    server: &'a MockServer,
+    index: usize,
+    replies_sent: usize,
+    next_reply: &'static str,
+    next_delay: Duration,
+}
 
 impl Clock for MockServer {
     fn now(&self) -> Millis {
@@ -62,35 +75,40 @@ impl<'a> Sockets for &'a MockServer {
 
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<MockConnection<'a>, Broken> {
         let index = self.connections.replace(self.connections.get() + 1);
-        Ok(match self.excess_greeting {
-            _ if index < self.connection_limit => MockConnection(self, "220 hi", ROUND_TRIP, (index, 0)),
+        let (next_reply, next_delay) = match self.excess_greeting {
+            _ if index < self.connection_limit => ("220 hi", ROUND_TRIP),
             HANGS => pending().await,
-            excess_greeting => MockConnection(self, excess_greeting, ROUND_TRIP / 2, (index, 0)),
+            excess_greeting => (excess_greeting, ROUND_TRIP / 2),
+        };
+        Ok(MockConnection {
+            server: self,
+            index,
+            replies_sent: 0,
+            next_reply,
+            next_delay,
         })
     }
 }
 
 impl Socket for MockConnection<'_> {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
-        // Replace the next reply (`self.1`) and its delay (`self.2`) if the override is for this connection and reply
-        // index (`self.3`). Then advance the reply index, wait for the delay, and return the reply.
-        if let Some((_, reply, seconds)) = self
-            .0
-            .overridden_reply
-            .filter(|overridden_reply| overridden_reply.0 == self.3)
+        if let Some(reply) = self.server.overridden_reply
+            && reply.connection == self.index
+            && reply.reply_index == self.replies_sent
         {
-            (self.1, self.2) = (reply, Duration::from_secs(seconds));
+            self.next_reply = reply.text;
+            self.next_delay = Duration::from_secs(reply.delay_s);
         }
-        self.3.1 += 1;
-        self.0.sleep(self.2).await;
-        Ok(format!("{}\r\n", self.1).into_bytes())
+        self.replies_sent += 1;
+        self.server.sleep(self.next_delay).await;
+        Ok(format!("{}\r\n", self.next_reply).into_bytes())
     }
 
     /// Chooses the next reply and its delay from what the client wrote.
     async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
-        (self.1, self.2) = match bytes {
+        (self.next_reply, self.next_delay) = match bytes {
             b"DATA\r\n" => ("354 go on", ROUND_TRIP),
-            _ if bytes.ends_with(b"\r\n.\r\n") => ("250 ok", self.0.last_reply_after),
+            _ if bytes.ends_with(b"\r\n.\r\n") => ("250 ok", self.server.last_reply_after),
             _ => ("250 ok", ROUND_TRIP),
         };
         Ok(())
@@ -113,7 +131,11 @@ fn classifications(host: &MockServer, mails: usize) -> String {
     );
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     // This callback lets every mail proceed, and allows 30 s for the final reply.
-    let mock_handover = MockHandover(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
+    let mock_handover = MockHandover {
+        script: Script::default(),
+        waited: Waited::Briefly,
+        final_reply_timeout: Some(3 * TIMEOUT),
+    };
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &mock_handover));
     let all = calls.buffer_unordered(6).map(|response| classification(&response));
     Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
@@ -170,18 +192,20 @@ fn a_server_gets_as_many_connections_as_it_allows() {
 fn a_mail_switches_connection_only_if_the_server_limits_connections() {
     // The indexes of the greeting and of the reply to MAIL FROM.
     let (greeting, sender) = (0, 2);
-    // (mails, ((connection, reply index), reply, delay in seconds), distinct results). Each mail opens one connection.
-    for (mails, overridden_reply, wanted) in [
-        (1, ((0, greeting), "220 slow", 3), "Accepted"),
-        (1, ((0, sender), "250 too slow", 11), "Unavailable Unreachable"),
-        (2, ((1, sender), "421 busy", 0), "Accepted"),
-        (2, ((1, sender), "450 too many connections", 0), "Accepted"),
-        (
-            2,
-            ((1, sender), "550 no", 0),
-            "Accepted, Unexplained RefusalUnexplained",
-        ),
+    // Each mail opens one connection.
+    for (mails, connection, reply_index, text, delay_s, wanted) in [
+        (1, 0, greeting, "220 slow", 3, "Accepted"),
+        (1, 0, sender, "250 too slow", 11, "Unavailable Unreachable"),
+        (2, 1, sender, "421 busy", 0, "Accepted"),
+        (2, 1, sender, "450 too many connections", 0, "Accepted"),
+        (2, 1, sender, "550 no", 0, "Accepted, Unexplained RefusalUnexplained"),
     ] {
+        let overridden_reply = OverriddenReply {
+            connection,
+            reply_index,
+            text,
+            delay_s,
+        };
         let host = MockServer {
             connection_limit: 9,
             overridden_reply: Some(overridden_reply),
@@ -203,7 +227,12 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     let host = MockServer {
         connection_limit: 1,
         excess_greeting: HANGS,
-        overridden_reply: Some(((0, final_dot), "432 Concurrent connections limit exceeded", 1)),
+        overridden_reply: Some(OverriddenReply {
+            connection: 0,
+            reply_index: final_dot,
+            text: "432 Concurrent connections limit exceeded",
+            delay_s: 1,
+        }),
         ..MockServer::default()
     };
     let (client, body) = (Client::new(&host), frozen(&Smtp));

@@ -2,8 +2,8 @@
 //! reports; the expected results were labelled by a language model.
 //!
 //! `send` and `converse` send a mail to a mock server that plays back the given replies. `SUCCESS_REPLIES` is the
-//! script of a successful send. `SENDER`, `TO`, `CC`, `DATA` and `END` index its replies to MAIL FROM, the first two
-//! RCPT TO, DATA and the final dot.
+//! script of a successful send. Constants index its replies: `SENDER` the one to MAIL FROM, `TO` and `CC` those to the
+//! first two RCPT TO, and `END` the one to the final dot.
 //!
 //! A result is a class and a code. `Refused` fails the mail, `Declined` retries it, `Unexplained` keeps it because the
 //! cause is unclear, and `Ambiguous` means that it may have been sent. `Unavailable` means that the server is down,
@@ -17,17 +17,17 @@ const REFUSED: &str = "Refused RefusedByServer";
 
 #[test]
 fn replies_are_classified_by_step_code_and_text() {
-    // (index of the step, the server's reply, expected result). 0 is the greeting, 2 STARTTLS, 3 EHLO and 4 AUTH.
+    // (index of the step, the server's reply, expected result).
     #[rustfmt::skip]
     let table = [
-        (0, "421 busy", "Unavailable ServiceUnavailable"),
-        (0, "554 no service", "Misconfigured Forbidden"),
-        (0, "HTTP/1.1 400 Bad Request", "Unavailable Unreachable"),
-        (0, "421 4.7.0 mx Error: too many connections from 192.0.2.1", "Throttled Rate"),
-        (2, "454 TLS not available", "Unavailable ServiceUnavailable"),
-        (3, "250 hi", "Misconfigured Unauthorized"),
-        (4, "535 5.7.8 wrong password", "Misconfigured Unauthorized"),
-        (4, "454 4.7.0 try later", "Unavailable ServiceUnavailable"),
+        (GREETING, "421 busy", "Unavailable ServiceUnavailable"),
+        (GREETING, "554 no service", "Misconfigured Forbidden"),
+        (GREETING, "HTTP/1.1 400 Bad Request", "Unavailable Unreachable"),
+        (GREETING, "421 4.7.0 mx Error: too many connections from 192.0.2.1", "Throttled Rate"),
+        (STARTTLS, "454 TLS not available", "Unavailable ServiceUnavailable"),
+        (EHLO, "250 hi", "Misconfigured Unauthorized"),
+        (AUTH, "535 5.7.8 wrong password", "Misconfigured Unauthorized"),
+        (AUTH, "454 4.7.0 try later", "Unavailable ServiceUnavailable"),
         (SENDER, "451 try later", "Unavailable ServiceUnavailable"),
         (SENDER, "530 5.7.0 Authentication required", "Misconfigured Unauthorized"),
         (SENDER, "552 5.3.4 too large", "Refused RequestTooLarge"),

@@ -54,8 +54,8 @@ fn each_mistake_in_the_set_up_has_its_remedy() {
 fn refusals_are_quoted_once_except_for_the_login() {
     for (step, reply, wanted) in [
         (END, "250 ok", None),
-        // Reply 4 is the one to AUTH, which may quote the password.
-        (4, "535 p@ss is wrong", None),
+        // The reply to AUTH may quote the password.
+        (AUTH, "535 p@ss is wrong", None),
         (END, "554 spam", Some("554 spam")),
         (CC, "450 later", Some("bo@example.net: 450 later")),
     ] {

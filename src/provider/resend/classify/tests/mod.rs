@@ -252,8 +252,10 @@ fn every_rule_is_the_first_match_for_some_row() {
         .iter()
         .filter(|(status, ..)| !(200..=299).contains(status))
         .filter_map(|(status, body, _)| {
-            let json = bytes(*body).and_then(|bytes| serde_json::from_slice(&bytes).ok());
-            first_rule(*status, &ErrorBody::read(json.as_ref())).map(|(number, _)| number)
+            let json = serde_json::from_slice(&bytes(*body).unwrap_or_default()).unwrap_or_default();
+            RULES
+                .iter()
+                .position(|rule| rule_matches(rule, *status, &ErrorBody::read(&json)))
         })
         .collect();
     let missed: Vec<&Rule> = RULES
