@@ -27,7 +27,7 @@ pub enum KeyState {
     Free,
     /// The first request with this key is still in progress.
     Running,
-    /// The key was used with the same body. Holds that request's result: the mail's id, or the response body of a batch.
+    /// The key was used with the same body. Holds that request's result: the mail's id, or a batch's response body.
     Same(String),
     /// The key was used with a different body.
     Other,

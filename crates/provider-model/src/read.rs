@@ -38,7 +38,7 @@ impl Model {
         self.respond(now, call, "GET", "/emails", self.build_page(query))
     }
 
-    /// Records a request that sends no mail. Responds with `result` if the API key and the rate limit allow the request.
+    /// Records a request that sends no mail. Responds with `result` if the API key and the rate limit allow it.
     pub(super) fn respond(
         &mut self,
         now: Millis,

@@ -94,7 +94,7 @@ fn boundary(message: &Message<'_>) -> String {
     ];
     let mut hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
     for file in message.attachments {
-        // An attached mail may be sent unencoded, so it is hashed too. Whether it is inline (`false`) is irrelevant here.
+        // An attached mail may be sent unencoded, so it is hashed too. Whether it is inline (`false`) is irrelevant.
         if FileMetadata::new(file, false).needs_bytes() {
             hash.update(file.content.base64().unwrap_or_default());
         }

@@ -46,17 +46,20 @@ impl Provider for Ses {
 
     /// Reads and validates the settings. In the result, `key` is the AWS secret key, and `others` has the rest by name.
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
-// Every setting is read before the first error is returned, and a missing secret key is reported last.
-let key = settings.required("AWS_SECRET_ACCESS_KEY");
-let values = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL].map(|name| (name, settings.optional(name)));
-let region = settings.required(REGION)?;
-settings.required(KEY_ID)?;
-let mut access = Access::default();
-for (name, value) in values {
-let Some(value) = value else { continue };
-if let Some(rule) = broken_rule(name, &value, &region) { return Err(BadSetting::Invalid(name, rule)); }
-access.others.insert(name, value);
-}
+        // Every setting is read before the first error is returned, and a missing secret key is reported last.
+        let key = settings.required("AWS_SECRET_ACCESS_KEY");
+        let values =
+            [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL].map(|name| (name, settings.optional(name)));
+        let region = settings.required(REGION)?;
+        settings.required(KEY_ID)?;
+        let mut access = Access::default();
+        for (name, value) in values {
+            let Some(value) = value else { continue };
+            if let Some(rule) = broken_rule(name, &value, &region) {
+                return Err(BadSetting::Invalid(name, rule));
+            }
+            access.others.insert(name, value);
+        }
         access.url = match access.other(URL) {
             Some(_) => settings.address(URL)?,
             None => format!("https://email.{region}.amazonaws.com"),

@@ -46,8 +46,9 @@ const HEADER_NAMES: [[&str; 3]; 2] = [
     ["webhook-id", "webhook-timestamp", "webhook-signature"],
 ];
 
-/// Why verification failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Why verification failed. `Display` prints the error code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.refusal().code.as_str())]
 pub enum SignatureError {
     /// Our configuration has no secret.
     EndpointClosed,

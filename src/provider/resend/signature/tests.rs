@@ -362,7 +362,7 @@ fn debug_shows_no_secret() {
 }
 
 #[test]
-fn each_error_has_its_code() {
+fn the_text_of_an_error_is_its_code() {
     for (error, code) in [
         (SignatureError::EndpointClosed, "receipt_door_closed"),
         (SignatureError::SecretInvalid, "receipt_secret_invalid"),
@@ -371,6 +371,7 @@ fn each_error_has_its_code() {
         (SignatureError::Expired, "signature_expired"),
         (SignatureError::Invalid, "signature_invalid"),
     ] {
+        assert_eq!(error.to_string(), code);
         assert_eq!(error.refusal().code.as_str(), code);
     }
 }
