@@ -10,10 +10,12 @@
 //! - The *fallback* is a second provider, and Turso is the hosted alternative to the Durable Object's database.
 //! - `try-now` and `retry-events` are subcommands of `sealpost`.
 
-use crate::mail::codes::Trouble;
 use core::time::Duration;
 
 use serde::Serialize;
+
+use super::codes::Trouble;
+use super::string_enum::string_enum;
 
 /// How long mail may be overdue before an alarm is raised. It is longer than every intended wait.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
@@ -30,119 +32,62 @@ pub fn mail_page(public_url: Option<&str>, id: &str) -> String {
     format!("{}/dashboard/mail/{id}", public_url.unwrap_or_default())
 }
 
-/// A condition that needs an operator. The codes appear in the database, the log and responses.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case")]
-pub enum Alarm {
-    /// Mails have been overdue for too long.
-    RowsLate,
-    /// Rows have waited in the letterbox table for too long.
-    #[serde(rename = "letters_late")]
-    LetterboxLate,
-    /// The queue holds messages that no consumer receives.
-    QueueStuck,
-    /// The queue has refused messages for too long.
-    QueueRefuses,
-    /// The provider gives errors, or no response at all.
-    ProviderFails,
-    /// Sending is paused for a reason that concerns every mail, or every mail of a family.
-    SendingPaused,
-    /// A provider is paused, and the fallback sends in its place.
-    ProviderDown,
-    /// Nobody knows whether these mails went out.
-    OutcomesUnknown,
-    /// Unreadable input is in quarantine.
-    #[serde(rename = "input_parked")]
-    InputQuarantined,
-    /// Some mails are dead letters: no deployed version can send them, or the provider refused all their attempts.
-    DeadLetters,
-    /// The provider accepted these mails and then did not send them.
-    MailsDropped,
-    /// Mails expired after a failed attempt. With a short deadline, that happens before they count as late.
-    MailsExpired,
-    /// The provider has permanently refused most of a family's latest mails. Counts families.
-    MailsFailing,
-    /// `max_per_recipient` has withheld a mail. Counts families.
-    RecipientLimit,
-    /// An app has used 80% of its `per_day`. Counts apps.
-    AppLimitNear,
-    /// An app's mails wait because of `per_day`. Counts apps.
-    AppLimit,
-    /// Fewer rows exist than were recorded.
-    RowsMissing,
-    /// The app's endpoint has not accepted these events for too long.
-    WebhookFails,
-    /// So many mails bounce that the provider may soon stop the account.
-    BouncesHigh,
-    /// So many mails are marked as spam that the provider may soon stop the account.
-    ComplaintsHigh,
-    /// The Durable Object's database is getting large. Counts megabytes.
-    DatabaseLarge,
-    /// The database is full, and refuses new mails.
-    DatabaseFull,
+string_enum! {
+    /// A condition that needs an operator. The codes appear in the database, the log and responses.
+    #[derive(Serialize)]
+    #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+    #[serde(rename_all = "snake_case")]
+    pub enum Alarm {
+        /// Mails have been overdue for too long.
+        RowsLate = "rows_late",
+        /// Rows have waited in the letterbox table for too long.
+        #[serde(rename = "letters_late")]
+        LetterboxLate = "letters_late",
+        /// The queue holds messages that no consumer receives.
+        QueueStuck = "queue_stuck",
+        /// The queue has refused messages for too long.
+        QueueRefuses = "queue_refuses",
+        /// The provider gives errors, or no response at all.
+        ProviderFails = "provider_fails",
+        /// Sending is paused for a reason that concerns every mail, or every mail of a family.
+        SendingPaused = "sending_paused",
+        /// A provider is paused, and the fallback sends in its place.
+        ProviderDown = "provider_down",
+        /// Nobody knows whether these mails went out.
+        OutcomesUnknown = "outcomes_unknown",
+        /// Unreadable input is in quarantine.
+        #[serde(rename = "input_parked")]
+        InputQuarantined = "input_parked",
+        /// Some mails are dead letters: no deployed version can send them, or the provider refused all their attempts.
+        DeadLetters = "dead_letters",
+        /// The provider accepted these mails and then did not send them.
+        MailsDropped = "mails_dropped",
+        /// Mails expired after a failed attempt. With a short deadline, that happens before they count as late.
+        MailsExpired = "mails_expired",
+        /// The provider has permanently refused most of a family's latest mails. Counts families.
+        MailsFailing = "mails_failing",
+        /// `max_per_recipient` has withheld a mail. Counts families.
+        RecipientLimit = "recipient_limit",
+        /// An app has used 80% of its `per_day`. Counts apps.
+        AppLimitNear = "app_limit_near",
+        /// An app's mails wait because of `per_day`. Counts apps.
+        AppLimit = "app_limit",
+        /// Fewer rows exist than were recorded.
+        RowsMissing = "rows_missing",
+        /// The app's endpoint has not accepted these events for too long.
+        WebhookFails = "webhook_fails",
+        /// So many mails bounce that the provider may soon stop the account.
+        BouncesHigh = "bounces_high",
+        /// So many mails are marked as spam that the provider may soon stop the account.
+        ComplaintsHigh = "complaints_high",
+        /// The Durable Object's database is getting large. Counts megabytes.
+        DatabaseLarge = "database_large",
+        /// The database is full, and refuses new mails.
+        DatabaseFull = "database_full",
+    }
 }
 
 impl Alarm {
-    /// Every alarm.
-    pub const ALL: [Self; 22] = [
-        Self::RowsLate,
-        Self::LetterboxLate,
-        Self::QueueStuck,
-        Self::QueueRefuses,
-        Self::ProviderFails,
-        Self::SendingPaused,
-        Self::ProviderDown,
-        Self::OutcomesUnknown,
-        Self::InputQuarantined,
-        Self::DeadLetters,
-        Self::MailsDropped,
-        Self::MailsExpired,
-        Self::MailsFailing,
-        Self::RecipientLimit,
-        Self::AppLimitNear,
-        Self::AppLimit,
-        Self::RowsMissing,
-        Self::WebhookFails,
-        Self::BouncesHigh,
-        Self::ComplaintsHigh,
-        Self::DatabaseLarge,
-        Self::DatabaseFull,
-    ];
-
-    /// The alarm of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|alarm| alarm.as_str() == text)
-    }
-
-    /// The code in the database.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::RowsLate => "rows_late",
-            Self::LetterboxLate => "letters_late",
-            Self::QueueStuck => "queue_stuck",
-            Self::QueueRefuses => "queue_refuses",
-            Self::ProviderFails => "provider_fails",
-            Self::SendingPaused => "sending_paused",
-            Self::ProviderDown => "provider_down",
-            Self::OutcomesUnknown => "outcomes_unknown",
-            Self::InputQuarantined => "input_parked",
-            Self::DeadLetters => "dead_letters",
-            Self::MailsDropped => "mails_dropped",
-            Self::MailsExpired => "mails_expired",
-            Self::MailsFailing => "mails_failing",
-            Self::RecipientLimit => "recipient_limit",
-            Self::AppLimitNear => "app_limit_near",
-            Self::AppLimit => "app_limit",
-            Self::RowsMissing => "rows_missing",
-            Self::WebhookFails => "webhook_fails",
-            Self::BouncesHigh => "bounces_high",
-            Self::ComplaintsHigh => "complaints_high",
-            Self::DatabaseLarge => "database_large",
-            Self::DatabaseFull => "database_full",
-        }
-    }
-
     /// The description and advice that an operator receives.
     pub const fn text(self) -> &'static str {
         match self {

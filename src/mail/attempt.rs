@@ -3,61 +3,36 @@
 
 use serde::{Deserialize, Serialize};
 
-/// How an attempt ended. The names are the values of the database column.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(
-    feature = "schemas",
-    derive(schemars::JsonSchema),
-    schemars(rename = "AttemptOutcome")
-)]
-#[serde(rename_all = "snake_case")]
-pub enum Outcome {
-    /// The provider gave a message id.
-    Accepted,
-    /// The provider refused this mail for good.
-    Refused,
-    /// The provider asked us to slow down.
-    Throttled,
-    /// The call was not made, or the provider refused our set-up (key, domain).
-    NotSent,
-    /// The provider may have accepted the mail: timeout, reset, 5xx, or a success without a usable id.
-    Ambiguous,
-    /// The provider is still processing another request with the same idempotency key.
-    InProgress,
-    /// The provider has seen the idempotency key with a different body.
-    PayloadConflict,
+use super::string_enum::string_enum;
+
+string_enum! {
+    /// How an attempt ended. The names are the values of the database column.
+    #[derive(Serialize)]
+    #[cfg_attr(
+        feature = "schemas",
+        derive(schemars::JsonSchema),
+        schemars(rename = "AttemptOutcome")
+    )]
+    #[serde(rename_all = "snake_case")]
+    pub enum Outcome {
+        /// The provider gave a message id.
+        Accepted = "accepted",
+        /// The provider refused this mail for good.
+        Refused = "refused",
+        /// The provider asked us to slow down.
+        Throttled = "throttled",
+        /// The call was not made, or the provider refused our set-up (key, domain).
+        NotSent = "not_sent",
+        /// The provider may have accepted the mail: timeout, reset, 5xx, or a success without a usable id.
+        Ambiguous = "ambiguous",
+        /// The provider is still processing another request with the same idempotency key.
+        InProgress = "in_progress",
+        /// The provider has seen the idempotency key with a different body.
+        PayloadConflict = "payload_conflict",
+    }
 }
 
 impl Outcome {
-    /// Every outcome.
-    pub const ALL: [Self; 7] = [
-        Self::Accepted,
-        Self::Refused,
-        Self::Throttled,
-        Self::NotSent,
-        Self::Ambiguous,
-        Self::InProgress,
-        Self::PayloadConflict,
-    ];
-
-    /// The outcome of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|outcome| outcome.as_str() == text)
-    }
-
-    /// The word in the database.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Accepted => "accepted",
-            Self::Refused => "refused",
-            Self::Throttled => "throttled",
-            Self::NotSent => "not_sent",
-            Self::Ambiguous => "ambiguous",
-            Self::InProgress => "in_progress",
-            Self::PayloadConflict => "payload_conflict",
-        }
-    }
-
     /// Whether the mail may have gone out, through this attempt or another request with its idempotency key. The
     /// triggers on `attempts` have the same list.
     pub const fn is_ambiguous(self) -> bool {

@@ -5,87 +5,45 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::string_enum::string_enum;
 use super::time::Millis;
 use crate::mail::message::address::Address;
 use crate::mail::sorting::Gather;
 
-/// The type of a provider event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventKind {
-    /// The provider will send the mail later.
-    Scheduled,
-    /// The provider accepted the mail and will try to deliver it.
-    Sent,
-    /// The receiving server asked to wait.
-    Delayed,
-    /// The receiving server accepted the mail.
-    Delivered,
-    /// The mail's tracking image was loaded.
-    Opened,
-    /// Somebody followed a link in it.
-    Clicked,
-    /// The provider accepted the mail but could not send it.
-    Failed,
-    /// The provider dropped the mail, because the recipient is on the provider's own suppression list.
-    Suppressed,
-    /// The receiving server sent it back.
-    Bounced,
-    /// The recipient marked the mail as spam.
-    Complained,
+string_enum! {
+    /// The type of a provider event, as the column `receipts.news` stores it. The variants are ordered by rank.
+    pub enum EventKind {
+        /// The provider will send the mail later.
+        Scheduled = "scheduled",
+        /// The provider accepted the mail and will try to deliver it.
+        Sent = "sent",
+        /// The receiving server asked to wait.
+        Delayed = "delayed",
+        /// The receiving server accepted the mail.
+        Delivered = "delivered",
+        /// The mail's tracking image was loaded.
+        Opened = "opened",
+        /// Somebody followed a link in it.
+        Clicked = "clicked",
+        /// The provider accepted the mail but could not send it.
+        Failed = "failed",
+        /// The provider dropped the mail, because the recipient is on the provider's own suppression list.
+        Suppressed = "suppressed",
+        /// The receiving server sent it back.
+        Bounced = "bounced",
+        /// The recipient marked the mail as spam.
+        Complained = "complained",
+    }
 }
 
 /// Events of this rank and above are failures.
 const FIRST_FAILURE_RANK: u8 = 4;
 
 impl EventKind {
-    /// All of them, by rank.
-    pub const ALL: [Self; 10] = [
-        Self::Scheduled,
-        Self::Sent,
-        Self::Delayed,
-        Self::Delivered,
-        Self::Opened,
-        Self::Clicked,
-        Self::Failed,
-        Self::Suppressed,
-        Self::Bounced,
-        Self::Complained,
-    ];
-
-    /// The event type with this name.
-    pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|event_type| event_type.as_str() == text)
-    }
-
-    /// The event type as it is stored in `receipts.news`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Scheduled => "scheduled",
-            Self::Sent => "sent",
-            Self::Delayed => "delayed",
-            Self::Delivered => "delivered",
-            Self::Opened => "opened",
-            Self::Clicked => "clicked",
-            Self::Failed => "failed",
-            Self::Suppressed => "suppressed",
-            Self::Bounced => "bounced",
-            Self::Complained => "complained",
-        }
-    }
-
     /// The value for `outbox.delivery`. An opened or clicked mail counts as delivered.
     pub const fn delivery(self) -> &'static str {
-        match self {
-            Self::Delivered | Self::Opened | Self::Clicked => Self::Delivered.as_str(),
-            Self::Scheduled
-            | Self::Sent
-            | Self::Delayed
-            | Self::Failed
-            | Self::Suppressed
-            | Self::Bounced
-            | Self::Complained => self.as_str(),
-        }
-    }
+if matches!(self, Self::Opened | Self::Clicked) { Self::Delivered.as_str() } else { self.as_str() }
+}
 
     /// The precedence among events with the same timestamp. Types with the same `outbox.delivery` have the same rank.
     pub const fn rank(self) -> u8 {
@@ -108,35 +66,18 @@ impl EventKind {
     }
 }
 
-/// The kind of a bounce.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BounceKind {
-    /// The address permanently rejects mail.
-    Permanent,
-    /// A temporary failure, or an out-of-office reply to a mail that was delivered.
-    Transient,
-    /// The provider does not know.
-    Undetermined,
-}
-
-impl BounceKind {
-    /// All of them.
-    pub const ALL: [Self; 3] = [Self::Permanent, Self::Transient, Self::Undetermined];
-
-    /// The kind with this name.
-    pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.as_str() == text)
-    }
-
-    /// The value that is stored in `receipts.detail`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Permanent => "permanent",
-            Self::Transient => "transient",
-            Self::Undetermined => "undetermined",
-        }
+string_enum! {
+    /// The kind of a bounce, as the column `receipts.detail` stores it.
+    pub enum BounceKind {
+        /// The address permanently rejects mail.
+        Permanent = "permanent",
+        /// A temporary failure, or an out-of-office reply to a mail that was delivered.
+        Transient = "transient",
+        /// The provider does not know.
+        Undetermined = "undetermined",
     }
 }
+
 
 /// The recipients that an event lists.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,32 +7,25 @@ use std::sync::OnceLock;
 
 use serde::Deserialize;
 
+use crate::mail::string_enum::string_enum;
 use crate::mail::message::{address, locale};
 use crate::mail::static_strings;
 use crate::mail::time::Millis;
 
-/// What a family does with a mail that is due.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Mode {
-    /// Sends it.
-    Live,
-    /// Records it and never sends it, not even later.
-    Shadow,
-    /// Keeps it until the family is live again.
-    Hold,
-}
-
-impl Mode {
-    /// The word in `families.toml`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Live => "live",
-            Self::Shadow => "shadow",
-            Self::Hold => "hold",
-        }
+string_enum! {
+    /// What a family does with a mail that is due.
+    #[derive(Deserialize)]
+    #[serde(rename_all = "lowercase")]
+    pub enum Mode {
+        /// Sends it.
+        Live = "live",
+        /// Records it and never sends it, not even later.
+        Shadow = "shadow",
+        /// Keeps it until the family is live again.
+        Hold = "hold",
     }
 }
+
 
 /// A family's `max_per_recipient`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -28,6 +28,7 @@ pub(crate) mod sorting;
 pub mod state_changes;
 pub(crate) mod static_strings;
 pub mod status;
+mod string_enum;
 pub(crate) mod suggest;
 pub mod time;
 pub mod wait;

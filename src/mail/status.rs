@@ -2,38 +2,42 @@
 
 use serde::Serialize;
 
-/// A mail's state. The names are the values of the database column.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case")]
-pub enum Status {
-    /// Recorded, and not yet marked as queued.
-    #[default]
-    Pending,
-    /// In the queue.
-    Enqueued,
-    /// A consumer holds a lease on it.
-    Processing,
-    /// Waits for its next attempt.
-    Retry,
-    /// The provider gave a message id.
-    Sent,
-    /// The provider refused it for good, and every attempt is known not to have been accepted.
-    Failed,
-    /// The recipient must not be mailed.
-    Suppressed,
-    /// Its deadline passed before it could be sent.
-    Expired,
-    /// Canceled by its app or an operator.
-    Canceled,
-    /// Another system sent it.
-    External,
-    /// Recorded and counted but never sent, because its family (kind of mail) was in shadow mode.
-    Shadowed,
-    /// Needs an operator: it cannot go on by itself, and nothing went out.
-    DeadLetter,
-    /// Needs an operator: it is unknown whether it went out.
-    Unknown,
+use super::string_enum::string_enum;
+
+string_enum! {
+    /// A mail's state. The names are the values of the database column.
+    #[derive(Default, Serialize)]
+    #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+    #[serde(rename_all = "snake_case")]
+    pub enum Status {
+        /// Recorded, and not yet marked as queued.
+        #[default]
+        Pending = "pending",
+        /// In the queue.
+        Enqueued = "enqueued",
+        /// A consumer holds a lease on it.
+        Processing = "processing",
+        /// Waits for its next attempt.
+        Retry = "retry",
+        /// The provider gave a message id.
+        Sent = "sent",
+        /// The provider refused it for good, and every attempt is known not to have been accepted.
+        Failed = "failed",
+        /// The recipient must not be mailed.
+        Suppressed = "suppressed",
+        /// Its deadline passed before it could be sent.
+        Expired = "expired",
+        /// Canceled by its app or an operator.
+        Canceled = "canceled",
+        /// Another system sent it.
+        External = "external",
+        /// Recorded and counted but never sent, because its family (kind of mail) was in shadow mode.
+        Shadowed = "shadowed",
+        /// Needs an operator: it cannot go on by itself, and nothing went out.
+        DeadLetter = "dead_letter",
+        /// Needs an operator: it is unknown whether it went out.
+        Unknown = "unknown",
+    }
 }
 
 /// The states by which operators filter mails. They combine status and delivery result, and all unfinished states are
@@ -67,47 +71,6 @@ pub enum Phase {
 }
 
 impl Status {
-    /// Every state, in the order of the documentation.
-    pub const ALL: [Self; 13] = [
-        Self::Pending,
-        Self::Enqueued,
-        Self::Processing,
-        Self::Retry,
-        Self::Sent,
-        Self::Failed,
-        Self::Suppressed,
-        Self::Expired,
-        Self::Canceled,
-        Self::External,
-        Self::Shadowed,
-        Self::DeadLetter,
-        Self::Unknown,
-    ];
-
-    /// The state of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|status| status.as_str() == text)
-    }
-
-    /// The word in the database and in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Enqueued => "enqueued",
-            Self::Processing => "processing",
-            Self::Retry => "retry",
-            Self::Sent => "sent",
-            Self::Failed => "failed",
-            Self::Suppressed => "suppressed",
-            Self::Expired => "expired",
-            Self::Canceled => "canceled",
-            Self::External => "external",
-            Self::Shadowed => "shadowed",
-            Self::DeadLetter => "dead_letter",
-            Self::Unknown => "unknown",
-        }
-    }
-
     /// Whether the mail is finished and certainly was not sent.
     pub const fn reached_nobody(self) -> bool {
         matches!(self, Self::Failed | Self::Suppressed | Self::Expired | Self::Canceled)

@@ -4,6 +4,7 @@
 
 use serde_json::Value;
 
+use crate::mail::string_enum::string_enum;
 use super::{
     BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, read_document, refuse_too_many_files, validate_entries,
 };
@@ -47,29 +48,21 @@ request! {
     }
 }
 
-/// `send`, the default, sends the new mails; `backfill` records that another system sent them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(
-    feature = "schemas",
-    derive(schemars::JsonSchema),
-    schemars(rename_all = "snake_case")
-)]
-pub enum ReplayMode {
-    /// Records the mails and sends them.
-    Send,
-    /// Records that another system sent them.
-    Backfill,
-}
-
-impl ReplayMode {
-    /// The word in JSON and in the database.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Send => "send",
-            Self::Backfill => "backfill",
-        }
+string_enum! {
+    /// `send`, the default, sends the new mails; `backfill` records that another system sent them.
+    #[cfg_attr(
+        feature = "schemas",
+        derive(schemars::JsonSchema),
+        schemars(rename_all = "snake_case")
+    )]
+    pub enum ReplayMode {
+        /// Records the mails and sends them.
+        Send = "send",
+        /// Records that another system sent them.
+        Backfill = "backfill",
     }
 }
+
 
 /// An intent without its content: all that is kept of a mail that another system sent.
 #[derive(Clone, PartialEq, Eq)]
@@ -123,11 +116,7 @@ pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup
 fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
     let request = root.open(problems, ReplayBody::take)?;
     let batch = request.batch.required(problems, batch);
-    let mode = request.mode.optional(problems, |value| match fields::text(value)? {
-        "send" => Ok(ReplayMode::Send),
-        "backfill" => Ok(ReplayMode::Backfill),
-        _ => Err(MODE_INVALID),
-    });
+    let mode = request.mode.optional(problems, |value| ReplayMode::of(fields::text(value)?).ok_or(MODE_INVALID));
     let dry_run = request
         .dry_run
         .optional(problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
