@@ -22,14 +22,18 @@ const OTHER_NAMES: [(&str, &str, &str); 12] = [
     ("files", "attachments", ""),
 ];
 
-fn normalise(name: &str) -> String {
+/// Removes the differences between `reply_to`, `replyTo` and `Reply-To`.
+pub(super) fn normalise(name: &str) -> String {
     name.replace(['_', '-'], "").to_ascii_lowercase()
 }
 
 /// Returns the name closest to `misspelt`. A name qualifies if the edit distance is at most a third of its length, or
 /// if one contains the other and both have at least five letters.
 pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let misspelt = normalise(Some(misspelt).filter(|misspelt| misspelt.len() <= NAME_BYTES_MAX)?);
+    if misspelt.len() > NAME_BYTES_MAX {
+        return None;
+    }
+    let misspelt = normalise(misspelt);
     let close_names = names.filter_map(|name| {
         let candidate = normalise(name);
         let distance = strsim::osa_distance(&misspelt, &candidate);

@@ -18,7 +18,7 @@ use crate::mail::suggest;
 use crate::mail::time::{Millis, TimeError};
 
 pub(crate) const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this field.");
-pub(crate) const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
+const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
 const OBJECT_EXPECTED: Fault = Fault::new(FieldCode::ObjectExpected, "Send an object, or leave the field out.");
 const STRING_EXPECTED: Fault = Fault::new(FieldCode::StringExpected, "Send a string, or leave the field out.");
 const TIME_INVALID: Fault = Fault::new(
@@ -240,9 +240,9 @@ impl<'a> Object<'a> {
         if exact.is_sent() {
             return exact;
         }
-        let letters = |name: &str| name.replace(['_', '-'], "").to_ascii_lowercase();
-        let (wanted, mut members) = (letters(name), self.members.into_iter().flatten());
-        match members.find(|(other, value)| !(self.is_left_out)(value) && letters(other) == wanted) {
+        let wanted = suggest::normalise(name);
+        let mut members = self.members.into_iter().flatten();
+        match members.find(|(other, value)| !(self.is_left_out)(value) && suggest::normalise(other) == wanted) {
             Some((_, value)) => Member::new(exact.place, Some(value)),
             None => exact,
         }
@@ -282,6 +282,21 @@ pub(crate) fn object(value: &Value) -> Result<&Map<String, Value>, Fault> {
 /// The text of a string.
 pub(crate) fn text(value: &Value) -> Result<&str, Fault> {
     value.as_str().ok_or(STRING_EXPECTED)
+}
+
+/// The text of a string that passes `is_valid`. Any other string gives `fault`.
+pub(crate) fn valid_text(value: &Value, fault: Fault, is_valid: impl Fn(&str) -> bool) -> Result<String, Fault> {
+    let text = text(value)?;
+    if is_valid(text) {
+        Ok(text.to_owned())
+    } else {
+        Err(fault)
+    }
+}
+
+/// Whether a text has 1 to `length_max` printable ASCII characters, which include the space.
+pub(crate) fn is_printable(text: &str, length_max: usize) -> bool {
+    (1..=length_max).contains(&text.len()) && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
 /// An RFC 3339 time with an offset.

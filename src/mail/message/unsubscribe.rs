@@ -8,68 +8,42 @@
 //! Each proof is a truncated HMAC. A link must work for years, so it does not expire, and is signed with the secret of
 //! the recipient hash, which is never rotated. The token holds no personal data.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use hmac::Mac as _;
-
 use crate::mail::id::is_outbox_id;
-use crate::mail::proof::keys::{Parts, Secret};
+use crate::mail::proof::keys::Secret;
+use crate::mail::proof::parts::Parts;
 
 /// Domain separation: no other HMAC under the same secret is valid in a link.
 const LABEL: &str = "sealpost/unsubscribe/1";
 const SUBJECT_LABEL: &str = "sealpost/unsubscribe-subject/1";
-
-/// Bytes of the proof: 128 bits, too many to guess, in 22 characters.
-const PROOF_BYTES: usize = 16;
 
 /// The query parameter that has a link's subject.
 pub const SUBJECT_PARAMETER: &str = "for";
 
 /// Returns the token of one mail's link. It is safe in a URL as it is.
 pub fn token(secret: &Secret, outbox_id: &str) -> String {
-    signed(Parts::new(secret, LABEL), outbox_id)
+    Parts::new(secret, LABEL, &[outbox_id]).sign(outbox_id)
 }
 
 /// The outbox id of a token that we made; `None` for every other text.
 pub fn verify<'a>(secret: &Secret, token: &'a str) -> Option<&'a str> {
-    verify_proof(Parts::new(secret, LABEL), token).filter(|id| is_outbox_id(id))
+    let (id, proof) = token.rsplit_once('.')?;
+    (Parts::new(secret, LABEL, &[id]).matches(proof) && is_outbox_id(id)).then_some(id)
 }
 
 /// Returns the subject of one mail's link. It is safe in a URL as it is.
 pub fn subject(secret: &Secret, outbox_id: &str, family: &str, recipient_hash: &str) -> String {
-    signed(subject_hmac(secret, outbox_id), &format!("{family}.{recipient_hash}"))
+    let payload = format!("{family}.{recipient_hash}");
+    // The proof covers the mail's id, so that the subject is valid only with that mail's token.
+    Parts::new(secret, SUBJECT_LABEL, &[outbox_id, &payload]).sign(&payload)
 }
 
 /// The family and the recipient's hash of a subject that we made for this mail; `None` for every other text.
 pub fn verify_subject<'a>(secret: &Secret, outbox_id: &str, subject: &'a str) -> Option<(&'a str, &'a str)> {
-    verify_proof(subject_hmac(secret, outbox_id), subject)?.rsplit_once('.')
-}
-
-/// Starts the HMAC of a subject. It covers the mail's id, so that the subject is valid only with that mail's token.
-fn subject_hmac(secret: &Secret, outbox_id: &str) -> Parts {
-    let mut parts = Parts::new(secret, SUBJECT_LABEL);
-    parts.text(outbox_id);
-    parts
-}
-
-/// Returns `{text}.{proof}`. `parts` is an HMAC in progress, to which `text` is added as the last input.
-fn signed(mut parts: Parts, text: &str) -> String {
-    parts.text(text);
-    let digest = parts.into_mac().finalize().into_bytes();
-    let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
-    format!("{text}.{}", URL_SAFE_NO_PAD.encode(proof))
-}
-
-/// Returns the text of `{text}.{proof}` if the proof is valid. The comparison takes constant time.
-fn verify_proof(mut parts: Parts, signed: &str) -> Option<&str> {
-    let (text, proof) = signed.rsplit_once('.')?;
-    let proof = URL_SAFE_NO_PAD.decode(proof).ok()?;
-    // `verify_truncated_left` accepts any prefix, and a short one could be guessed.
-    if proof.len() != PROOF_BYTES {
+    let (payload, proof) = subject.rsplit_once('.')?;
+    if !Parts::new(secret, SUBJECT_LABEL, &[outbox_id, payload]).matches(proof) {
         return None;
     }
-    parts.text(text);
-    parts.into_mac().verify_truncated_left(&proof).is_ok().then_some(text)
+    payload.rsplit_once('.')
 }
 
 #[cfg(test)]

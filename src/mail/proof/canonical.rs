@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use serde_json::{Map, Number, Value};
+use serde_json::Value;
 
 /// Writes a value without spaces, members sorted by the bytes of their names, so that the order in which a caller wrote
 /// them has no meaning.
@@ -20,10 +20,11 @@ pub fn canonical(value: &Value) -> String {
 
 fn write_value(text: &mut String, value: &Value) {
     match value {
-        Value::Null => text.push_str("null"),
-        Value::Bool(true) => text.push_str("true"),
-        Value::Bool(false) => text.push_str("false"),
-        Value::Number(number) => write_number(text, number),
+        Value::Number(number) if number.is_f64() => {
+            // This gives the shortest digits that read back as the same number, always with a point or an exponent.
+            text.extend(number.as_f64().map(|float| format!("{float:?}")));
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => text.push_str(&value.to_string()),
         Value::String(string) => write_string(text, string),
         Value::Array(elements) => {
             text.push('[');
@@ -35,12 +36,8 @@ fn write_value(text: &mut String, value: &Value) {
             }
             text.push(']');
         }
-        Value::Object(members) => write_object(text, members),
+        Value::Object(members) => write_members(text, members.iter().collect()),
     }
-}
-
-fn write_object(text: &mut String, members: &Map<String, Value>) {
-    write_members(text, members.iter().collect());
 }
 
 /// Sorts the members itself, because any crate of a build can enable a feature of `serde_json` that keeps maps in
@@ -57,18 +54,6 @@ fn write_members(text: &mut String, mut members: Vec<(&String, &Value)>) {
         write_value(text, value);
     }
     text.push('}');
-}
-
-/// Writing to a `String` cannot fail, so the results are not looked at.
-fn write_number(text: &mut String, number: &Number) {
-    if let Some(integer) = number.as_i64() {
-        let _ = write!(text, "{integer}");
-    } else if let Some(integer) = number.as_u64() {
-        let _ = write!(text, "{integer}");
-    } else if let Some(float) = number.as_f64() {
-        // The shortest digits that read back as the same number, always with a point or an exponent.
-        let _ = write!(text, "{float:?}");
-    }
 }
 
 /// Escapes what JSON requires and nothing else (RFC 8259, section 7).

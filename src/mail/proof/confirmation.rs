@@ -6,17 +6,12 @@
 
 use core::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use hmac::Mac as _;
-
-use super::keys::{Parts, Secret};
+use super::keys::Secret;
+use super::parts::Parts;
 use crate::mail::time::Millis;
 
 /// Domain separation: no other HMAC under the same secret is valid as a confirmation.
 const LABEL: &str = "sealpost/confirmation/1";
-/// Bytes of the proof: 128 bits, too many to guess.
-const PROOF_BYTES: usize = 16;
 /// How long a token is valid: enough to read the dry run's result and ask a colleague.
 pub const GOOD_FOR: Duration = Duration::from_secs(600);
 
@@ -33,41 +28,25 @@ pub struct ConfirmedRequest<'a> {
 
 /// Returns the token for this request, valid until `expires_at`.
 pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at: Millis) -> String {
-    let expires_at = expires_at.get();
-    let digest = parts(secret, request, expires_at).into_mac().finalize().into_bytes();
-    let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
-    format!("{expires_at}.{}", URL_SAFE_NO_PAD.encode(proof))
+    let expiry = expires_at.get().to_string();
+    hmac(secret, request, &expiry).sign(&expiry)
 }
 
 /// Whether `token` was issued for this request and has not expired. The proof is compared in constant time.
 pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, token: &str, now: Millis) -> bool {
-    let parse_token = || {
-        let (expires_at, proof) = token.split_once('.')?;
-        let at = expires_at.parse::<i64>().ok()?;
-        // The caller prevents a second use by storing the token's text as the operation's idempotency key. So another
-        // spelling of the same expiry, such as one with a leading zero, must not be valid.
-        (at.to_string() == expires_at).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
-    };
-    let Some((expires_at, proof)) = parse_token() else {
+    let Some((expiry, proof)) = token.split_once('.') else {
         return false;
     };
-    // The length is checked because `verify_truncated_left` accepts any prefix, and a short one could be guessed.
-    expires_at > now.get()
-        && proof.len() == PROOF_BYTES
-        && parts(secret, request, expires_at)
-            .into_mac()
-            .verify_truncated_left(&proof)
-            .is_ok()
+    // The caller prevents a second use by storing the token's text as the operation's idempotency key. So another
+    // spelling of the same expiry, such as one with a leading zero, must not be valid.
+    let is_current = expiry
+        .parse::<i64>()
+        .is_ok_and(|at| at > now.get() && at.to_string() == expiry);
+    is_current && hmac(secret, request, expiry).matches(proof)
 }
 
-/// Feeds the signed values into an HMAC. `Parts` prefixes each with its length, so that they cannot run together.
-fn parts(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at: i64) -> Parts {
-    let mut parts = Parts::new(secret, LABEL);
-    parts.text(request.operator);
-    parts.text(&expires_at.to_string());
-    parts.text(request.path);
-    parts.text(request.body);
-    parts
+fn hmac(secret: &Secret, request: &ConfirmedRequest<'_>, expiry: &str) -> Parts {
+    Parts::new(secret, LABEL, &[request.operator, expiry, request.path, request.body])
 }
 
 #[cfg(test)]

@@ -57,23 +57,23 @@ pub enum KeyValue {
 }
 
 impl Identity {
-    /// Returns the identity with its texts trimmed and in Unicode NFC; `None` if it is in that form already.
-    pub(crate) fn respelled(&self) -> Option<Self> {
-        let Self::Tuple(fields) = self else {
-            return None;
-        };
-        let normal_form = |value: &KeyValue| match value {
-            KeyValue::Text(text) if !text.trim().is_empty() => {
-                let text = ComposingNormalizerBorrowed::new_nfc().normalize(text.trim());
-                KeyValue::Text(text.into_owned())
+    /// Returns the identity with its texts trimmed and in Unicode NFC, followed by the original if that differs.
+    pub(super) fn spellings(&self) -> Vec<Self> {
+        let mut normalised = self.clone();
+        if let Self::Tuple(fields) = &mut normalised {
+            for (_, value) in fields {
+                if let KeyValue::Text(text) = value
+                    && !text.trim().is_empty()
+                {
+                    *text = ComposingNormalizerBorrowed::new_nfc()
+                        .normalize(text.trim())
+                        .into_owned();
+                }
             }
-            KeyValue::Text(_) | KeyValue::Integer(_) => value.clone(),
-        };
-        let normal_form: Vec<_> = fields
-            .iter()
-            .map(|(name, value)| (name.clone(), normal_form(value)))
-            .collect();
-        (normal_form != *fields).then_some(Self::Tuple(normal_form))
+        }
+        let mut spellings = vec![normalised, self.clone()];
+        spellings.dedup();
+        spellings
     }
 
     /// Returns every permutation of the key fields. A key's hash depends on their order, and the original order is
@@ -186,10 +186,7 @@ fn key_value(value: &Value) -> Result<KeyValue, Fault> {
 }
 
 fn caller_key(value: &Value) -> Result<String, Fault> {
-    let key = fields::text(value)?;
-    let printable = key.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    if key.is_empty() || key.len() > CALLER_KEY_BYTES_MAX || !printable || key.trim_matches(' ') != key {
-        return Err(CALLER_INVALID);
-    }
-    Ok(key.to_owned())
+    fields::valid_text(value, CALLER_INVALID, |key| {
+        fields::is_printable(key, CALLER_KEY_BYTES_MAX) && key.trim() == key
+    })
 }

@@ -6,3 +6,4 @@ pub mod confirmation;
 pub mod frozen;
 pub mod identity;
 pub mod keys;
+pub(super) mod parts;

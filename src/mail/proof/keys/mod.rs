@@ -4,14 +4,7 @@
 //! - The *fingerprint* covers the content. A known key with a different fingerprint is a conflict.
 //! - The *recipient hash* finds a person's mails and suppressions without storing the address.
 //!
-//! Each is an HMAC-SHA256 over a sequence of parts: a label that names the kind and its version, then every part with
-//! its type and length, so that no two sequences have the same bytes. A text is `t`, its length in bytes as four bytes,
-//! and its bytes; an integer is `i` and eight bytes; a count is `n` and four bytes; an absent value is `-`. Numbers are
-//! big-endian. The database keeps the results for years, so the encoding never changes: a new one gets a new label.
-
-use az::SaturatingAs;
-use hmac::{Hmac, Mac as _};
-use sha2::Sha256;
+//! Each is an HMAC-SHA256 over a label and a sequence of values, which `Parts` encodes.
 
 mod names;
 mod secrets;
@@ -19,13 +12,13 @@ mod secrets;
 pub use names::{facts_for, invitation_id, send_id_hash};
 pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_MAX, SECRETS_MAX, Secret, SecretError};
 
+use super::canonical::canonical;
+use super::identity::Identity;
+use super::parts::Parts;
 use crate::mail::intent::Intent;
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
 use crate::mail::message::content::MailContent;
-use crate::mail::proof::canonical::canonical;
-use crate::mail::proof::identity::{Identity, KeyValue};
-use crate::mail::time::Millis;
 
 /// The version of the fingerprint's encoding; fingerprints of two versions cannot be compared.
 pub const FINGERPRINT_VERSION: u32 = 1;
@@ -41,9 +34,9 @@ const DOMAIN_LABEL: &str = "sealpost/domain/1";
 /// Normalising trims texts and converts them to Unicode NFC. The second key finds a mail that was recorded without
 /// that. `family` is the namespace of the keys: the name of the kind of mail, or one that is private to an app.
 pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
-    let respelled = identity.respelled();
-    let spellings = respelled.iter().chain([identity]);
-    spellings
+    identity
+        .spellings()
+        .iter()
         .map(|identity| business_key(secret, family, identity, revision))
         .collect()
 }
@@ -57,8 +50,7 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
         Identity::Tuple(_) => TUPLE_LABEL,
         Identity::Caller(_) => CALLER_LABEL,
     };
-    let mut parts = Parts::new(secret, label);
-    parts.text(family);
+    let mut parts = Parts::new(secret, label, &[family]);
     parts.integer(i64::from(revision));
     parts.identity(identity);
     parts.finish()
@@ -89,13 +81,9 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         // The mail's one-time codes and links, not the HMAC secret.
         secret: _,
     } = &intent.content;
-    let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
     let first = recipients.first();
-    parts.text(&first.hash_input());
-    match &first.name {
-        Some(name) => parts.text(name),
-        None => parts.absent(),
-    }
+    let mut parts = Parts::new(secret, FINGERPRINT_LABEL, &[&first.hash_input()]);
+    parts.optional_text(first.name.as_deref());
     // If the body has values that depend on the recipient, such as a local date, a substitute without them is hashed.
     let body = intent.fingerprint_body.as_ref().unwrap_or(body);
     parts.text(body.kind());
@@ -105,39 +93,18 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         parts.text(name);
         parts.text(value);
     }
-    parts.time(intent.not_before);
-    parts.time(intent.not_after);
+    for time in [intent.not_before, intent.not_after] {
+        match time {
+            Some(time) => parts.integer(time.get()),
+            None => parts.absent(),
+        }
+    }
     // The remaining parts are hashed only if present, so that fingerprints from releases without them stay valid.
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());
-        for Attachment {
-            file_name,
-            content_type,
-            content_id,
-            content,
-        } in &intent.attachments
-        {
-            parts.text(file_name);
-            match content_type {
-                Some(content_type) => parts.text(content_type),
-                None => parts.absent(),
-            }
-            match content {
-                // A large file is represented by its SHA-256, which avoids encoding it as base64.
-                FileContent::Bytes(bytes) if bytes.len() > DATABASE_BYTES_MAX => {
-                    parts.text(&format!("sha256 {}", bytes.sha256_hex()))
-                }
-                FileContent::Url(url) => parts.text(url),
-                content @ (FileContent::Bytes(_) | FileContent::Stored(_)) => {
-                    parts.text(&content.base64().unwrap_or_default())
-                }
-            }
-            if let Some(id) = content_id {
-                // A count marks the id, so that it cannot be mistaken for the next file's name.
-                parts.count(1);
-                parts.text(id);
-            }
+        for attachment in &intent.attachments {
+            add_attachment(&mut parts, attachment);
         }
     }
     // The optional members, such as `cc` and `subject`, as canonical JSON. `absent` separates them from the parts
@@ -149,96 +116,46 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     parts.finish()
 }
 
+fn add_attachment(parts: &mut Parts, attachment: &Attachment) {
+    let Attachment {
+        file_name,
+        content_type,
+        content_id,
+        content,
+    } = attachment;
+    parts.text(file_name);
+    parts.optional_text(content_type.as_deref());
+    match content {
+        // A large file is represented by its SHA-256, which avoids encoding it as base64.
+        FileContent::Bytes(bytes) if bytes.len() > DATABASE_BYTES_MAX => {
+            parts.text(&format!("sha256 {}", bytes.sha256_hex()))
+        }
+        FileContent::Url(url) => parts.text(url),
+        FileContent::Bytes(_) | FileContent::Stored(_) => parts.text(&content.base64().unwrap_or_default()),
+    }
+    if let Some(id) = content_id {
+        // A count marks the id, so that it cannot be mistaken for the next file's name.
+        parts.count(1);
+        parts.text(id);
+    }
+}
+
 /// The fingerprint of a mail submitted through the Resend-compatible API. `request` is the hash of the whole request.
 pub fn emails_fingerprint(secret: &Secret, request: &str) -> String {
-    let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
-    parts.text(request);
-    parts.finish()
+    Parts::new(secret, FINGERPRINT_LABEL, &[request]).finish()
 }
 
 /// Hashes a recipient to 64 hexadecimal digits. Suppressions are found by it, so its secret never changes.
 pub fn recipient_hash(secret: &Secret, address: &Address) -> String {
-    let mut parts = Parts::new(secret, RECIPIENT_LABEL);
-    parts.text(&address.hash_input());
-    parts.finish()
+    Parts::new(secret, RECIPIENT_LABEL, &[&address.hash_input()]).finish()
 }
 
 /// Hashes the recipient's domain to 64 hexadecimal digits, for the rate limit per domain. It uses the same secret as
 /// the recipient hash.
 pub fn domain_hash(secret: &Secret, address: &Address) -> String {
-    let mut parts = Parts::new(secret, DOMAIN_LABEL);
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
     let domain = address.email.rsplit('@').next().unwrap_or_default();
-    parts.text(&domain.to_ascii_lowercase());
-    parts.finish()
-}
-
-/// Writes parts into an HMAC, in the encoding that the head of this file describes.
-pub(in crate::mail) struct Parts(Hmac<Sha256>);
-
-impl Parts {
-    pub(in crate::mail) fn new(secret: &Secret, label: &str) -> Self {
-        let mut parts = Self(secret.mac());
-        parts.text(label);
-        parts
-    }
-
-    pub(in crate::mail) fn text(&mut self, text: &str) {
-        self.0.update(b"t");
-        self.length(text.len());
-        self.0.update(text.as_bytes());
-    }
-
-    fn identity(&mut self, identity: &Identity) {
-        match identity {
-            Identity::Caller(key) => self.text(key),
-            Identity::Tuple(fields) => {
-                self.count(fields.len());
-                for (name, value) in fields {
-                    self.text(name);
-                    match value {
-                        KeyValue::Text(text) => self.text(text),
-                        KeyValue::Integer(integer) => self.integer(*integer),
-                    }
-                }
-            }
-        }
-    }
-
-    fn integer(&mut self, integer: i64) {
-        self.0.update(b"i");
-        self.0.update(&integer.to_be_bytes());
-    }
-
-    fn count(&mut self, count: usize) {
-        self.0.update(b"n");
-        self.length(count);
-    }
-
-    fn absent(&mut self) {
-        self.0.update(b"-");
-    }
-
-    fn time(&mut self, time: Option<Millis>) {
-        match time {
-            Some(time) => self.integer(time.get()),
-            None => self.absent(),
-        }
-    }
-
-    /// Validation keeps every part far below 4 GiB, so the conversion never saturates.
-    fn length(&mut self, length: usize) {
-        self.0.update(&length.saturating_as::<u32>().to_be_bytes());
-    }
-
-    /// Returns the raw HMAC, for signing and verifying tokens.
-    pub(in crate::mail) fn into_mac(self) -> Hmac<Sha256> {
-        self.0
-    }
-
-    fn finish(self) -> String {
-        hex::encode(self.0.finalize().into_bytes())
-    }
+    Parts::new(secret, DOMAIN_LABEL, &[&domain.to_ascii_lowercase()]).finish()
 }
 
 #[cfg(test)]

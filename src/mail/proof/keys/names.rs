@@ -28,16 +28,14 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
         Identity::Caller(_) => FACT_CALLER_LABEL,
     };
     let fact = |secret, identity| {
-        let mut parts = Parts::new(secret, label);
-        parts.text(family);
+        let mut parts = Parts::new(secret, label, &[family]);
         parts.identity(identity);
         parts.finish()
     };
     // Hash the normalised key (trimmed, Unicode NFC), and also the original spelling if it differs.
-    let respelled = identity.respelled();
-    let spellings = || respelled.iter().chain([identity]);
+    let spellings = identity.spellings();
     ring.accepted()
-        .flat_map(|secret| spellings().map(move |identity| fact(secret, identity)))
+        .flat_map(|secret| spellings.iter().map(move |identity| fact(secret, identity)))
         .collect()
 }
 
@@ -46,19 +44,13 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
 /// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is the setting
 /// `RECIPIENT_SECRET`, which is never rotated, so every deployed version computes the same value.
 pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
-    let mut parts = Parts::new(secret, SEND_ID_LABEL);
-    parts.text(family);
-    parts.text(id);
-    parts.finish()
+    Parts::new(secret, SEND_ID_LABEL, &[family, id]).finish()
 }
 
 /// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in
 /// the link grants access, so it depends on the secret.
 pub fn invitation_id(secret: &Secret, programme_id: &str, address: &Address) -> String {
-    let mut parts = Parts::new(secret, INVITATION_LABEL);
-    parts.text(programme_id);
-    parts.text(&address.hash_input());
-    let mut id = parts.finish();
+    let mut id = Parts::new(secret, INVITATION_LABEL, &[programme_id, &address.hash_input()]).finish();
     id.truncate(INVITATION_DIGITS);
     id
 }

@@ -13,6 +13,8 @@ use crate::mail::intent::Window;
 use crate::mail::message::address::{from_parts, parse};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::{Body, MailContent};
+use crate::mail::proof::identity::KeyValue;
+use crate::mail::time::Millis;
 
 /// The HMAC secret of the tests, written as `id:base64`. Its id is `a`, and its value is 16 bytes of `a`.
 fn secret() -> Secret {
