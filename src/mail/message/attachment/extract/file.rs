@@ -1,231 +1,147 @@
-//! Decodes the JSON value of one attachment's `content` while the request streams in.
+//! Decodes the JSON value of one attachment's `content`, which arrives in chunks while the request streams in.
 //!
-//! The value is a base64 string, a list of bytes such as `[104,105]`, or a serialised Node.js `Buffer`. In lenient
-//! mode, a string may also be plain text. That shows only when base64 decoding fails, so the start of the raw string is
-//! kept beside the decoded bytes.
+//! The value is a base64 string or a list of bytes. In lenient mode, a string may also be plain text. That shows only
+//! when base64 decoding fails, so a raw copy of the string is kept until the question is decided.
 
+use super::byte_list::ByteList;
+use super::unescaper::Unescaper;
 use super::{FileForms, JsonString, Upload};
 use crate::mail::message::attachment::bytes::{Base64Decoder, Bytes};
 
-/// The accepted shapes of a byte list with its numbers removed: a bare list (Python), or a serialised `Buffer`.
-const LIST_FORMS: [&[u8]; 3] = [
-    b"[]",
-    br#"{"type":"Buffer","data":[]}"#,
-    br#"{"data":[],"type":"Buffer"}"#,
-];
-
-/// How much of a list's shape is kept for comparison. It exceeds the longest of `LIST_FORMS`.
-const FORM_BYTES_MAX: usize = 32;
-
-/// The maximum JSON size of a string that is kept as plain text (4 MiB).
+/// The maximum JSON size of a string that is accepted as plain text (4 MiB).
 const TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// A string that is valid base64 up to this length (64 KiB) is not plain text, so its raw copy is dropped.
+/// A string that is valid base64 up to this length (64 KiB) is not plain text.
 const UNDECIDED_BYTES_MAX: usize = 64 * 1024;
 
-/// The decoder's state for one `content` value.
+/// The decoder for one `content` value.
 #[derive(Debug)]
 pub(super) struct File {
-    /// The result so far. It starts as `Read` with the decoded bytes, and may become `Invalid`, `TooLarge` or plain
-    /// `Text`.
+    /// The result so far. It starts as `Read` with the decoded bytes, and may become `Invalid`, `TooLarge` or `Text`.
     pub(super) upload: Upload,
-    form: Form,
-    /// Whether the last byte was inside a JSON string.
+    encoding: Encoding,
+    is_lenient: bool,
+    /// Whether the next byte is inside a JSON string.
     string: JsonString,
-    /// The raw JSON string, kept as long as it may turn out to be plain text.
-    json: Option<Vec<u8>>,
+    /// The raw JSON string, as long as it may turn out to be plain text.
+    raw_copy: Option<Vec<u8>>,
 }
 
 #[derive(Debug)]
-enum Form {
-    /// A string.
-    Base64 {
-        decoder: Base64Decoder,
-        /// An incomplete JSON escape, including its backslash.
-        escape: Vec<u8>,
-        allows_line_breaks: bool,
-    },
-    /// A list of numbers, or an object around one.
-    List {
-        depth: usize,
-        /// The value's shape: everything except the numbers, their commas and white space.
-        shape: Vec<u8>,
-        /// The number whose digits are being read.
-        number: Option<u16>,
-    },
+enum Encoding {
+    Base64(Unescaper, Base64Decoder),
+    List(ByteList),
 }
 
 impl File {
     /// Creates the decoder for a value whose first byte is `byte`: a quotation mark, `[` or `{`.
     pub(super) fn beginning_with(byte: u8, forms: FileForms) -> Self {
-        let form = match byte {
-            b'"' => Form::Base64 {
-                decoder: Base64Decoder::default(),
-                escape: Vec::new(),
-                allows_line_breaks: forms == FileForms::Lenient,
-            },
-            _ => Form::List {
-                depth: 0,
-                shape: Vec::new(),
-                number: None,
-            },
-        };
+        let is_string = byte == b'"';
+        let is_lenient = forms == FileForms::Lenient;
         Self {
             upload: Upload::Read(Bytes::default()),
-            form,
+            encoding: if is_string {
+                Encoding::Base64(Unescaper::default(), Base64Decoder::default())
+            } else {
+                Encoding::List(ByteList::default())
+            },
+            is_lenient,
             string: JsonString::Outside,
-            json: (byte == b'"' && forms == FileForms::Lenient).then(Vec::new),
+            raw_copy: (is_string && is_lenient).then(Vec::new),
         }
     }
 
     /// The number of bytes held in memory.
     pub(super) fn held_bytes(&self) -> usize {
         let decoded = self.upload.bytes().map_or(0, Bytes::len);
-        decoded.saturating_add(self.json.as_ref().map_or(0, Vec::len))
+        decoded.saturating_add(self.raw_copy.as_ref().map_or(0, Vec::len))
     }
 
     /// Consumes the next chunk. Returns the rest of the chunk if the value ends in it, and otherwise `None`. A file
     /// larger than `bytes_max` is discarded.
-    pub(super) fn read<'a>(&mut self, part: &'a [u8], bytes_max: usize) -> Option<&'a [u8]> {
-        // Split the chunk exactly at `UNDECIDED_BYTES_MAX`, so that the choice between text and base64 does not depend
-        // on how the body was chunked.
-        let bytes_until_decision = self
-            .json
-            .as_ref()
-            .map(|json| UNDECIDED_BYTES_MAX.saturating_sub(json.len()));
-        let boundary = bytes_until_decision.filter(|bytes| (1..part.len()).contains(bytes));
-        let (first, second) = part.split_at(boundary.unwrap_or(part.len()));
-        let end = match self.read_piece(first, bytes_max) {
-            Some(end) => end,
-            // If the value does not end in the second piece either, `?` returns to wait for more input.
-            None => first.len().saturating_add(self.read_piece(second, bytes_max)?),
-        };
-        // The value has ended. If it was not base64 and its raw string is still there, treat it as plain text.
-        if self.upload == Upload::Invalid
-            && let Some(text) = self
-                .json
-                .take()
-                .and_then(|json| serde_json::from_slice::<String>(&json).ok())
-        {
-            let fits = text.len() <= bytes_max;
-            self.upload = if fits {
-                Upload::Text(text.as_bytes().into())
-            } else {
-                Upload::TooLarge
-            };
+    pub(super) fn read<'a>(&mut self, chunk: &'a [u8], bytes_max: usize) -> Option<&'a [u8]> {
+        // The base64 characters of a string, or the bytes of a list, that are still to be added to the file.
+        let mut pending = Vec::new();
+        for (at, &byte) in chunk.iter().enumerate() {
+            self.consume(byte, &mut pending);
+            if self.has_ended() {
+                self.flush(&mut pending, bytes_max);
+                self.fall_back_to_text(bytes_max);
+                return chunk.get(at + 1..);
+            }
+            // Decide between text and base64 at exactly this length, however the body is divided into chunks.
+            if self.raw_copy.as_ref().map(Vec::len) == Some(UNDECIDED_BYTES_MAX) {
+                self.flush(&mut pending, bytes_max);
+            }
         }
-        part.get(end..)
+        self.flush(&mut pending, bytes_max);
+        None
     }
 
-    /// Decodes `piece`. If the value ends in it, returns how many of its bytes belong to the value.
-    fn read_piece(&mut self, piece: &[u8], bytes_max: usize) -> Option<usize> {
-        // Collects the base64 characters of a string, or the bytes of a list.
-        let mut found = Vec::new();
-        let mut is_valid = true;
-        // Consume bytes up to the closing quotation mark or bracket. An invalid value is read to its end too.
-        let last = piece.iter().position(|&byte| {
-            let before = self.string;
-            self.string = before.after(byte);
-            is_valid &= self.form.take(byte, before, &mut found).is_some();
-            match self.form {
-                Form::Base64 { .. } => self.string == JsonString::Outside,
-                Form::List { depth, .. } => depth == 0,
+    /// Parses one byte of JSON. This goes on after an error, in order to find the end of the value.
+    fn consume(&mut self, byte: u8, pending: &mut Vec<u8>) {
+        let parsed = match &mut self.encoding {
+            Encoding::Base64(unescaper, _) => unescaper.consume(byte, self.is_lenient, pending),
+            Encoding::List(list) => list.consume(byte, self.string != JsonString::Outside, pending),
+        };
+        if parsed.is_none() && matches!(self.upload, Upload::Read(_)) {
+            self.upload = Upload::Invalid;
+        }
+        self.string = self.string.after(byte);
+        if let Some(raw_copy) = &mut self.raw_copy {
+            raw_copy.push(byte);
+            if raw_copy.len() > TEXT_BYTES_MAX {
+                self.raw_copy = None;
             }
-        });
-        let end = last.map(|last| last.saturating_add(1));
+        }
+    }
+
+    /// Whether the last byte was the value's closing quotation mark or bracket.
+    fn has_ended(&self) -> bool {
+        match &self.encoding {
+            Encoding::Base64(..) => self.string == JsonString::Outside,
+            Encoding::List(list) => list.depth == 0,
+        }
+    }
+
+    /// Moves `pending` into the file, and drops the raw copy once the value has proved to be base64.
+    fn flush(&mut self, pending: &mut Vec<u8>, bytes_max: usize) {
+        let has_ended = self.has_ended();
         if let Upload::Read(bytes) = &mut self.upload {
-            is_valid = is_valid && self.form.decode(&found, bytes).is_some();
-            if !is_valid || (end.is_some() && self.form.finish(bytes).is_none()) {
+            let is_valid = match &mut self.encoding {
+                Encoding::Base64(_, decoder) => {
+                    decoder.push(pending, bytes).is_some() && (!has_ended || decoder.finish(bytes).is_some())
+                }
+                Encoding::List(list) => {
+                    bytes.push(pending);
+                    !has_ended || list.has_known_shape()
+                }
+            };
+            if !is_valid {
                 self.upload = Upload::Invalid;
             } else if bytes.len() > bytes_max {
                 self.upload = Upload::TooLarge;
             }
         }
-        if let Some(json) = &mut self.json {
-            json.extend_from_slice(end.and_then(|end| piece.get(..end)).unwrap_or(piece));
-            let is_base64 = self.upload != Upload::Invalid && json.len() >= UNDECIDED_BYTES_MAX;
-            if is_base64 || json.len() > TEXT_BYTES_MAX {
-                self.json = None;
-            }
+        pending.clear();
+        if self.upload != Upload::Invalid {
+            self.raw_copy.take_if(|raw_copy| raw_copy.len() >= UNDECIDED_BYTES_MAX);
         }
-        end
-    }
-}
-
-impl Form {
-    /// Consumes one byte, and appends any completed base64 character or list element to `found`. Returns `None` if the
-    /// byte is invalid here. `before` is the string state before this byte.
-    fn take(&mut self, byte: u8, before: JsonString, found: &mut Vec<u8>) -> Option<()> {
-        match self {
-            // An ordinary character. The enclosing quotation marks are skipped.
-            Self::Base64 { escape, .. } if escape.is_empty() && byte != b'\\' => {
-                found.extend((byte != b'"').then_some(byte));
-            }
-            // A JSON escape. Some serialisers escape `/` and `+`.
-            Self::Base64 {
-                escape,
-                allows_line_breaks,
-                ..
-            } => {
-                escape.push(byte);
-                let character = match escape.as_slice() {
-                    _ if byte == b'"' => None,
-                    // The escape is incomplete, so wait for more bytes. The first element is always the backslash.
-                    [_] | [_, b'u'] | [_, b'u', _] | [_, b'u', _, _] | [_, b'u', _, _, _] => return Some(()),
-                    [_, b'/'] => Some(b'/'),
-                    [_, b'n' | b'r'] => Some(b'\n'),
-                    [_, b'u', b'0', b'0', high, low] => {
-                        let digit = |digit: &u8| char::from(*digit).to_digit(16);
-                        digit(high)
-                            .zip(digit(low))
-                            .and_then(|(high, low)| u8::try_from(high * 16 + low).ok())
-                    }
-                    _ => None,
-                };
-                escape.clear();
-                // Skip a line break if those are allowed. Otherwise the base64 decoder will reject it.
-                found.extend(Some(character?).filter(|character| *character != b'\n' || !*allows_line_breaks));
-            }
-            Self::List { depth, shape, number } => {
-                let is_outside = before == JsonString::Outside;
-                let is_in_list = is_outside && shape.last() == Some(&b'[');
-                match byte {
-                    b'0'..=b'9' if is_in_list => {
-                        let digit = u16::from(byte - b'0');
-                        *number = Some(number.unwrap_or(0).saturating_mul(10).saturating_add(digit));
-                    }
-                    b',' if is_in_list => found.push(u8::try_from(number.take()?).ok()?),
-                    b' ' | b'\n' | b'\r' | b'\t' if is_outside => {}
-                    // Any other byte is part of the shape, and ends a pending number, as `]` ends the last one.
-                    _ => {
-                        *depth = match byte {
-                            b'{' | b'[' if is_outside => depth.saturating_add(1),
-                            b'}' | b']' if is_outside => depth.saturating_sub(1),
-                            _ => *depth,
-                        };
-                        shape.extend((shape.len() < FORM_BYTES_MAX).then_some(byte));
-                        found.extend(number.take().map(u8::try_from).transpose().ok()?);
-                    }
-                }
-            }
-        }
-        Some(())
     }
 
-    /// Decodes `found` and appends it to the file; `None` if it is invalid base64.
-    fn decode(&mut self, found: &[u8], bytes: &mut Bytes) -> Option<()> {
-        match self {
-            Self::Base64 { decoder, .. } => decoder.push(found, bytes)?,
-            Self::List { .. } => bytes.push(found),
-        }
-        Some(())
-    }
-
-    /// Completes the value; `None` if the last base64 group or the list's shape is invalid.
-    fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
-        match self {
-            Self::Base64 { decoder, .. } => decoder.finish(bytes),
-            Self::List { shape, .. } => LIST_FORMS.contains(&shape.as_slice()).then_some(()),
+    /// Takes a complete string that was not base64 as plain text, if its raw copy is still there.
+    fn fall_back_to_text(&mut self, bytes_max: usize) {
+        if self.upload == Upload::Invalid
+            && let Some(text) = self
+                .raw_copy
+                .take()
+                .and_then(|json| serde_json::from_slice::<String>(&json).ok())
+        {
+            self.upload = if text.len() <= bytes_max {
+                Upload::Text(text.as_bytes().into())
+            } else {
+                Upload::TooLarge
+            };
         }
     }
 }

@@ -4,7 +4,9 @@
 //! as a whole, it would not fit into a Worker. So the `content` of each attachment is decoded at once, and a short
 //! placeholder takes its place. What is left is parsed as usual, and that parser finds all mistakes outside the files.
 
+mod byte_list;
 mod file;
+mod unescaper;
 
 use self::file::File;
 use super::ATTACHMENT_BYTES_MAX;
@@ -111,24 +113,24 @@ impl Extractor {
         }
     }
 
-    /// Reads the next part of the body, and appends all of it but the files to `text`.
-    pub fn push(&mut self, mut part: &[u8], text: &mut Vec<u8>) {
-        while !part.is_empty() {
+    /// Reads the next chunk of the body, and appends all of it but the files to `text`.
+    pub fn push(&mut self, mut chunk: &[u8], text: &mut Vec<u8>) {
+        while !chunk.is_empty() {
             let Some(file) = &mut self.file else {
-                let (copied, rest) = part.split_at(self.scan(part));
+                let (copied, rest) = chunk.split_at(self.scan(chunk));
                 text.extend_from_slice(copied);
-                part = rest;
+                chunk = rest;
                 continue;
             };
             // `None` means that the file continues in the next chunk.
-            let Some(rest) = file.read(part, ATTACHMENT_BYTES_MAX.saturating_sub(self.total)) else {
+            let Some(rest) = file.read(chunk, ATTACHMENT_BYTES_MAX.saturating_sub(self.total)) else {
                 return;
             };
             self.total = self.total.saturating_add(file.upload.bytes().map_or(0, Bytes::len));
             // Write the placeholder: a JSON string of NUL and the file's index.
             text.extend_from_slice(format!(r#""\u0000{}""#, self.uploads.len()).as_bytes());
             self.uploads.extend(self.file.take().map(|file| file.upload));
-            part = rest;
+            chunk = rest;
         }
     }
 
@@ -144,8 +146,8 @@ impl Extractor {
     }
 
     /// Follows the structure up to the next file. Returns how many bytes come before it.
-    fn scan(&mut self, part: &[u8]) -> usize {
-        for (at, &byte) in part.iter().enumerate() {
+    fn scan(&mut self, chunk: &[u8]) -> usize {
+        for (at, &byte) in chunk.iter().enumerate() {
             let before = self.string;
             if before == JsonString::Outside && !byte.is_ascii_whitespace() {
                 let is_file = byte == b'"' || (self.forms == FileForms::Lenient && matches!(byte, b'{' | b'['));
@@ -163,7 +165,7 @@ impl Extractor {
                 self.name.push(byte);
             }
         }
-        part.len()
+        chunk.len()
     }
 
     /// Updates the nesting depth and the current member for a byte outside of strings.
