@@ -238,7 +238,7 @@ pub fn parse_event_id(id: &str) -> Option<(&str, i64)> {
     is_outbox_id(outbox_id).then_some((outbox_id, seq.parse().ok()?))
 }
 
-/// Returns when to retry an event that has failed `tries` times since `since`; `None` if it is given up.
-pub fn next_try(since: Millis, tries: u32, now: Millis, random: u64) -> Option<Millis> {
-    (now.since(since) < RETRY_PERIOD).then(|| now.plus(backoff(FIRST_WAIT, tries, random)))
+/// Returns when to retry an event that has failed `attempts` times since `since`; `None` if it is given up.
+pub fn next_try(since: Millis, attempts: u32, now: Millis, random: u64) -> Option<Millis> {
+    (now.since(since) < RETRY_PERIOD).then(|| now.plus(backoff(FIRST_WAIT, attempts, random)))
 }

@@ -42,8 +42,12 @@ const FIRST_FAILURE_RANK: u8 = 4;
 impl EventKind {
     /// The value for `outbox.delivery`. An opened or clicked mail counts as delivered.
     pub const fn delivery(self) -> &'static str {
-if matches!(self, Self::Opened | Self::Clicked) { Self::Delivered.as_str() } else { self.as_str() }
-}
+        if matches!(self, Self::Opened | Self::Clicked) {
+            Self::Delivered.as_str()
+        } else {
+            self.as_str()
+        }
+    }
 
     /// The precedence among events with the same timestamp. Types with the same `outbox.delivery` have the same rank.
     pub const fn rank(self) -> u8 {
@@ -77,7 +81,6 @@ string_enum! {
         Undetermined = "undetermined",
     }
 }
-
 
 /// The recipients that an event lists.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The *envelope*: the queue message that tells a consumer to process a mail. It holds the mail's id and no personal
 //! data.
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use super::id::is_outbox_id;
 
@@ -17,7 +17,7 @@ pub const BODY_BYTES_MAX: usize = 4_096;
 pub const NOT_TEXT_MARK: &str = "(not a text) ";
 
 /// A queue message as it is written and read, always as JSON text.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Envelope {
     /// Always [`KIND`].

@@ -15,7 +15,7 @@ use super::attempt::{Refusal, Refusals};
 use super::codes::Cause;
 use super::codes::provider::ProviderCode;
 use super::delivery::EventKind;
-use super::family::{FamilyVersion, Mode};
+use super::family::{Family, FamilyVersion, Mode};
 use super::providers::Providers;
 use super::status::{Phase, Status};
 use super::time::Millis;
@@ -237,10 +237,10 @@ impl Mail {
 
     /// Counts this provider's refusals of the mail. Returns 0 if the latest was only a deferral, such as greylisting.
     pub fn refusals_unless_deferred_by(&self, provider: &str) -> u32 {
-        let plain = self
-            .refusals_by(provider)
-            .filter(|refusals| refusals.deferrals.is_none());
-        plain.map_or(0, |refusals| refusals.count)
+        match self.refusals_by(provider) {
+            Some(refusals) if refusals.deferrals.is_none() => refusals.count,
+            _ => 0,
+        }
     }
 
     /// Returns the mail's refusals with one added. The refusing provider moves to the end of the list, so that routing
@@ -255,7 +255,8 @@ impl Mail {
             // `deferrals` holds the number of consecutive deferrals, and the time of the first.
             let (deferrals, since) = entry.deferrals.unwrap_or((0, now.get()));
             entry.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
-            (entry.last_at, entry.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
+            entry.last_at = Some(now.get());
+            entry.for_good = refusal == Refusal::ForGood;
         }
         let others = self.refusals.iter().filter(|other| other.provider != provider);
         others.cloned().chain([entry]).collect()
@@ -285,6 +286,13 @@ impl Program<'_> {
         kind.map(|kind| kind.family.mode)
     }
 
+    /// Whether the mail's family is deployed and has this setting.
+    fn family_has(&self, mail: &Mail, setting: fn(&Family) -> bool) -> bool {
+        self.kinds
+            .iter()
+            .any(|kind| kind.family.name == mail.family && setting(&kind.family))
+    }
+
     /// Whether the deployed version has the family and the template to render this mail.
     pub(super) fn can_render(&self, mail: &Mail) -> bool {
         self.kinds.iter().any(|kind| {
@@ -305,8 +313,7 @@ impl Program<'_> {
     /// A mail that this provider has not refused passes, because it risks nothing and is the best test of the provider.
     /// An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
-        let is_urgent = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.urgent;
-        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.kinds.iter().any(is_urgent))
+        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.family_has(mail, |family| family.urgent))
     }
 
     /// Whether the mail's frozen request is reused. A request for an account or provider that the family has stopped
@@ -329,17 +336,20 @@ impl Program<'_> {
     /// Whether the mail may get a new request although the current one may have been accepted. This requires
     /// `at_least_once` and a fallback provider. It is allowed only once, and never in a batch.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
-        let allows_it = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.at_least_once;
         let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
-        has_fallback && self.kinds.iter().any(allows_it) && mail.first_copy_provider.is_none() && !mail.is_in_a_batch()
+        has_fallback
+            && self.family_has(mail, |family| family.at_least_once)
+            && mail.first_copy_provider.is_none()
+            && !mail.is_in_a_batch()
     }
 
     /// For an unfinished mail that may have been accepted, returns until when the provider still deduplicates a retry.
     pub fn deduplicated_until(&self, mail: &Mail) -> Option<Millis> {
-        let is_repeated = mail.may_have_been_accepted() && mail.status.phase() == Phase::Open;
-        let anchor = mail.window_anchor_at.filter(|_| is_repeated)?;
+        if !mail.may_have_been_accepted() || mail.status.phase() != Phase::Open {
+            return None;
+        }
         let window = self.providers.window(mail.provider.as_deref()?);
-        Some(Millis::new(anchor).plus(window.usable()))
+        Some(Millis::new(mail.window_anchor_at?).plus(window.usable()))
     }
 }
 
@@ -353,18 +363,15 @@ impl Conditions<'_> {
     /// `to` is suppressed, or if its request includes a suppressed recipient and cannot be changed because it may have
     /// been accepted.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let suppression_for = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
+        let mut to = mail.recipients.iter().filter(|recipient| recipient.is_to);
         // For a single recipient the list is empty, so this condition is true. `recipient_hash` is the first in `to`.
-        if mail
-            .recipients
-            .iter()
-            .filter(|recipient| recipient.is_to)
-            .all(|recipient| suppression_for(recipient).is_some())
-        {
-            return self.suppression_of_one(&mail.recipient_hash, mail, now);
+        if to.all(|recipient| self.suppression_of_one(&recipient.hash, mail, now).is_some()) {
+            self.suppression_of_one(&mail.recipient_hash, mail, now)
+        } else if mail.may_have_been_accepted() {
+            self.suppression_in_request(mail, now)
+        } else {
+            None
         }
-        self.suppression_in_request(mail, now)
-            .filter(|_| mail.may_have_been_accepted())
     }
 
     /// Returns the positions of the suppressed recipients, for a mail that has several.
@@ -386,12 +393,7 @@ impl Conditions<'_> {
 
     /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.
     pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let is_requested = || {
-            self.program
-                .kinds
-                .iter()
-                .any(|kind| kind.family.requested && kind.family.name == mail.family)
-        };
+        let is_requested = || self.program.family_has(mail, |family| family.requested);
         let stopping = self.suppressions.iter().filter(|suppression| {
             suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)
         });

@@ -7,9 +7,9 @@ use std::sync::OnceLock;
 
 use serde::Deserialize;
 
-use crate::mail::string_enum::string_enum;
 use crate::mail::message::{address, locale};
 use crate::mail::static_strings;
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 
 string_enum! {
@@ -25,7 +25,6 @@ string_enum! {
         Hold = "hold",
     }
 }
-
 
 /// A family's `max_per_recipient`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -199,20 +198,16 @@ pub fn parse(text: &str) -> Result<Vec<Family>, String> {
     // The text is leaked because a `Family` has `'static` strings.
     let mut families: Vec<Family> = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     for family in &mut families {
+        let invalid = |reason: &str| format!("families.toml: family {:?}: {reason}", family.name);
         if let Some(text) = family.locale {
-            let rule = || {
-                format!(
-                    "families.toml: family {:?}: locale must be a language tag such as de or de-AT",
-                    family.name
-                )
-            };
-            family.locale = Some(locale::parse(text).ok_or_else(rule)?.leak());
+            let tag =
+                locale::parse(text).ok_or_else(|| invalid("locale must be a language tag such as de or de-AT"))?;
+            family.locale = Some(tag.leak());
         }
-        let reply_to = family.reply_to.iter().map(|text| ("reply_to", *text));
-        for (field, text) in family.from.map(|text| ("from", text)).into_iter().chain(reply_to) {
-            let rule = |error: address::AddressError| error.fault().detail;
-            address::parse(text)
-                .map_err(|error| format!("families.toml: family {:?}: {field}: {}", family.name, rule(error)))?;
+        for (field, addresses) in [("from", family.from.as_slice()), ("reply_to", family.reply_to)] {
+            for text in addresses {
+                address::parse(text).map_err(|error| invalid(&format!("{field}: {}", error.fault().detail)))?;
+            }
         }
     }
     if families.iter().all(|family| family.name != EMAILS.name) {

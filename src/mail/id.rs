@@ -73,7 +73,7 @@ fn uuid(now: Millis, random: &impl Random) -> String {
 
 /// A new claim's token, which nobody else can guess.
 pub fn claim_token(random: &impl Random) -> String {
-    random_id::<TOKEN_RANDOM_BYTES>("clm", random)
+    random_id("clm", random)
 }
 
 /// A new attempt's id.
@@ -83,40 +83,40 @@ pub fn attempt_id(now: Millis, random: &impl Random) -> String {
 
 /// A new batch request's id, which is its idempotency key at the provider. It never equals the key of a single mail.
 pub fn batch_id(random: &impl Random) -> String {
-    random_id::<TOKEN_RANDOM_BYTES>("bat", random)
+    random_id("bat", random)
 }
 
 /// A new id for a database request. If the response is lost, a retry finds the rows already written by this id.
 pub fn request_id(random: &impl Random) -> String {
-    random_id::<TOKEN_RANDOM_BYTES>("req", random)
+    random_id("req", random)
 }
 
 /// Whether untrusted text has the syntax of an outbox id. The mail need not exist.
 pub fn is_outbox_id(text: &str) -> bool {
-    text.len() >= 8
-        && text.len() <= OUTBOX_ID_BYTES_MAX
-        && text
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-')
+    (8..=OUTBOX_ID_BYTES_MAX).contains(&text.len()) && text.chars().all(is_id_character)
+}
+
+/// Whether a character may occur in a mail's id or an environment's name. Providers allow the same ones in tags.
+pub(super) fn is_id_character(character: char) -> bool {
+    character.is_ascii_alphanumeric() || matches!(character, '_' | '-')
+}
+
+pub(super) fn is_id_character_or_dot(character: char) -> bool {
+    is_id_character(character) || character == '.'
 }
 
 /// Whether a text can be the provider's id of a mail, safe to store, look up and show.
 pub fn is_message_id(text: &str) -> bool {
-    let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
     // An id of only dots would change the meaning of a URL path.
     let has_alphanumeric = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
-    (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal) && has_alphanumeric
+    (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.chars().all(is_id_character_or_dot) && has_alphanumeric
 }
 
 /// A provider's id as the database keeps it. Cloudflare's is the mail's `Message-ID`, so `<a@b.example>` becomes
 /// `a_b.example`.
 pub fn stored_message_id(text: &str) -> Option<String> {
     let text = text.trim().trim_start_matches('<').trim_end_matches('>');
-    let legal = |character: char| character.is_ascii_alphanumeric() || matches!(character, '.' | '_' | '-');
-    let id: String = text
-        .chars()
-        .map(|character| if legal(character) { character } else { '_' })
-        .collect();
+    let id = text.replace(|character| !is_id_character_or_dot(character), "_");
     is_message_id(&id).then_some(id)
 }
 
@@ -127,16 +127,15 @@ pub fn stored_message_id(text: &str) -> Option<String> {
 /// `None` for a header that is not of this form. The angle brackets may be left out; the host is not looked at.
 pub fn parse_message_id(header: &str) -> Option<(&str, &str)> {
     let text = header.trim();
-    let text = match (text.strip_prefix('<'), text.strip_suffix('>')) {
-        (Some(open), Some(_)) => open.strip_suffix('>')?,
-        (None, None) => text,
-        (Some(_), None) | (None, Some(_)) => return None,
+    let text = match text.strip_prefix('<') {
+        Some(rest) => rest.strip_suffix('>')?,
+        None if text.ends_with('>') => return None,
+        None => text,
     };
     let (local, host) = text.split_once('@')?;
     // Neither an id nor an environment has a dot.
     let (id, environment) = local.split_once('.')?;
-    let legal = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-';
-    let has_valid_names = is_outbox_id(id) && !environment.is_empty() && environment.bytes().all(legal);
+    let has_valid_names = is_outbox_id(id) && !environment.is_empty() && environment.chars().all(is_id_character);
     (has_valid_names && !host.is_empty() && !host.contains('@')).then_some((id, environment))
 }
 
@@ -146,41 +145,27 @@ fn time_ordered_id<const BYTES: usize>(prefix: &str, now: Millis, random: &impl 
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);
     let seconds = now.get().div_euclid(1_000).saturating_as::<u32>();
-    for (byte, of_time) in bytes.iter_mut().zip(seconds.to_be_bytes()) {
-        *byte = of_time;
+    for (byte, time_byte) in bytes.iter_mut().zip(seconds.to_be_bytes()) {
+        *byte = time_byte;
     }
     format!("{prefix}_{}", base32(&bytes))
 }
 
-fn random_id<const BYTES: usize>(prefix: &str, random: &impl Random) -> String {
-    let mut bytes = [0; BYTES];
+fn random_id(prefix: &str, random: &impl Random) -> String {
+    let mut bytes = [0; TOKEN_RANDOM_BYTES];
     random.fill(&mut bytes);
     format!("{prefix}_{}", base32(&bytes))
 }
 
 /// Encodes bytes in base 32, padding the last digit with zero bits.
 fn base32(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len().saturating_mul(8).div_ceil(5));
-    let (mut pending, mut bits) = (0u16, 0u8);
-    for byte in bytes {
-        pending = (pending << 8) + u16::from(*byte);
-        bits += 8;
-        while bits >= 5 {
-            bits -= 5;
-            push_digit(&mut text, pending >> bits);
-            pending &= (1 << bits) - 1;
-        }
-    }
-    if bits > 0 {
-        push_digit(&mut text, pending << (5 - bits));
+    let bit = |at: usize| bytes.get(at / 8).map_or(0, |byte| (byte >> (7 - at % 8)) & 1);
+    let mut text = String::new();
+    for start in (0..bytes.len() * 8).step_by(5) {
+        let value = (start..start + 5).fold(0, |value, at| value * 2 + usize::from(bit(at)));
+        text.extend(DIGITS.get(value).copied().map(char::from));
     }
     text
-}
-
-fn push_digit(text: &mut String, value: u16) {
-    if let Some(digit) = DIGITS.get(usize::from(value & 31)) {
-        text.push(char::from(*digit));
-    }
 }
 
 #[cfg(test)]

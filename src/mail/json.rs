@@ -1,7 +1,7 @@
 //! Parses untrusted JSON strictly. It rejects duplicate member names, excessive depth or size, and numbers that would
 //! lose precision.
 
-use core::cell::{Cell, RefCell};
+use core::cell::Cell;
 use core::fmt;
 use std::borrow::Cow;
 
@@ -79,14 +79,14 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
 /// digits would be lost.
 pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
-    match parse_strictly(bytes) {
-        // Serde reports an unpaired surrogate as a syntax error, so retry with those replaced.
-        Err(ReadError::Syntax { line, column }) => match replace_lone_surrogates(bytes) {
-            Some(normalised) => parse_strictly(&normalised),
-            None => Err(ReadError::Syntax { line, column }),
-        },
-        read => read,
+    let result = parse_strictly(bytes);
+    // Serde reports an unpaired surrogate as a syntax error, so retry with those replaced.
+    if let Err(ReadError::Syntax { .. }) = result
+        && let Some(normalised) = replace_lone_surrogates(bytes)
+    {
+        return parse_strictly(&normalised);
     }
+    result
 }
 
 /// Replaces each escaped unpaired surrogate with U+FFFD; `None` if there is none.
@@ -121,10 +121,9 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
 
 fn parse_strictly(bytes: &[u8]) -> Result<Value, ReadError> {
     let state = State::default();
-    let place = Pointer::default();
     let node = Node {
         state: &state,
-        place: &place,
+        place: Cow::default(),
         depth: 0,
     };
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
@@ -144,25 +143,24 @@ fn parse_strictly(bytes: &[u8]) -> Result<Value, ReadError> {
 #[derive(Default)]
 struct State {
     values: Cell<usize>,
-    refused: RefCell<Option<FieldError>>,
+    refused: Cell<Option<FieldError>>,
 }
 
 /// A Serde visitor that builds one value while enforcing the limits. `place` is the JSON pointer for its errors.
-#[derive(Clone, Copy)]
 struct Node<'a> {
     state: &'a State,
-    place: &'a Pointer,
+    place: Cow<'a, Pointer>,
     depth: usize,
 }
 
 impl Node<'_> {
     /// Aborts the parsing. Serde's error cannot carry the field's error, so the state holds it.
-    fn refuse<E: Error>(self, fault: Fault) -> E {
-        self.state.refused.replace(Some(fault.at(self.place)));
+    fn refuse<E: Error>(&self, fault: Fault) -> E {
+        self.state.refused.set(Some(fault.at(&self.place)));
         E::custom(fault.code)
     }
 
-    fn count<E: Error>(self) -> Result<(), E> {
+    fn count<E: Error>(&self) -> Result<(), E> {
         let values = self.state.values.get().saturating_add(1);
         self.state.values.set(values);
         if values > VALUES_MAX {
@@ -172,26 +170,22 @@ impl Node<'_> {
     }
 
     /// Checks the depth before the members are read, so that the recursion stays bounded.
-    fn enter<E: Error>(self) -> Result<(), E> {
+    fn enter<E: Error>(&self) -> Result<(), E> {
         if self.depth >= DATA_DEPTH_MAX.saturating_add(LEVELS_AROUND_DATA) {
             return Err(self.refuse(TOO_DEEP));
         }
         Ok(())
     }
 
-    /// Returns a child's JSON pointer. `step` appends its name or index, unless the path has its maximum depth.
-    fn child_place(&self, step: impl FnOnce(&Pointer) -> Pointer) -> Cow<'_, Pointer> {
-        if self.depth < PATH_LEVELS_MAX {
-            Cow::Owned(step(self.place))
-        } else {
-            Cow::Borrowed(self.place)
-        }
-    }
-
-    fn child<'b>(&'b self, place: &'b Pointer) -> Node<'b> {
+    /// Returns the visitor for a child. `step` appends its name or index to the path, unless that has its full depth.
+    fn child(&self, step: impl FnOnce(&Pointer) -> Pointer) -> Node<'_> {
         Node {
             state: self.state,
-            place,
+            place: if self.depth < PATH_LEVELS_MAX {
+                Cow::Owned(step(&self.place))
+            } else {
+                Cow::Borrowed(&*self.place)
+            },
             depth: self.depth.saturating_add(1),
         }
     }
@@ -221,11 +215,11 @@ impl<'de> Visitor<'de> for Node<'_> {
     }
 
     fn visit_i64<E>(self, value: i64) -> Result<Value, E> {
-        Ok(Value::Number(value.into()))
+        Ok(value.into())
     }
 
     fn visit_u64<E>(self, value: u64) -> Result<Value, E> {
-        Ok(Value::Number(value.into()))
+        Ok(value.into())
     }
 
     fn visit_f64<E: Error>(self, value: f64) -> Result<Value, E> {
@@ -239,16 +233,11 @@ impl<'de> Visitor<'de> for Node<'_> {
         Ok(Value::String(value.to_owned()))
     }
 
-    fn visit_string<E>(self, value: String) -> Result<Value, E> {
-        Ok(Value::String(value))
-    }
-
     fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Value, A::Error> {
         self.enter()?;
         let mut list = Vec::new();
         loop {
-            let place = self.child_place(|place| place.index(list.len()));
-            match elements.next_element_seed(self.child(&place))? {
+            match elements.next_element_seed(self.child(|place| place.index(list.len())))? {
                 Some(element) => list.push(element),
                 None => return Ok(Value::Array(list)),
             }
@@ -264,8 +253,7 @@ impl<'de> Visitor<'de> for Node<'_> {
             if object.contains_key(&name) {
                 return Err(self.refuse(NAME_TWICE));
             }
-            let place = self.child_place(|place| place.field(&name));
-            let value = members.next_value_seed(self.child(&place))?;
+            let value = members.next_value_seed(self.child(|place| place.field(&name)))?;
             object.insert(name, value);
         }
         Ok(Value::Object(object))

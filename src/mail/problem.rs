@@ -1,10 +1,11 @@
 //! Collects the validation errors of a request, field by field. Errors never repeat the submitted values, which may be
 //! personal data.
 
-use crate::mail::codes::{FieldCode, RefusalCode};
 use std::borrow::Cow;
 
 use serde::Serialize;
+
+use super::codes::{FieldCode, RefusalCode};
 
 /// The maximum number of field errors in one response. It also bounds the work that an invalid request can cause.
 pub const FIELD_ERRORS_MAX: usize = 20;
@@ -34,9 +35,9 @@ impl Problem {
     /// Creates a problem from field errors. If the app used a kind of mail or a sender that its token forbids,
     /// `not_allowed` replaces `code`.
     pub(crate) fn of_fields(code: RefusalCode, errors: Vec<FieldError>) -> Self {
-        let is_forbidden =
-            |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
-        let is_forbidden = errors.iter().any(is_forbidden);
+        let is_forbidden = errors
+            .iter()
+            .any(|error| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed));
         Self {
             code: if is_forbidden { RefusalCode::NotAllowed } else { code },
             errors,
@@ -145,13 +146,7 @@ impl Problems {
 
     /// Returns the value, or adds its error and returns `None`.
     pub(crate) fn keep<T>(&mut self, place: &Pointer, result: Result<T, Fault>) -> Option<T> {
-        match result {
-            Ok(value) => Some(value),
-            Err(fault) => {
-                self.refuse(place, fault);
-                None
-            }
-        }
+        result.map_err(|fault| self.refuse(place, fault)).ok()
     }
 
     /// The number of errors so far, including those beyond the reporting limit.

@@ -101,10 +101,10 @@ impl Providers {
 
     /// Returns the pause scopes of all providers in use; empty without a fallback.
     pub fn pause_scopes(&self) -> Vec<String> {
-        self.in_use()
-            .filter(|_| self.fallback.is_some())
-            .map(pause_scope)
-            .collect()
+        if self.fallback.is_none() {
+            return Vec::new();
+        }
+        self.in_use().map(pause_scope).collect()
     }
 
     /// The providers that are configured.

@@ -5,7 +5,8 @@
 use serde::Serialize;
 
 use super::alarm::Alarm;
-use super::time::{DAY_MS, Millis};
+use super::daily::day_of;
+use super::time::{DAY_MS, HOUR_MS, Millis};
 
 /// The histogram buckets for the time until the provider accepts a mail, as upper bounds in ms. `outbox_rates` has a
 /// column for each.
@@ -27,8 +28,13 @@ pub struct Tolerance {
 impl Tolerance {
     /// Returns a sentence with the provider's limit, to append to a bounce or complaint alarm; `None` for other alarms.
     pub fn warning(self, alarm: Alarm) -> Option<String> {
-        let limits = [(BOUNCES.alarm, self.bounces), (COMPLAINTS.alarm, self.complaints)];
-        let (_, limit) = limits.into_iter().find(|(of, _)| *of == alarm)?;
+        let limit = if alarm == BOUNCES.alarm {
+            self.bounces
+        } else if alarm == COMPLAINTS.alarm {
+            self.complaints
+        } else {
+            return None;
+        };
         Some(format!(" {}'s limit is {}%.", self.provider, as_percent(limit)))
     }
 }
@@ -78,9 +84,6 @@ const SENT_MIN: i64 = 50;
 /// hide, and the long one collects enough mails from a small sender.
 const PERIODS_DAYS: [i64; 2] = [2, 7];
 
-/// The shortest period that can pause a family, so that a good day does not hide a bad hour.
-const HOUR_MS: i64 = 3_600_000;
-
 /// What to do about a family that `pause_on_bounces` has paused.
 pub const PAUSED_FOR_RATE: &str = "Too many of the family's recent mails have bounced or were marked as spam, so it is paused until an admin lifts the pause. Find out where the addresses came from, purge the waiting mails that should not go out, and then lift the family's pause.";
 
@@ -100,41 +103,44 @@ pub struct RateRule {
     per_10000: i64,
 }
 
+impl Limit {
+    fn rule(self, since: i64, mails_min: i64) -> RateRule {
+        RateRule {
+            code: self.alarm,
+            since,
+            sent_min: SENT_MIN,
+            mails_min,
+            per_10000: self.alarm_per_10000,
+        }
+    }
+}
+
+/// Returns the start of each of `PERIODS_DAYS` (Unix ms).
+fn period_starts(now: Millis) -> [i64; 2] {
+    PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS))
+}
+
 /// The rules of all alarms about rates.
 pub fn alarm_rules(now: Millis) -> Vec<RateRule> {
-    let of_limit = |limit: Limit| {
-        PERIODS_DAYS.map(|days| RateRule {
-            code: limit.alarm,
-            since: first_day(now, days).saturating_mul(DAY_MS),
-            sent_min: SENT_MIN,
-            mails_min: limit.mails_min,
-            per_10000: limit.alarm_per_10000,
-        })
-    };
-    [BOUNCES, COMPLAINTS].map(of_limit).concat()
+    [BOUNCES, COMPLAINTS]
+        .map(|limit| period_starts(now).map(|since| limit.rule(since, limit.mails_min)))
+        .concat()
 }
 
 /// The rules of `pause_on_bounces`. A short period exceeds the rate by chance more often, so two days need twice as
 /// many affected mails as a week, and an hour four times as many.
 pub fn pause_rules(now: Millis) -> Vec<RateRule> {
-    let [days, week] = PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS));
-    let periods = [(week, 1), (days, 2), (now.get().saturating_sub(HOUR_MS), 4)];
-    let of_limit = |limit: Limit| {
-        periods.map(|(since, factor)| RateRule {
-            code: limit.alarm,
-            since,
-            sent_min: SENT_MIN,
-            mails_min: limit.pause_mails_min.saturating_mul(factor),
-            per_10000: limit.alarm_per_10000,
-        })
-    };
-    [BOUNCES, COMPLAINTS].map(of_limit).concat()
+    let [two_days, week] = period_starts(now);
+    // The last hour counts separately, so that a good day does not hide a bad hour.
+    let periods = [(week, 1), (two_days, 2), (now.get().saturating_sub(HOUR_MS), 4)];
+    [BOUNCES, COMPLAINTS]
+        .map(|limit| periods.map(|(since, factor)| limit.rule(since, limit.pause_mails_min * factor)))
+        .concat()
 }
 
 /// Returns the first day of a period of `days` UTC days that ends today, in days since 1970.
 pub fn first_day(now: Millis, days: i64) -> i64 {
-    let today = now.get().div_euclid(DAY_MS);
-    today.saturating_sub(days.saturating_sub(1)).max(0)
+    day_of(now).saturating_sub(days.saturating_sub(1)).max(0)
 }
 
 /// The delivery statistics of the mails that the provider accepted in one period.

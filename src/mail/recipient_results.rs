@@ -64,36 +64,38 @@ pub struct RecipientResult<'a> {
 impl RecipientResults {
     /// Returns each recipient's result, in order.
     pub fn each(&self) -> impl Iterator<Item = RecipientResult<'_>> {
-        let is_left_out = |position: &usize| self.left_out.contains(position);
-        let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
-        // Recipients without a result of their own inherit the mail's overall result, unless that is known to belong to
-        // somebody else. This is so if an SMTP server refused a recipient, or if one recipient's events give the same
-        // result (compared by `rank`). For example, Bob does not inherit `bounced` if an event shows that Ada bounced.
-        let default_result = self.delivery.filter(|delivery| {
-            let mut own_result = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
-            self.has_only_refusals != Some(true) && !own_result.any(|own_result| own_result.rank() == delivery.rank())
-        });
+        let sent_to = (0..self.hashes.len())
+            .filter(|position| !self.left_out.contains(position))
+            .count();
+        let unattributed = self.unattributed_delivery();
         // `failed` concerns the whole mail. Any other failure, such as a bounce, concerns one unidentified recipient,
         // so it is reported as unclear instead of being applied to all.
-        let concerns_one_recipient =
-            |delivery: &EventKind| sent_to > 1 && delivery.is_failure() && *delivery != EventKind::Failed;
-        let (is_unclear, default_result) = (
-            default_result.iter().any(concerns_one_recipient),
-            default_result.filter(|result| !concerns_one_recipient(result)),
-        );
+        let is_unclear = sent_to > 1 && unattributed.is_some_and(|kind| kind.is_failure() && kind != EventKind::Failed);
+        let inherited = if is_unclear { None } else { unattributed };
         self.hashes.iter().enumerate().map(move |(position, hash)| {
-            let (is_left_out, own_result) = (is_left_out(&position), self.delivery_to(hash));
+            let is_left_out = self.left_out.contains(&position);
+            let reported = self.delivery_to(hash);
             // A left-out recipient with a bounce was refused by the server. Without one, Sealpost withheld the mail.
-            let is_withheld = is_left_out && own_result != Some(EventKind::Bounced);
+            let is_withheld = is_left_out && reported != Some(EventKind::Bounced);
             RecipientResult {
                 hash,
                 is_left_out,
                 is_limited: self.limited.contains(hash),
                 status: if is_withheld { Status::Suppressed } else { self.status },
-                delivery: own_result.or(default_result).filter(|_| !is_withheld),
-                is_unclear: is_unclear && own_result.is_none() && !is_left_out,
+                delivery: if is_withheld { None } else { reported.or(inherited) },
+                is_unclear: is_unclear && reported.is_none() && !is_left_out,
             }
         })
+    }
+
+    /// Returns the mail's overall result, unless it is known to belong to particular recipients: those whom an SMTP
+    /// server refused, or one whose events give the same result. So Bob does not inherit `bounced` from Ada.
+    fn unattributed_delivery(&self) -> Option<EventKind> {
+        let overall = self.delivery?;
+        let mut individual = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
+        let is_attributed =
+            self.has_only_refusals == Some(true) || individual.any(|kind| kind.rank() == overall.rank());
+        if is_attributed { None } else { Some(overall) }
     }
 
     /// Returns the result for this recipient, or the whole mail's result if `hash` is not a recipient.
@@ -151,13 +153,13 @@ impl RecipientResult<'_> {
 
     /// Returns the cause (reason code) to show for this recipient. `max_per_recipient` is the only stored reason for
     /// omitting somebody, so all other reasons get a general cause.
-    pub fn cause<'a>(&self, of_mail: &'a str) -> &'a str {
+    pub fn cause<'a>(&self, mail_cause: &'a str) -> &'a str {
         if self.is_limited {
             Cause::RecipientLimit.as_str()
         } else if self.is_left_out {
             Cause::RecipientLeftOut.as_str()
         } else {
-            of_mail
+            mail_cause
         }
     }
 }

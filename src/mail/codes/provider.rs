@@ -161,13 +161,13 @@ impl ProviderCode {
 
 /// Whether a pause for this reason ends without an operator's help, as after an outage or a rate limit.
 pub fn ends_by_itself(reason: &str) -> bool {
-    let left_open = [
+    let unclear_responses = [
         ProviderCode::ResponseWithoutId,
         ProviderCode::ConflictUnknown,
         ProviderCode::UnclearDelivery,
     ]
     .map(ProviderCode::as_str);
-    Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || left_open.contains(&reason)
+    Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || unclear_responses.contains(&reason)
 }
 
 /// Whether a pause for this reason raises its alarm at once, rather than after it has lasted a while.

@@ -83,9 +83,12 @@ pub(super) struct PermissiveSettings(FamilyShape);
 
 impl PermissiveSettings {
     /// Derives the family from the intent; `None` if the intent has no valid family name.
-    pub(super) fn of(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
+    pub(super) fn for_intent(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
         let name = intent.fact.family.get()?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        if name.len() > NAME_BYTES_MAX || !name.bytes().all(is_legal) {
+            return None;
+        }
         // The family's key fields are taken to be the names in the request's `key` object.
         let sent = intent.fact.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
@@ -94,15 +97,13 @@ impl PermissiveSettings {
         if let Some(family) = families.shape(name) {
             key_fields.order_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
         }
-        (name.len() <= NAME_BYTES_MAX && name.bytes().all(is_legal)).then(|| {
-            Self(FamilyShape {
-                name: name.to_owned(),
-                key_fields,
-                has_template: intent.data.get().is_some_and(Value::is_object),
-                attachments: true,
-                ..FamilyShape::default()
-            })
-        })
+        Some(Self(FamilyShape {
+            name: name.to_owned(),
+            key_fields,
+            has_template: intent.data.get().is_some_and(Value::is_object),
+            attachments: true,
+            ..FamilyShape::default()
+        }))
     }
 }
 

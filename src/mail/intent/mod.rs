@@ -18,6 +18,7 @@ use crate::mail::problem::{FIELD_ERRORS_MAX, Fault, FieldError, Pointer, Problem
 use crate::mail::proof::identity::Identity;
 use crate::mail::time::Millis;
 
+mod checks;
 mod families;
 pub(crate) mod replay;
 mod request;
@@ -25,9 +26,10 @@ mod schedule;
 mod send;
 mod tags;
 
+pub(crate) use checks::Checks;
 pub use families::{FamilyLookup, FamilyShape};
 pub use replay::{BATCH_CHARS_MAX, Fact, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay};
-pub(crate) use request::{Checks, FactRequest, IntentRequest, revision};
+pub(crate) use request::{FactRequest, IntentRequest, revision};
 pub(crate) use schedule::ScheduleRequest;
 pub use schedule::{DELAY_MS_MAX, Window};
 pub(crate) use send::SendRequest;
@@ -152,7 +154,7 @@ pub(crate) fn refuse_too_many_files(intents: &mut [Intent], families: &dyn Famil
     for intent in intents.iter_mut().filter(|intent| !intent.attachments.is_empty()) {
         intent.refusal.get_or_insert_with(|| Problem {
             errors: vec![attachment::check::NEEDS_STORE.at(&Pointer::default())],
-            ..Problem::new(RefusalCode::BodyTooLarge)
+            code: RefusalCode::BodyTooLarge,
         });
     }
 }
@@ -187,7 +189,7 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
                 detail: json::advice(body, line, column).into(),
                 ..JSON_INVALID.at(&Pointer::default())
             }],
-            ..Problem::new(RefusalCode::JsonInvalid)
+            code: RefusalCode::JsonInvalid,
         },
         ReadError::Refused(field) => invalid(vec![field]),
     })
@@ -199,8 +201,14 @@ fn validate_entries<E, T>(
     problems: &mut Problems,
     check: impl Fn(&E, &mut Problems) -> Option<T>,
 ) -> Vec<T> {
-    let checked = entries.map_while(|entry| (!problems.is_full()).then(|| check(&entry, problems)));
-    checked.flatten().collect()
+    let mut valid = Vec::new();
+    for entry in entries {
+        if problems.is_full() {
+            break;
+        }
+        valid.extend(check(&entry, problems));
+    }
+    valid
 }
 
 #[cfg(test)]

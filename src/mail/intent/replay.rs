@@ -4,16 +4,17 @@
 
 use serde_json::Value;
 
-use crate::mail::string_enum::string_enum;
 use super::{
     BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, read_document, refuse_too_many_files, validate_entries,
 };
 use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::id::is_id_character_or_dot;
 use crate::mail::message::attachment::Upload;
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::recipients::{self, Recipients};
 use crate::mail::problem::{Fault, Problem, Problems};
 use crate::mail::proof::identity::Identity;
+use crate::mail::string_enum::string_enum;
 
 /// The maximum number of intents in one replay request. A body of 4 MiB fits this many typical mails.
 pub const REPLAY_INTENTS_MAX: usize = 500;
@@ -62,7 +63,6 @@ string_enum! {
         Backfill = "backfill",
     }
 }
-
 
 /// An intent without its content: all that is kept of a mail that another system sent.
 #[derive(Clone, PartialEq, Eq)]
@@ -116,7 +116,9 @@ pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup
 fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
     let request = root.open(problems, ReplayBody::take)?;
     let batch = request.batch.required(problems, batch);
-    let mode = request.mode.optional(problems, |value| ReplayMode::of(fields::text(value)?).ok_or(MODE_INVALID));
+    let mode = request.mode.optional(problems, |value| {
+        ReplayMode::of(fields::text(value)?).ok_or(MODE_INVALID)
+    });
     let dry_run = request
         .dry_run
         .optional(problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
@@ -138,14 +140,9 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
 
 /// Checks a replay's name, which must be safe in a log, an event and a path.
 fn batch(value: &Value) -> Result<String, Fault> {
-    let text = fields::text(value)?;
-    is_batch(text).then(|| text.to_owned()).ok_or(BATCH_INVALID)
-}
-
-/// Whether a text can be the name of a replay at all.
-pub(crate) fn is_batch(text: &str) -> bool {
-    let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
-    (1..=BATCH_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal)
+    fields::valid_text(value, BATCH_INVALID, |name| {
+        (1..=BATCH_CHARS_MAX).contains(&name.len()) && name.chars().all(is_id_character_or_dot)
+    })
 }
 
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.

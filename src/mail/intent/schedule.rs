@@ -10,15 +10,12 @@ use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, request};
 use crate::mail::problem::{Fault, Problems};
-use crate::mail::time::Millis;
-use crate::mail::time::duration::{DurationError, looks_like_duration, parse_duration};
+use crate::mail::time::duration::{looks_like_duration, parse_duration};
 use crate::mail::time::quiet::is_zone_name;
+use crate::mail::time::{HOUR_MS, Millis};
 
 /// The longest delay of a send, in ms: 366 days. A later send uses `notBefore`.
 pub const DELAY_MS_MAX: u64 = 366 * 86_400_000;
-
-/// Milliseconds of an hour.
-const HOUR_MS: i64 = 3_600_000;
 
 const WINDOW_EMPTY: Fault = Fault::new(
     FieldCode::WindowEmpty,
@@ -28,11 +25,6 @@ const BUSINESS_AT_REQUIRED: Fault = Fault::new(
     FieldCode::BusinessAtRequired,
     "Add businessAt, from which the duration counts, or send an RFC 3339 time.",
 );
-const DURATION_INVALID: Fault = Fault::new(
-    FieldCode::DurationInvalid,
-    "Send an ISO 8601 duration of days, hours, minutes and seconds, such as -PT72H or P1DT12H.",
-);
-const DURATION_TOO_LONG: Fault = Fault::new(FieldCode::DurationTooLong, "Send a duration of at most 3660 days.");
 const DELAY_INVALID: Fault = Fault::new(
     FieldCode::DelayInvalid,
     "Send a whole number of milliseconds from 0 to 31622400000, which is 366 days.",
@@ -80,7 +72,6 @@ pub struct Window {
 }
 
 /// The validated times of a mail request.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedule {
     /// The window that the app requested, with durations resolved. A repeated request must have the same one.
     pub(super) requested: Window,
@@ -127,7 +118,9 @@ pub(super) fn check(
         },
         (None, _) | (_, None) => Window::default(),
     };
-    let is_empty = |opens: Option<Millis>, closes: Option<Millis>| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
+    let is_empty = |opens: Option<Millis>, closes: Option<Millis>| {
+        opens.zip(closes).is_some_and(|(opens, closes)| closes <= opens)
+    };
     if is_empty(requested.opens, requested.closes) || is_empty(family_window.opens, requested.closes) {
         problems.refuse(&times.not_after.place, WINDOW_EMPTY);
     } else if is_empty(requested.opens, family_window.closes) {
@@ -151,10 +144,7 @@ fn parse_time_or_duration(value: &Value, from: BusinessAt) -> Result<Option<Mill
     if !looks_like_duration(text) {
         return fields::time(value).map(Some);
     }
-    let ms = parse_duration(text).map_err(|error| match error {
-        DurationError::Invalid => DURATION_INVALID,
-        DurationError::TooLong => DURATION_TOO_LONG,
-    })?;
+    let ms = parse_duration(text)?;
     match from {
         BusinessAt::Given(from) => from.shifted(ms).map(Some).ok_or(fields::TIME_OUT_OF_RANGE),
         BusinessAt::Refused => Ok(None),
@@ -172,7 +162,7 @@ fn delay(value: &Value) -> Result<Duration, Fault> {
 }
 
 fn time_zone(value: &Value, families: &dyn FamilyLookup) -> Result<String, Fault> {
-    let name = fields::text(value)?;
-    let exists = is_zone_name(name) && families.has_zone(name);
-    exists.then(|| name.to_owned()).ok_or(TIME_ZONE_UNKNOWN)
+    fields::valid_text(value, TIME_ZONE_UNKNOWN, |name| {
+        is_zone_name(name) && families.has_zone(name)
+    })
 }

@@ -61,9 +61,7 @@ request! {
 
 /// Validates the collapse key.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
-    let id = fields::text(value)?;
-    let legal = (1..=SEND_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    legal.then(|| id.to_owned()).ok_or(SEND_ID_INVALID)
+    fields::valid_text(value, SEND_ID_INVALID, |id| fields::is_printable(id, SEND_ID_BYTES_MAX))
 }
 
 /// Checks the secrets and returns them by name. A secret that the template never prints is refused, because the
@@ -111,10 +109,10 @@ pub(super) fn check_secret(
 /// Any JSON shape is accepted, because treating all its values as secret is always safe. A flat object keeps its names;
 /// otherwise the values are numbered.
 pub(super) fn secrets_of_any_shape(secret: &Value) -> BTreeMap<String, String> {
-    let is_flat =
-        |members: &&serde_json::Map<String, Value>| members.values().all(|item| !item.is_object() && !item.is_array());
     // `values_in` lists the strings and numbers in a JSON value, and `gather` is `collect` for maps.
-    if let Some(members) = secret.as_object().filter(is_flat) {
+    if let Some(members) = secret.as_object()
+        && members.values().all(|item| !item.is_object() && !item.is_array())
+    {
         return members
             .iter()
             .filter_map(|(name, item)| Some((name.clone(), values_in(item).pop()?)))

@@ -23,12 +23,9 @@ pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Proble
     let fits = |text: &str| (1..=TAG_CHARS_MAX).contains(&text.len());
     let mut tags = BTreeMap::new();
     for (name, value) in members {
-        let checked = fields::text(value).and_then(|value| {
-            let both_fit = fits(name) && fits(value);
-            both_fit.then_some(value).ok_or(TAG_INVALID)
-        });
+        let checked = fields::valid_text(value, TAG_INVALID, |value| fits(name) && fits(value));
         if let Some(value) = problems.keep(&sent.place.field(name), checked) {
-            tags.insert(name.clone(), value.to_owned());
+            tags.insert(name.clone(), value);
         }
     }
     // Escape the tags as a trial and discard the result, so that a reserved or overlong tag fails here and not when the

@@ -74,7 +74,7 @@ impl Head {
     }
 
     /// Reads what [`Self::to_members`] wrote into this object.
-    pub(super) fn of(object: &Value) -> Self {
+    pub(super) fn from_stored(object: &Value) -> Self {
         Self {
             from: stored::read_addresses(object.get("from")).pop(),
             reply_to: stored::read_addresses(object.get("replyTo")),
@@ -97,8 +97,11 @@ impl<'a> HeadRequest<'a> {
         }
         let [from, reply_to, headers] = members;
         Head {
-            // `address` would report an absent field as an error, but the sender is optional.
-            from: from.get().and_then(|_| from.address(problems)),
+            from: if from.get().is_some() {
+                from.address(problems)
+            } else {
+                None
+            },
             reply_to: reply_to.addresses(REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
             headers: check_headers(headers, allowance, problems),
         }

@@ -9,9 +9,10 @@ const RIGHT_TO_LEFT_SCRIPTS: [&str; 7] = ["Adlm", "Arab", "Hebr", "Nkoo", "Rohg"
 
 /// Normalises a language tag; `None` if it is invalid. Any case is accepted, and underscores as in `de_AT`.
 pub fn parse(text: &str) -> Option<String> {
-    let lower = Some(text)
-        .filter(|text| text.len() <= LOCALE_BYTES_MAX)?
-        .to_ascii_lowercase();
+    if text.len() > LOCALE_BYTES_MAX {
+        return None;
+    }
+    let lower = text.to_ascii_lowercase();
     let is_letters = |part: &str| part.bytes().all(|byte| byte.is_ascii_lowercase());
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let is_subtag = |part: &str, length_min| {

@@ -53,7 +53,7 @@ impl ReadyContent {
     }
 
     /// Reads what [`Self::to_members`] wrote.
-    pub(super) fn of(object: &Value) -> Option<Self> {
+    pub(super) fn from_stored(object: &Value) -> Option<Self> {
         let [subject, html, text] = ["subject", "html", "text"].map(|name| stored::read_text(object.get(name)));
         subject.map(|subject| Self { subject, html, text })
     }

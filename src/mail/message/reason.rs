@@ -45,8 +45,8 @@ pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> S
                     .all(|part| is_enhanced_code(part) || (is_status && is_reply_code(part)) || is_safe_word(part));
             if is_safe {
                 shown.push(word);
-            // Consecutive redacted words share one placeholder.
             } else if shown.last() != Some(&HIDDEN_CODE) {
+                // Consecutive redacted words share one placeholder.
                 shown.push(HIDDEN_CODE);
             }
         }

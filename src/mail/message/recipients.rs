@@ -101,18 +101,16 @@ impl Recipients {
     pub fn select(&self, suppressed: &[usize], allowed: Option<&AllowList>) -> Option<(Self, Vec<usize>)> {
         let (mut selected, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
-        for (position, (role, address)) in self.iter().enumerate() {
-            let is_suppressed = suppressed.contains(&position);
-            let is_kept = !is_suppressed && allowed.is_none_or(|allowed| allowed.admits(&address.email));
-            left_out.extend((!is_kept).then_some(position));
-            // Use the recipient, or else the redirect address. A suppressed recipient is dropped without a replacement.
-            let Some(address) = (if is_kept {
-                Some(address)
-            } else {
-                redirect_to.filter(|_| !is_suppressed)
-            }) else {
+        for (position, (role, mut address)) in self.iter().enumerate() {
+            if suppressed.contains(&position) {
+                left_out.push(position);
                 continue;
-            };
+            }
+            if allowed.is_some_and(|allowed| !allowed.admits(&address.email)) {
+                left_out.push(position);
+                let Some(replacement) = redirect_to else { continue };
+                address = replacement;
+            }
             let is_same = |other: &Address| other.email.eq_ignore_ascii_case(&address.email);
             // The redirect address is added only once.
             if !(redirect_to.is_some_and(is_same) && selected.iter().any(|(_, other)| is_same(other))) {

@@ -18,14 +18,20 @@ const RESERVED_BYTES: usize = 48;
 ///
 /// To keep `bcc` private, it is listed only if the redirect address is the sole recipient in `sent_to`.
 pub fn headers(original: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
-    let header = |(role, name): (Role, &str)| {
-        let all = original.iter().enumerate();
-        let listed = all.filter(|(position, (listed, _))| *listed == role && replaced.contains(position));
-        let emails: Vec<&str> = listed.map(|(_, (_, address))| address.email.as_str()).collect();
-        let is_shown = !emails.is_empty() && (role != Role::Bcc || !sent_to.are_several());
-        is_shown.then(|| (name.to_owned(), line(&emails)))
-    };
-    HEADERS.into_iter().filter_map(header).collect()
+    let mut headers = Vec::new();
+    for (role, name) in HEADERS {
+        let mut emails = Vec::new();
+        for (position, (recipient_role, address)) in original.iter().enumerate() {
+            if recipient_role == role && replaced.contains(&position) {
+                emails.push(address.email.as_str());
+            }
+        }
+        let is_private = role == Role::Bcc && sent_to.are_several();
+        if !emails.is_empty() && !is_private {
+            headers.push((name.to_owned(), line(&emails)));
+        }
+    }
+    headers
 }
 
 /// Joins as many addresses as fit on one header line, and counts the rest.

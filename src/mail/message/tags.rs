@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::mail::id::is_id_character;
 use crate::mail::sorting::StableSort;
 
 /// Longest tag name or value, in characters (Resend's limit).
@@ -20,9 +21,6 @@ pub const ENVIRONMENT_TAG: &str = "sealpost_env";
 pub const OUTBOX_ID_TAG: &str = "sealpost_id";
 /// Most tags that a caller may bring: the two above are always there.
 pub const USER_TAGS_MAX: usize = TAGS_MAX - 2;
-
-/// The prefix of an escaped byte.
-const ESCAPE: &str = "--";
 
 /// Why tags were refused. The text is a stable code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -83,9 +81,8 @@ pub fn clean(text: &str) -> Result<String, TagError> {
         if plain {
             cleaned.push(char::from(byte));
         } else {
-            cleaned.push_str(ESCAPE);
-            cleaned.extend(hex_digit(byte >> 4));
-            cleaned.extend(hex_digit(byte & 15));
+            cleaned.push_str("--");
+            cleaned.push_str(&hex::encode([byte]));
         }
     }
     if cleaned.len() > TAG_CHARS_MAX {
@@ -100,9 +97,7 @@ pub fn restore(cleaned: &str) -> Option<String> {
     let mut rest = cleaned.bytes().peekable();
     while let Some(byte) = rest.next() {
         if byte == b'-' && rest.next_if_eq(&b'-').is_some() {
-            let high = char::from(rest.next()?).to_digit(16)?;
-            let low = char::from(rest.next()?).to_digit(16)?;
-            bytes.push(u8::try_from(high * 16 + low).ok()?);
+            bytes.extend(hex::decode([rest.next()?, rest.next()?]).ok()?);
         } else {
             bytes.push(byte);
         }
@@ -115,8 +110,7 @@ pub fn restore(cleaned: &str) -> Option<String> {
 /// Checks and cleans a caller's tags, ordered by cleaned name.
 pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, TagError> {
     let clean = |text: &str| {
-        let is_legal =
-            (1..=TAG_CHARS_MAX).contains(&text.len()) && text.bytes().all(|byte| is_word(byte) || byte == b'-');
+        let is_legal = (1..=TAG_CHARS_MAX).contains(&text.len()) && text.chars().all(is_id_character);
         if spelling == Spelling::Plain && is_legal {
             Ok(text.to_owned())
         } else {
@@ -171,10 +165,6 @@ pub fn assemble(
 /// A byte that is never escaped.
 fn is_word(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_'
-}
-
-fn hex_digit(nibble: u8) -> Option<char> {
-    char::from_digit(u32::from(nibble), 16)
 }
 
 #[cfg(test)]

@@ -109,7 +109,7 @@ pub fn ids_in(query: &str) -> Vec<String> {
 pub fn recipient_in(query: &str) -> Option<Address> {
     // The parser would take a closing quotation mark for a letter of an international domain.
     let ends_plainly = query.trim_end_matches('>').ends_with(char::is_alphanumeric);
-    if let Some(address) = address::parse(query).ok().filter(|_| ends_plainly) {
+    if ends_plainly && let Ok(address) = address::parse(query) {
         return Some(address);
     }
     let (addresses, others): (Vec<_>, Vec<_>) = query_words(query).into_iter().partition(|piece| piece.contains('@'));
@@ -119,9 +119,11 @@ pub fn recipient_in(query: &str) -> Option<Address> {
         .iter()
         .any(|opening| visible_text(query).contains(&format!("{opening}{first}")));
     let is_only_address = addresses.iter().all(|other| other.eq_ignore_ascii_case(first));
-    address::parse(first)
-        .ok()
-        .filter(|_| is_only_address && (is_bracketed || others.is_empty()))
+    if is_only_address && (is_bracketed || others.is_empty()) {
+        address::parse(first).ok()
+    } else {
+        None
+    }
 }
 
 /// The words that a mail's search text must all contain, each in one of its two spellings.

@@ -14,22 +14,23 @@ pub fn doubled(base: Duration, doublings: u32, cap: Duration) -> Duration {
     base.saturating_mul(2_u32.saturating_pow(doublings)).min(cap)
 }
 
-/// Returns the wait after `tries` failures. It starts at `base`, and doubles up to [`BACKOFF_CAP`].
+/// Returns the wait after so many failed attempts. It starts at `base`, and doubles up to [`BACKOFF_CAP`].
 ///
 /// The result is a random 50 to 100% of that, so that mails that failed together are not retried together.
 ///
 /// `random` is any number; only its distribution matters.
-pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
-    let doublings = tries.saturating_sub(1).min(DOUBLINGS_MAX);
+pub fn backoff(base: Duration, attempts: u32, random: u64) -> Duration {
+    let doublings = attempts.saturating_sub(1).min(DOUBLINGS_MAX);
     let full = doubled(base, doublings, BACKOFF_CAP);
-    let half_ms = (full.as_millis() / 2).saturating_as::<u64>();
-    Duration::from_millis(half_ms.saturating_add(random.checked_rem(half_ms.saturating_add(1)).unwrap_or(0)))
+    let half = Duration::from_millis((full.as_millis() / 2).saturating_as());
+    spread(half, half, random)
 }
 
-/// Adds up to `base` of jitter to a wait that the provider requested, so that the mails are not all retried at once.
-pub fn spread(requested_wait: Duration, base: Duration, random: u64) -> Duration {
+/// Adds up to `base` of jitter to a wait, such as one that the provider requested, so that the mails are not all
+/// retried at once.
+pub fn spread(wait: Duration, base: Duration, random: u64) -> Duration {
     let base_ms = base.as_millis().saturating_as::<u64>();
-    requested_wait.saturating_add(Duration::from_millis(
+    wait.saturating_add(Duration::from_millis(
         random.checked_rem(base_ms.saturating_add(1)).unwrap_or(0),
     ))
 }
@@ -41,7 +42,7 @@ mod tests {
     #[test]
     fn the_wait_doubles_up_to_the_cap_and_jitter_removes_at_most_half() {
         let base = Duration::from_secs(10);
-        for (tries, full) in [
+        for (attempts, full) in [
             (0, 10),
             (1, 10),
             (2, 20),
@@ -50,10 +51,10 @@ mod tests {
             (10, 3_600),
             (u32::MAX, 3_600),
         ] {
-            assert_eq!(backoff(base, tries, 0), Duration::from_secs(full) / 2, "{tries}");
+            assert_eq!(backoff(base, attempts, 0), Duration::from_secs(full) / 2, "{attempts}");
             // The jitter is largest when `random` equals half of the full wait in ms.
-            let most = backoff(base, tries, full * 500);
-            assert_eq!(most, Duration::from_secs(full), "{tries}");
+            let most = backoff(base, attempts, full * 500);
+            assert_eq!(most, Duration::from_secs(full), "{attempts}");
         }
     }
 

@@ -2,8 +2,7 @@
 //!
 //! Sealpost needs nothing else from a date library, so it includes none. The tests compare the results with `jiff`.
 
-use crate::mail::time::DAY_MS;
-use core::fmt;
+use super::DAY_MS;
 
 /// The number of days in 400 years, after which the calendar repeats.
 const CYCLE_DAYS: i64 = 146_097;
@@ -12,60 +11,29 @@ const EPOCH_DAYS: i64 = 719_468;
 /// The maximum number of digits in a fraction of a second: nanosecond precision.
 const FRACTION_DIGITS_MAX: usize = 9;
 
-/// A date and a time of day.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::mail) struct Moment {
-    year: i64,
-    month: i64,
-    day: i64,
-    /// Milliseconds since midnight.
-    of_day_ms: i64,
+/// Parses `0000-00-00T00:00:00`, with or without a fraction, to Unix milliseconds; `None` if no such date or time
+/// exists. Digits below a millisecond are cut off, and a leap second counts as the second before it. The caller has
+/// checked the separators.
+pub(super) fn parse(text: &str) -> Option<i64> {
+    let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
+    let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
+    let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
+    let days = days_since_epoch(year, month, day);
+    // A date that does not exist comes back from its day number as another date.
+    if date(days) != (year, month, day) || hour > 23 || minute > 59 || second > 60 {
+        return None;
+    }
+    let seconds = (hour * 60 + minute) * 60 + second.min(59);
+    Some(days * DAY_MS + seconds * 1000 + fraction_ms(text.get(20..).unwrap_or_default())?)
 }
 
-impl Moment {
-    /// Splits Unix milliseconds into date and time of day.
-    pub(in crate::mail) const fn of(unix_ms: i64) -> Self {
-        let (year, month, day) = date(unix_ms.div_euclid(DAY_MS));
-        Self {
-            year,
-            month,
-            day,
-            of_day_ms: unix_ms.rem_euclid(DAY_MS),
-        }
-    }
-
-    /// Parses `0000-00-00T00:00:00`, with or without a fraction, to Unix milliseconds; `None` if no such date or time
-    /// exists. Digits below a millisecond are cut off, and a leap second counts as the second before it. The caller has
-    /// checked the separators.
-    pub(in crate::mail) fn unix_ms(text: &str) -> Option<i64> {
-        let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
-        let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
-        let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
-        let days = days_since_epoch(year, month, day);
-        // A date that does not exist comes back from its day number as another date.
-        if date(days) != (year, month, day) || hour > 23 || minute > 59 || second > 60 {
-            return None;
-        }
-        let seconds = (hour * 60 + minute) * 60 + second.min(59);
-        Some(days * DAY_MS + seconds * 1000 + fraction_ms(text.get(20..).unwrap_or_default())?)
-    }
-}
-
-impl fmt::Display for Moment {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            year,
-            month,
-            day,
-            of_day_ms,
-        } = self;
-        let (seconds, ms) = (of_day_ms / 1000, of_day_ms % 1000);
-        let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
-        write!(
-            out,
-            "{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{ms:03}Z"
-        )
-    }
+/// Formats Unix milliseconds as `0000-00-00T00:00:00.000Z`.
+pub(super) fn format(unix_ms: i64) -> String {
+    let (year, month, day) = date(unix_ms.div_euclid(DAY_MS));
+    let since_midnight = unix_ms.rem_euclid(DAY_MS);
+    let (seconds, ms) = (since_midnight / 1000, since_midnight % 1000);
+    let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
+    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{ms:03}Z")
 }
 
 /// The digits after the point, in milliseconds; `None` where they are too many.
@@ -145,7 +113,7 @@ mod tests {
             "2026-01-01T00:00:61",
             "2026-01-01T00:00:00.0123456789",
         ] {
-            assert_eq!(Moment::unix_ms(text), None, "{text}");
+            assert_eq!(parse(text), None, "{text}");
         }
     }
 
@@ -153,9 +121,9 @@ mod tests {
         #[test]
         fn a_moment_is_written_as_the_library_writes_it(unix_ms in -62_167_219_200_000i64..=253_402_207_200_999) {
             let expected = jiff::Timestamp::from_millisecond(unix_ms).unwrap();
-            let text = Moment::of(unix_ms).to_string();
+            let text = format(unix_ms);
             prop_assert_eq!(&text, &format!("{expected:.3}"));
-            prop_assert_eq!(Moment::unix_ms(text.trim_end_matches('Z')), Some(unix_ms));
+            prop_assert_eq!(parse(text.trim_end_matches('Z')), Some(unix_ms));
         }
 
         #[test]
@@ -166,7 +134,7 @@ mod tests {
             let expected = expected.map(|at| at.as_nanosecond().div_euclid(1_000_000));
             // The library's own last day ends before the calendar's.
             prop_assume!(!text.starts_with("9999-12-3"));
-            prop_assert_eq!(Moment::unix_ms(&text).map(i128::from), expected);
+            prop_assert_eq!(parse(&text).map(i128::from), expected);
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Parses signed ISO 8601 durations of days, hours, minutes and seconds. Apps use them to schedule a mail relative to
 //! an event: `-PT72H` is three days before the event's time, the request's `businessAt`.
 
-use crate::mail::time::DAY_MS;
+use super::{DAY_MS, HOUR_MS, MINUTE_MS};
+use crate::mail::codes::FieldCode;
+use crate::mail::problem::Fault;
 
 /// The longest duration, in days: about ten years.
 pub const DURATION_DAYS_MAX: i64 = 3_660;
@@ -9,16 +11,11 @@ pub const DURATION_DAYS_MAX: i64 = 3_660;
 /// The maximum number of digits in one number. Ten years in seconds have nine.
 const DIGITS_MAX: usize = 9;
 
-/// Why a duration was refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum DurationError {
-    /// Not a duration, or one with parts whose length depends on the calendar.
-    #[error("duration_invalid")]
-    Invalid,
-    /// Longer than [`DURATION_DAYS_MAX`].
-    #[error("duration_too_long")]
-    TooLong,
-}
+const DURATION_INVALID: Fault = Fault::new(
+    FieldCode::DurationInvalid,
+    "Send an ISO 8601 duration of days, hours, minutes and seconds, such as -PT72H or P1DT12H.",
+);
+const DURATION_TOO_LONG: Fault = Fault::new(FieldCode::DurationTooLong, "Send a duration of at most 3660 days.");
 
 /// Whether a text begins like a duration rather than a time.
 pub fn looks_like_duration(text: &str) -> bool {
@@ -27,51 +24,47 @@ pub fn looks_like_duration(text: &str) -> bool {
 
 /// Parses a duration such as `-PT72H` or `P1DT12H` into milliseconds. The parts are optional whole numbers in a fixed
 /// order: days, a `T`, hours, minutes, seconds.
-pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
+pub fn parse_duration(text: &str) -> Result<i64, Fault> {
     let (sign, rest) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
         None => (1, text.strip_prefix('+').unwrap_or(text)),
     };
-    let rest = rest.strip_prefix('P').ok_or(DurationError::Invalid)?;
+    let rest = rest.strip_prefix('P').ok_or(DURATION_INVALID)?;
     let (date, time) = match rest.split_once('T') {
         Some((date, time)) if !time.is_empty() => (date, time),
-        Some(_) => return Err(DurationError::Invalid),
-        None => (rest, ""),
+        None if !rest.is_empty() => (rest, ""),
+        _ => return Err(DURATION_INVALID),
     };
     let days = sum_units(date, &[('D', DAY_MS)])?;
-    let of_day = sum_units(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)])?;
-    if date.is_empty() && time.is_empty() {
-        return Err(DurationError::Invalid);
-    }
+    let of_day = sum_units(time, &[('H', HOUR_MS), ('M', MINUTE_MS), ('S', 1_000)])?;
     let ms = days.saturating_add(of_day);
     if ms > DURATION_DAYS_MAX.saturating_mul(DAY_MS) {
-        return Err(DurationError::TooLong);
+        return Err(DURATION_TOO_LONG);
     }
     Ok(sign * ms)
 }
 
 /// Sums a text such as `2H3M` in ms. `units` has each unit's letter and length in ms, in the required order.
-fn sum_units(text: &str, units: &[(char, i64)]) -> Result<i64, DurationError> {
-    let mut rest = text;
+fn sum_units(mut rest: &str, units: &[(char, i64)]) -> Result<i64, Fault> {
     let mut sum = 0i64;
     for (unit, ms) in units {
         let Some((number, after)) = rest.split_once(*unit) else {
             continue;
         };
         if number.is_empty() || !number.bytes().all(|byte| byte.is_ascii_digit()) {
-            return Err(DurationError::Invalid);
+            return Err(DURATION_INVALID);
         }
         if number.len() > DIGITS_MAX {
-            return Err(DurationError::TooLong);
+            return Err(DURATION_TOO_LONG);
         }
-        let number: i64 = number.parse().map_err(|_| DurationError::Invalid)?;
+        let number: i64 = number.parse().map_err(|_| DURATION_INVALID)?;
         sum = sum.saturating_add(number.saturating_mul(*ms));
         rest = after;
     }
     if rest.is_empty() {
         Ok(sum)
     } else {
-        Err(DurationError::Invalid)
+        Err(DURATION_INVALID)
     }
 }
 
@@ -126,10 +119,10 @@ mod tests {
             "PT\u{661}H",
             "P1D2D",
         ] {
-            assert_eq!(parse_duration(text), Err(DurationError::Invalid), "{text:?}");
+            assert_eq!(parse_duration(text), Err(DURATION_INVALID), "{text:?}");
         }
         for text in ["P3661D", "-PT87841H", "PT9999999999S", "P99999999999999999999D"] {
-            assert_eq!(parse_duration(text), Err(DurationError::TooLong), "{text}");
+            assert_eq!(parse_duration(text), Err(DURATION_TOO_LONG), "{text}");
         }
         assert!(!looks_like_duration("2026-01-31T09:00:00Z"));
     }

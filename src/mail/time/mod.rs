@@ -1,18 +1,21 @@
 //! The timestamp type `Millis`, with RFC 3339 parsing and formatting. The submodules hold the other rules about time.
 
 pub mod backoff;
-pub(in crate::mail) mod calendar;
+mod calendar;
 pub mod duration;
 pub mod quiet;
 pub mod rate_limit;
 pub mod window;
+
 use core::fmt;
 use core::time::Duration;
 
 use az::SaturatingAs;
 
-use crate::mail::time::calendar::Moment;
-
+/// One minute in milliseconds.
+const MINUTE_MS: i64 = 60_000;
+/// One hour in milliseconds.
+pub(super) const HOUR_MS: i64 = 3_600_000;
 /// One day in milliseconds, without leap seconds or a change of the clock.
 pub const DAY_MS: i64 = 86_400_000;
 
@@ -73,36 +76,21 @@ impl Millis {
     /// [`TimeError`] names what is wrong; a time without an offset is refused, never guessed.
     pub fn parse_rfc3339(text: &str) -> Result<Self, TimeError> {
         let (local, offset) = split_offset(text).ok_or(TimeError::Invalid)?;
-        let local_ms = Moment::unix_ms(local).ok_or(TimeError::Invalid)?;
-        match offset {
-            Offset::Missing => Err(TimeError::WithoutOffset),
-            Offset::Malformed => Err(TimeError::Invalid),
-            Offset::Valid { minutes } => match local_ms.saturating_sub(minutes.saturating_mul(MINUTE_MS)) {
-                at @ 0..=LAST_MS => Ok(Self(at)),
-                _ => Err(TimeError::OutOfRange),
-            },
+        let local_ms = calendar::parse(local).ok_or(TimeError::Invalid)?;
+        if offset.is_empty() {
+            return Err(TimeError::WithoutOffset);
         }
+        let offset_ms = parse_offset(offset).ok_or(TimeError::Invalid)?;
+        Self(local_ms).shifted(-offset_ms).ok_or(TimeError::OutOfRange)
     }
 }
 
 /// Returns the UTC offset of an RFC 3339 time in ms; `None` if it has none.
 pub fn written_offset_ms(text: &str) -> Option<i64> {
-    match split_offset(text)?.1 {
-        Offset::Valid { minutes } => Some(minutes.saturating_mul(MINUTE_MS)),
-        Offset::Missing | Offset::Malformed => None,
-    }
+    let (_, offset) = split_offset(text)?;
+    parse_offset(offset)
 }
 
-/// The UTC offset at the end of a time: absent, malformed or valid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Offset {
-    Missing,
-    Malformed,
-    Valid { minutes: i64 },
-}
-
-/// Milliseconds of a minute.
-const MINUTE_MS: i64 = 60_000;
 /// The last instant whose year has four digits under every UTC offset below 26 hours (Unix ms).
 const LAST_MS: i64 = 253_402_207_200_999;
 /// The first instant with a year that is not negative (Unix ms).
@@ -112,58 +100,43 @@ const FIRST_MS: i64 = -62_167_219_200_000;
 const LOCAL_SHAPE: &[u8] = b"0000-00-00T00:00:00";
 
 /// Splits a time into its local date and time, fraction included, and its offset; `None` if it has another shape.
-fn split_offset(text: &str) -> Option<(&str, Offset)> {
+fn split_offset(text: &str) -> Option<(&str, &str)> {
     let fits = |(byte, shape): (u8, &u8)| match shape {
         b'0' => byte.is_ascii_digit(),
         b'T' => matches!(byte, b'T' | b't' | b' '),
         _ => byte == *shape,
     };
-    let whole = text.get(..LOCAL_SHAPE.len())?;
-    if !whole.bytes().zip(LOCAL_SHAPE).all(fits) {
+    let (up_to_seconds, mut rest) = text.split_at_checked(LOCAL_SHAPE.len())?;
+    if !up_to_seconds.bytes().zip(LOCAL_SHAPE).all(fits) {
         return None;
     }
-    let rest = text.strip_prefix(whole)?;
-    let rest = match rest.strip_prefix('.') {
-        Some(fraction) => {
-            let after = fraction.trim_start_matches(|digit: char| digit.is_ascii_digit());
-            // A decimal point needs at least one digit.
-            if after.len() == fraction.len() {
-                return None;
-            }
-            after
+    if let Some(fraction) = rest.strip_prefix('.') {
+        rest = fraction.trim_start_matches(|digit: char| digit.is_ascii_digit());
+        // A decimal point needs at least one digit.
+        if rest == fraction {
+            return None;
         }
-        None => rest,
-    };
-    let local = text.strip_suffix(rest)?;
-    Some((local, offset_of(rest)))
+    }
+    Some((text.strip_suffix(rest)?, rest.trim_start_matches(' ')))
 }
 
-/// Parses a UTC offset of at most 23:59 (RFC 3339, section 5.6). The colon and the minutes are optional, because
-/// databases omit them.
-fn offset_of(text: &str) -> Offset {
-    let (sign, hours, minutes) = match text.trim_start_matches(' ').as_bytes() {
-        [] => return Offset::Missing,
-        [b'Z' | b'z'] => return Offset::Valid { minutes: 0 },
-        [sign, tens, ones] => (sign, [tens, ones], [&b'0', &b'0']),
-        [sign, tens, ones, b':', minute_tens, minute_ones] | [sign, tens, ones, minute_tens, minute_ones] => {
-            (sign, [tens, ones], [minute_tens, minute_ones])
-        }
-        _ => return Offset::Malformed,
+/// Parses a UTC offset of at most 23:59 (RFC 3339, section 5.6) into ms. The colon and the minutes are optional,
+/// because databases omit them.
+fn parse_offset(text: &str) -> Option<i64> {
+    let (sign, digits) = match text.as_bytes() {
+        [b'Z' | b'z'] => return Some(0),
+        [b'+', digits @ ..] => (1, digits),
+        [b'-', digits @ ..] => (-1, digits),
+        _ => return None,
     };
-    let number = |[tens, ones]: [&u8; 2]| match (tens, ones) {
-        // The low four bits of an ASCII digit are its value.
-        (b'0'..=b'9', b'0'..=b'9') => Some(10 * i64::from(tens & 0xf) + i64::from(ones & 0xf)),
-        _ => None,
+    let digit = |byte: u8| char::from(byte).to_digit(10).map(i64::from);
+    let number = |tens, ones| Some(10 * digit(tens)? + digit(ones)?);
+    let (hours, minutes) = match *digits {
+        [h1, h2] => (number(h1, h2)?, 0),
+        [h1, h2, b':', m1, m2] | [h1, h2, m1, m2] => (number(h1, h2)?, number(m1, m2)?),
+        _ => return None,
     };
-    match (sign, number(hours), number(minutes)) {
-        (b'+', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Valid {
-            minutes: hours * 60 + minutes,
-        },
-        (b'-', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Valid {
-            minutes: -(hours * 60 + minutes),
-        },
-        _ => Offset::Malformed,
-    }
+    (hours < 24 && minutes < 60).then_some(sign * (hours * HOUR_MS + minutes * MINUTE_MS))
 }
 
 /// A duration in whole milliseconds, capped instead of wrapped.
@@ -175,7 +148,7 @@ impl fmt::Display for Millis {
     /// Formats as RFC 3339 in UTC with milliseconds, the format of all JSON responses.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            FIRST_MS..=LAST_MS => Moment::of(self.0).fmt(out),
+            FIRST_MS..=LAST_MS => out.write_str(&calendar::format(self.0)),
             _ => write!(out, "{}ms", self.0),
         }
     }

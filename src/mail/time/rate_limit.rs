@@ -77,12 +77,11 @@ impl Buckets {
                     *free = at.saturating_add(*ms);
                 }
             }
-            let is_last = calls_by_cost.get_mut(cost).is_none_or(|waiting| {
+            if let Some(waiting) = calls_by_cost.get_mut(cost) {
                 waiting.pop_front();
-                waiting.is_empty()
-            });
-            if is_last {
-                calls_by_cost.remove(cost);
+                if waiting.is_empty() {
+                    calls_by_cost.remove(cost);
+                }
             }
         }
     }

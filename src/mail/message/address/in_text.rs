@@ -11,38 +11,11 @@ impl Address {
     /// longer address does not count: `ann@` is not found in `joann@` or `o'ann@`, nor with a longer domain.
     pub fn is_in(&self, text: &str) -> bool {
         let text = half_width(&unescaped(text));
-        // Combining marks, letters of other scripts and joiners count too, since they may extend the text into somebody
-        // else's address.
-        let is_letter = |character: char| {
-            character.is_alphanumeric() || matches!(character, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}')
-        };
-        let is_local = |character: char| is_letter(character) || LOCAL_MARKS.contains(character);
-        let is_domain = |character: char| is_letter(character) || matches!(character, '.' | '-' | '_');
         let (wanted_local, _) = self.email.split_once('@').unwrap_or_default();
-        // Around each `@`, take the longest text that could be an address, and compare it with this one.
-        text.match_indices('@').any(|(at, _)| {
-            let (before, after) = (text.get(..at), text.get(at.saturating_add(1)..));
-            let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
-            let local = before
-                .rsplit(|character| !is_local(character))
-                .next()
-                .unwrap_or_default();
-            let domain = after
-                .split(|character| !is_domain(character))
-                .next()
-                .unwrap_or_default();
-            let (before, after) = (before.strip_suffix(local), after.strip_prefix(domain));
-            // With a second `@` attached, as in `jo@ann@example.org`, it is not this address.
-            if before.is_some_and(|rest| rest.ends_with('@')) || after.is_some_and(|rest| rest.starts_with('@')) {
-                return false;
-            }
-            // A leading apostrophe is part of the address, unless a second one follows it, as in `'ann@example.org'`.
-            let is_quoted = after.is_some_and(|rest| rest.starts_with('\''));
-            let local = local.strip_prefix('\'').filter(|_| is_quoted).unwrap_or(local);
-            // A trailing dot ends the sentence, and is not part of the domain.
-            let email = || check_email(&format!("{local}@{}", domain.trim_end_matches('.')));
+        let mut candidates = text.match_indices('@').filter_map(|(at, _)| address_around(&text, at));
+        candidates.any(|(local, domain)| {
             local.eq_ignore_ascii_case(wanted_local)
-                && email().is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
+                && check_email(&format!("{local}@{domain}")).is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
         })
     }
 
@@ -61,6 +34,31 @@ impl Address {
     }
 }
 
+/// Returns the local part and the domain of the longest possible address whose `@` is at the offset `at`.
+fn address_around(text: &str, at: usize) -> Option<(&str, &str)> {
+    let (left, right) = (text.get(..at)?, text.get(at + 1..)?);
+    let before = left.trim_end_matches(|character| is_letter(character) || LOCAL_MARKS.contains(character));
+    let after = right.trim_start_matches(|character| is_letter(character) || ".-_".contains(character));
+    // With a second `@` attached, as in `jo@ann@example.org`, it is no address.
+    if before.ends_with('@') || after.starts_with('@') {
+        return None;
+    }
+    let mut local = left.get(before.len()..)?;
+    let domain = right.get(..right.len() - after.len())?;
+    // A leading apostrophe is part of the address, unless a second one follows it, as in `'ann@example.org'`.
+    if after.starts_with('\'') {
+        local = local.strip_prefix('\'').unwrap_or(local);
+    }
+    // A trailing dot ends the sentence, and is not part of the domain.
+    Some((local, domain.trim_end_matches('.')))
+}
+
+/// Combining marks, letters of other scripts and joiners count too, since they may extend the text into somebody else's
+/// address.
+fn is_letter(character: char) -> bool {
+    character.is_alphanumeric() || matches!(character, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}')
+}
+
 /// Decodes JSON escapes anywhere in the text, including doubly escaped ones. Surrogates and escapes such as `\n` become
 /// spaces.
 fn unescaped(text: &str) -> String {
@@ -68,17 +66,17 @@ fn unescaped(text: &str) -> String {
     let mut plain = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
         // Each piece followed a backslash, so it may begin with `u` and four hex digits.
-        let unit = piece.strip_prefix('u').and_then(|rest| rest.split_at_checked(4));
-        let unit = unit.and_then(|(digits, rest)| Some((u32::from_str_radix(digits, 16).ok()?, rest)));
-        let (first, rest) = match unit {
-            Some((unit, rest)) => (Some(char::from_u32(unit).unwrap_or(' ')), rest),
-            None => match piece.strip_prefix(['b', 'f', 'n', 'r', 't']) {
-                Some(rest) => (Some(' '), rest),
-                None => (None, piece),
-            },
-        };
-        plain.extend(first);
-        plain.push_str(rest);
+        if let Some((digits, rest)) = piece.strip_prefix('u').and_then(|rest| rest.split_at_checked(4))
+            && let Ok(unit) = u32::from_str_radix(digits, 16)
+        {
+            plain.push(char::from_u32(unit).unwrap_or(' '));
+            plain.push_str(rest);
+        } else if let Some(rest) = piece.strip_prefix(['b', 'f', 'n', 'r', 't']) {
+            plain.push(' ');
+            plain.push_str(rest);
+        } else {
+            plain.push_str(piece);
+        }
     }
     plain
 }

@@ -54,12 +54,16 @@ impl Address {
         let Some((local, domain)) = address.rsplit_once('@') else {
             return address;
         };
-        match local.split('+').next().map(|owner| owner.replace('.', "")) {
-            // Both domains are Gmail.
-            Some(owner) if !owner.is_empty() && domain == "googlemail.com" => format!("{owner}@gmail.com"),
-            Some(owner) if !owner.is_empty() => format!("{owner}@{domain}"),
-            _ => address,
+        let owner = local.split('+').next().unwrap_or_default().replace('.', "");
+        if owner.is_empty() {
+            return address;
         }
+        let domain = if domain == "googlemail.com" {
+            "gmail.com"
+        } else {
+            domain
+        };
+        format!("{owner}@{domain}")
     }
 
     /// Formats the mailbox for a header (RFC 5322, section 3.4). The name is always quoted, so that exactly one mailbox
@@ -68,18 +72,8 @@ impl Address {
         let Some(name) = &self.name else {
             return self.email.clone();
         };
-        let mut quoted = String::with_capacity(name.len().saturating_add(self.email.len()).saturating_add(8));
-        quoted.push('"');
-        for character in name.chars() {
-            if matches!(character, '"' | '\\') {
-                quoted.push('\\');
-            }
-            quoted.push(character);
-        }
-        quoted.push_str("\" <");
-        quoted.push_str(&self.email);
-        quoted.push('>');
-        quoted
+        let escaped = name.replace('\\', r"\\").replace('"', r#"\""#);
+        format!("\"{escaped}\" <{}>", self.email)
     }
 }
 

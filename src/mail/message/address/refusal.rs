@@ -50,67 +50,66 @@ pub enum AddressError {
 impl AddressError {
     /// Returns the error code and the advice for the response.
     pub(crate) const fn fault(self) -> Fault {
-        match self {
-            Self::Empty => Fault::new(FieldCode::AddressEmpty, "Send an address."),
-            Self::ControlCharacter => Fault::new(
+        let (code, advice) = match self {
+            Self::Empty => (FieldCode::AddressEmpty, "Send an address."),
+            Self::ControlCharacter => (
                 FieldCode::AddressControlCharacter,
                 "Remove line breaks and control characters.",
             ),
-            Self::InvisibleCharacter => {
-                Fault::new(FieldCode::AddressInvisibleCharacter, "Remove invisible characters.")
-            }
-            Self::Several => Fault::new(
+            Self::InvisibleCharacter => (FieldCode::AddressInvisibleCharacter, "Remove invisible characters."),
+            Self::Several => (
                 FieldCode::AddressSeveral,
                 "Send one address; make one intent for each recipient.",
             ),
-            Self::Space => Fault::new(FieldCode::AddressSpace, "Remove the space inside the address."),
-            Self::AtMissing => Fault::new(FieldCode::AddressAtMissing, "Send an address with an @."),
-            Self::AtRepeated => Fault::new(FieldCode::AddressAtRepeated, "Send an address with one @."),
-            Self::LocalQuoted => Fault::new(
+            Self::Space => (FieldCode::AddressSpace, "Remove the space inside the address."),
+            Self::AtMissing => (FieldCode::AddressAtMissing, "Send an address with an @."),
+            Self::AtRepeated => (FieldCode::AddressAtRepeated, "Send an address with one @."),
+            Self::LocalQuoted => (
                 FieldCode::AddressLocalQuoted,
                 "Send an address whose part before the @ has no quotes.",
             ),
-            Self::LocalEmpty => Fault::new(
+            Self::LocalEmpty => (
                 FieldCode::AddressLocalEmpty,
                 "Send an address with a part before the @.",
             ),
-            Self::LocalDots => Fault::new(
+            Self::LocalDots => (
                 FieldCode::AddressLocalDots,
                 "Send an address without a dot at either end of the part before the @ and without two in a row.",
             ),
-            Self::LocalNotAscii => Fault::new(
+            Self::LocalNotAscii => (
                 FieldCode::AddressLocalNotAscii,
                 "Send an address with ASCII characters before the @; the provider takes no others.",
             ),
-            Self::LocalCharacter => Fault::new(
+            Self::LocalCharacter => (
                 FieldCode::AddressLocalCharacter,
                 "Remove the invalid character before the @.",
             ),
-            Self::LocalTooLong => Fault::new(
+            Self::LocalTooLong => (
                 FieldCode::AddressLocalTooLong,
                 "Send an address with at most 64 bytes before the @.",
             ),
-            Self::DomainWithoutDot => Fault::new(
+            Self::DomainWithoutDot => (
                 FieldCode::AddressDomainWithoutDot,
                 "Send an address with a full domain.",
             ),
-            Self::DomainInvalid => Fault::new(
+            Self::DomainInvalid => (
                 FieldCode::AddressDomainInvalid,
                 "Send an address with a valid domain name.",
             ),
-            Self::TooLong => Fault::new(FieldCode::AddressTooLong, "Send an address of at most 254 bytes."),
-            Self::NameTooLong => Fault::new(
+            Self::TooLong => (FieldCode::AddressTooLong, "Send an address of at most 254 bytes."),
+            Self::NameTooLong => (
                 FieldCode::AddressNameTooLong,
                 "Send a name of at most 256 characters, or 160 where each takes three bytes.",
             ),
-            Self::NameNeedsQuotes => Fault::new(
+            Self::NameNeedsQuotes => (
                 FieldCode::AddressNameNeedsQuotes,
                 "Put the name in double quotes, or send an object with email and name.",
             ),
-            Self::Malformed => Fault::new(
+            Self::Malformed => (
                 FieldCode::AddressMalformed,
                 "Send an address, a name with the address in angle brackets, or an object with email and name.",
             ),
-        }
+        };
+        Fault::new(code, advice)
     }
 }

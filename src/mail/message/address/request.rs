@@ -71,7 +71,8 @@ impl Member<'_> {
                 let entries = self.entries(count_max, too_many, problems);
                 entries.filter_map(|entry| entry.address(problems)).collect()
             }
-            single_value => Vec::from_iter(single_value.and_then(|_| self.address(problems))),
+            Some(_) => Vec::from_iter(self.address(problems)),
+            None => Vec::new(),
         }
     }
 }

@@ -98,7 +98,10 @@ impl Base64Decoder {
                 .decode(self.pending.drain(..decodable_length).as_slice())
                 .ok()?;
             // A shorter result means that there was padding before the end.
-            (decoded.len() == decodable_length / 4 * 3).then(|| bytes.push(&decoded))?;
+            if decoded.len() != decodable_length / 4 * 3 {
+                return None;
+            }
+            bytes.push(&decoded);
         }
         Some(())
     }
@@ -129,13 +132,14 @@ const WORD_BYTES_MAX: usize = 12;
 pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
     let data_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
+    let may_be_literal = is_text_file && data_url.is_none();
     let text = data_url.map_or(text.as_str(), |(_, digits)| digits).trim();
     let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"+/-_=".contains(&byte);
     let mut lines = text.lines();
     let is_last_base64 = lines.next_back().is_some_and(|last| last.bytes().all(is_digit));
     // Unless it looks like base64, where all lines but the last are long, it can only be a text file's literal content.
     if !is_last_base64 || !lines.all(|line| line.len() >= LINE_DIGITS_MIN && line.bytes().all(is_digit)) {
-        return (is_text_file && data_url.is_none()).then(|| bytes.clone());
+        return may_be_literal.then(|| bytes.clone());
     }
     // Convert it to the standard alphabet, with padding.
     let mut digits = text
@@ -147,7 +151,7 @@ pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let decoded = STANDARD.decode(digits).ok();
     // A text file must decode to UTF-8, unless a `data:` URL declares it as base64. Failing that, a short word is taken
     // literally.
-    match decoded.filter(|decoded| !is_text_file || data_url.is_some() || str::from_utf8(decoded).is_ok()) {
+    match decoded.filter(|decoded| !may_be_literal || str::from_utf8(decoded).is_ok()) {
         Some(decoded) => Some(decoded.as_slice().into()),
         None => (is_text_file && text.len() < WORD_BYTES_MAX && !text.contains('=')).then(|| bytes.clone()),
     }

@@ -112,13 +112,14 @@ pub(crate) fn check(
     }
     // `list.ready` has the entries already parsed if the request came through the Resend-compatible API. Otherwise
     // `open` reads each JSON object into its fields.
-    let (mut ready, mut has_discarded_file) = (list.ready.iter().flatten(), false);
+    let mut ready = list.ready.iter().flatten();
+    let mut has_discarded_file = false;
     for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
-        let opened = list
-            .ready
-            .is_none()
-            .then(|| entry.open(problems, AttachmentRequest::take))
-            .flatten();
+        let opened = if list.ready.is_none() {
+            entry.open(problems, AttachmentRequest::take)
+        } else {
+            None
+        };
         let Some(file) = ready.next().or(opened.as_ref()) else {
             continue;
         };
@@ -178,16 +179,17 @@ fn content(value: &Value, uploads: &[Upload], is_text_file: bool) -> Result<Opti
 }
 
 fn path(value: &Value) -> Result<FileContent, Fault> {
-    let url = fields::text(value)?;
-    let is_web = url.starts_with("https://") || url.starts_with("http://");
-    let is_valid = is_web && url.len() <= PATH_BYTES_MAX && !url.contains(breaks_a_header);
-    is_valid.then(|| FileContent::Url(url.to_owned())).ok_or(PATH_INVALID)
+    let url = fields::valid_text(value, PATH_INVALID, |url| {
+        let is_web = url.starts_with("https://") || url.starts_with("http://");
+        is_web && url.len() <= PATH_BYTES_MAX && !url.contains(breaks_a_header)
+    });
+    url.map(FileContent::Url)
 }
 
 pub(crate) fn content_id(value: &Value) -> Result<String, Fault> {
-    let id = fields::text(value)?;
-    let is_valid = (1..=CONTENT_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic());
-    is_valid.then(|| id.to_owned()).ok_or(CONTENT_ID_INVALID)
+    fields::valid_text(value, CONTENT_ID_INVALID, |id| {
+        fields::is_printable(id, CONTENT_ID_BYTES_MAX) && !id.contains(' ')
+    })
 }
 
 /// Validates a file name. It rejects paths, file types that the provider refuses, and invisible characters that could
@@ -231,21 +233,17 @@ fn is_reordered(name: &str) -> bool {
 /// Validates a content type: `type/subtype`, each a token (RFC 9110, section 5.6.2), with optional parameters in
 /// printable ASCII.
 pub(crate) fn content_type(value: &Value) -> Result<String, Fault> {
-    let text = fields::text(value)?;
-    let token = |part: &str| {
-        let is_token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$&^_.+-".contains(&byte);
-        !part.is_empty() && part.bytes().all(is_token)
+    let is_token = |part: &str| {
+        !part.is_empty()
+            && part
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"!#$&^_.+-".contains(&byte))
     };
-    let media_type = text
-        .split_once(';')
-        .map_or(text, |(media_type, _)| media_type.trim_end());
-    let has_shape = media_type
-        .split_once('/')
-        .is_some_and(|(kind, subtype)| token(kind) && token(subtype));
-    let is_line = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    if has_shape && is_line && text.len() <= CONTENT_TYPE_BYTES_MAX {
-        Ok(text.to_owned())
-    } else {
-        Err(CONTENT_TYPE_INVALID)
-    }
+    fields::valid_text(value, CONTENT_TYPE_INVALID, |text| {
+        let media_type = text
+            .split_once(';')
+            .map_or(text, |(media_type, _)| media_type.trim_end());
+        let (kind, subtype) = media_type.split_once('/').unwrap_or_default();
+        is_token(kind) && is_token(subtype) && fields::is_printable(text, CONTENT_TYPE_BYTES_MAX)
+    })
 }

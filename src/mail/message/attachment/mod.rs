@@ -166,28 +166,29 @@ impl Attachment {
         match json::read(text.as_bytes()) {
             Ok(Value::Array(list)) => list
                 .into_iter()
-                .map(|value| Self::of(value).ok_or(Unreadable))
+                .map(|value| Self::from_stored(value).ok_or(Unreadable))
                 .collect(),
             _ => Err(Unreadable),
         }
     }
 
-    fn of(value: Value) -> Option<Self> {
+    fn from_stored(value: Value) -> Option<Self> {
         let Value::Object(mut members) = value else {
             return None;
         };
         let stored = members.remove("stored");
-        // The outer `None` means a wrong type, and the inner `None` an absent member.
+        if !members.values().all(Value::is_string) {
+            return None;
+        }
         let mut text = |name: &str| match members.remove(name) {
-            Some(Value::String(text)) => Some(Some(text)),
-            Some(_) => None,
-            None => Some(None),
+            Some(Value::String(text)) => Some(text),
+            _ => None,
         };
         let attachment = Self {
-            file_name: text("filename")??,
-            content_type: text("contentType")?,
-            content_id: text("contentId")?,
-            content: match (text("content")?, stored, text("path")?) {
+            file_name: text("filename")?,
+            content_type: text("contentType"),
+            content_id: text("contentId"),
+            content: match (text("content"), stored, text("path")) {
                 (Some(text), None, None) => FileContent::Bytes(bytes::from_base64(&text)?),
                 (None, Some(file), None) => FileContent::Stored(serde_json::from_value(file).ok()?),
                 (None, None, Some(url)) => FileContent::Url(url),

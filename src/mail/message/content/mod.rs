@@ -116,15 +116,15 @@ impl MailContent {
             // Ready content stores these fields inside `content`; see `Body::to_value`.
             Body::Ready(_) => Map::new(),
         };
-        members.extend(
-            self.subject
-                .as_deref()
-                .map(|subject| ("subject".to_owned(), subject.into())),
-        );
+        if let Some(subject) = self.subject.as_deref() {
+            members.insert("subject".to_owned(), subject.into());
+        }
         // The first `to` address is stored as `to`, so `moreTo` skips one.
         for (name, role, skipped) in [("moreTo", Role::To, 1), ("cc", Role::Cc, 0), ("bcc", Role::Bcc, 0)] {
             let list: Vec<Value> = self.recipients.of(role).skip(skipped).map(stored::address).collect();
-            members.extend((!list.is_empty()).then(|| (name.to_owned(), list.into())));
+            if !list.is_empty() {
+                members.insert(name.to_owned(), list.into());
+            }
         }
         members
     }
@@ -141,17 +141,20 @@ impl MailContent {
             return Err(ContentError::VersionUnknown);
         }
         let stored_json = canonical(&value);
-        let content = Self::of(value).filter(|content| content.to_json() == stored_json);
+        let content = Self::from_stored(value).filter(|content| content.to_json() == stored_json);
         content.ok_or(ContentError::Unreadable)
     }
 
     /// Converts a value of this version leniently. The caller checks that nothing was dropped.
-    fn of(mut value: Value) -> Option<Self> {
+    fn from_stored(mut value: Value) -> Option<Self> {
         let (head, body) = match value.get_mut("data").map(Value::take) {
-            Some(Value::Object(data)) => (Head::of(&value), Body::Data(data)),
+            Some(Value::Object(data)) => (Head::from_stored(&value), Body::Data(data)),
             _ => {
                 let content = value.get("content")?;
-                (Head::of(content), Body::Ready(Box::new(ReadyContent::of(content)?)))
+                (
+                    Head::from_stored(content),
+                    Body::Ready(Box::new(ReadyContent::from_stored(content)?)),
+                )
             }
         };
         let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored::read_addresses(value.get(name)));

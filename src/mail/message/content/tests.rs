@@ -22,7 +22,7 @@ fn with_content() -> MailContent {
             ..Head::default()
         },
         body: Body::Ready(
-            ReadyContent::of(&json!({ "subject": "Hi", "text": "t" }))
+            ReadyContent::from_stored(&json!({ "subject": "Hi", "text": "t" }))
                 .unwrap()
                 .into(),
         ),

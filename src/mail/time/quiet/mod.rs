@@ -4,7 +4,7 @@
 //! is quiet. If quiet hours end in an hour that the clock skips, the first instant after the gap is permitted. An hour
 //! that the clock repeats is quiet both times.
 
-use crate::mail::time::{DAY_MS, Millis};
+use super::{DAY_MS, MINUTE_MS, Millis};
 
 /// The maximum length of a time zone's name. The longest in the IANA database has 32 bytes.
 pub const ZONE_BYTES_MAX: usize = 64;
@@ -15,8 +15,6 @@ const THREE_LETTER_ZONES: [&str; 13] = [
     "CET", "EET", "EST", "GMT", "HST", "MET", "MST", "PRC", "ROC", "ROK", "UCT", "UTC", "WET",
 ];
 
-/// Milliseconds of a minute.
-const MINUTE_MS: i64 = 60_000;
 /// The maximum number of clock changes that one search follows. No zone has more within a day.
 const CHANGES_MAX: u32 = 4;
 
@@ -29,9 +27,7 @@ pub fn is_zone_name(text: &str) -> bool {
         && text.starts_with(|first: char| first.is_ascii_alphabetic())
         && text.bytes().all(is_name_byte)
         && !["Etc/Unknown", "Factory"].iter().any(equals_text)
-        && !text
-            .get(.."SystemV/".len())
-            .is_some_and(|folder| folder.eq_ignore_ascii_case("SystemV/"))
+        && !text.to_ascii_lowercase().starts_with("systemv/")
         && (text.len() != 3 || THREE_LETTER_ZONES.iter().any(equals_text))
 }
 
@@ -66,8 +62,7 @@ fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
 
 /// Bisects for the first millisecond after `before` at which the offset differs from `offset_s`. It must differ at
 /// `after`.
-fn first_change(before: i64, after: i64, offset_s: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
-    let (mut before, mut after) = (before, after);
+fn first_change(mut before: i64, mut after: i64, offset_s: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
     while after.saturating_sub(before) > 1 {
         let middle = before.saturating_add(after.saturating_sub(before) / 2);
         if offset(Millis::new(middle))? == offset_s {

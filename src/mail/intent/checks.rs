@@ -1,0 +1,242 @@
+//! Turns the JSON of an intent (an app's request for one mail) into a validated `Intent`, by the rules of its *family*:
+//! the configured kind of mail.
+//!
+//! Each field is a `Member`: an unvalidated JSON value with its path (`place`). Validators add their errors to
+//! `Problems` and go on, so that the app gets all errors in one response. `Member::open` splits a JSON object into its
+//! fields; for a request from the Resend-compatible API, they are already in `Member::ready`.
+
+use serde_json::Value;
+
+use super::families::{FamilyLookup, PermissiveSettings};
+use super::request::{IntentRequest, check_body};
+use super::{Intent, invalid, schedule, send, tags};
+use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::message::attachment::check::Rules;
+use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
+use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
+use crate::mail::message::fields::{self, Member};
+use crate::mail::message::ready_content::{self, ContentRequest};
+use crate::mail::message::tags::Spelling;
+use crate::mail::message::{headers, locale, recipients};
+use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
+use crate::mail::proof::canonical::canonical;
+
+const CONTENT_TOO_LARGE: Fault = Fault::new(FieldCode::ContentTooLarge, "Send content of at most 256 KiB.");
+const STORED_TOO_LARGE: Fault = Fault::new(
+    FieldCode::ContentTooLarge,
+    "Send less: html, text and the files in the database may have 4.5 MB together, as JSON. With the R2 binding FILES, files over 64 KiB are exempt.",
+);
+const SENDER_NOT_ALLOWED: Fault = Fault::new(
+    FieldCode::SenderNotAllowed,
+    "Send from a domain that PRODUCER_RULES gives this token.",
+);
+const SUBJECT_MISPLACED: Fault = Fault::new(
+    FieldCode::FieldUnknown,
+    "Send this as content.subject; this family has no template.",
+);
+const LOCALE_INVALID: Fault = Fault::new(FieldCode::LocaleInvalid, "Send a language tag such as de or de-AT.");
+
+/// The context for validating the intents of one request.
+#[derive(Clone, Copy)]
+pub(crate) struct Checks<'a> {
+    pub(crate) families: &'a dyn FamilyLookup,
+    /// The files that were taken out of the request's body.
+    pub(crate) uploads: &'a [Upload],
+    /// The request's hash, if it came through the Resend-compatible API. As at Resend, such mails may set their own
+    /// `Message-ID`, and their tags are sent unchanged.
+    pub(crate) emails_request: Option<&'a str>,
+}
+
+impl<'a> Checks<'a> {
+    /// The context for a request to Sealpost's own API.
+    pub(super) fn new(families: &'a dyn FamilyLookup, uploads: &'a [Upload]) -> Self {
+        Self {
+            families,
+            uploads,
+            emails_request: None,
+        }
+    }
+
+    /// Validates an intent that is not part of a list. The result may have a deferred [refusal](Intent::refusal).
+    pub(crate) fn alone(self, intent: &Member<'_, IntentRequest<'_>>) -> Result<Intent, Problem> {
+        let mut problems = Problems::default();
+        let intent = self.check(intent, &mut problems);
+        problems.into_value(intent, RefusalCode::IntentsInvalid)
+    }
+
+    /// Validates an intent. Returns `None`, and adds errors to `problems`, only if no configuration could accept it.
+    ///
+    /// An intent that only the current configuration rejects may repeat a mail that was accepted earlier, and must then
+    /// be reported as a duplicate. So it is returned with its errors in `refusal`, and the caller looks up its key.
+    pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
+        let mut current_errors = Problems::default();
+        // Read the JSON object into its fields. A non-object or an unknown field is an error under any configuration.
+        let opened = sent.open(&mut current_errors, IntentRequest::take);
+        let is_well_formed = current_errors.found() == 0;
+        let request = sent.ready.as_ref().or(opened.as_ref());
+        let intent = request.and_then(|request| self.check_fields(request, &sent.place, &mut current_errors));
+        let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
+            return intent;
+        };
+        if is_well_formed
+            && let Some(request) = request
+            && let Some(mut intent) = self.check_permissively(request, &sent.place)
+        {
+            // `mention` lists these errors if the request fails for another reason, but does not fail it.
+            for error in &refusal.errors {
+                problems.mention(error.clone());
+            }
+            intent.refusal = Some(refusal);
+            return Some(intent);
+        }
+        for error in refusal.errors {
+            problems.add(error);
+        }
+        None
+    }
+
+    /// Validates an intent under the most permissive configuration, and discards the errors.
+    fn check_permissively(self, request: &IntentRequest<'_>, place: &Pointer) -> Option<Intent> {
+        let families = &PermissiveSettings::for_intent(request, self.families)?;
+        Checks { families, ..self }.check_fields(request, place, &mut Problems::default())
+    }
+
+    /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
+    fn check_fields(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
+        let families = self.families;
+        let is_resend_api = self.emails_request.is_some();
+        let (family, identity, revision) = request.fact.check(families, problems);
+        // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
+        let has_link = family.is_some_and(|family| family.has_unsubscribe_link);
+        let limit = if has_link { recipients::ONE } else { recipients::MANY };
+        let recipients = request.recipients.check(limit, problems);
+
+        let parsed_content = match request.content.get() {
+            Some(_) => request.content.open(problems, ContentRequest::take),
+            None => None,
+        };
+        let content_fields = request.content.ready.as_ref().or(parsed_content.as_ref());
+        let body = check_body(request, content_fields, family, problems);
+        let allowed_headers = match (is_resend_api, has_link) {
+            (true, _) => headers::FOR_RESEND_API,
+            (false, false) => headers::WITHOUT_UNSUBSCRIBE_LINK,
+            (false, true) => headers::WITH_UNSUBSCRIBE_LINK,
+        };
+        // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
+        let inner_head = content_fields.map(|content_fields| &content_fields.head);
+        let head = request.head.check(inner_head, allowed_headers, problems);
+        let subject = request.subject.optional(problems, |value| match family {
+            Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
+            _ => ready_content::subject(value),
+        });
+
+        let tag_spelling = if is_resend_api {
+            Spelling::Plain
+        } else {
+            Spelling::Escaped
+        };
+        let tags = tags::check(&request.tags, tag_spelling, problems);
+        let schedule = schedule::check(&request.schedule, family, families, problems);
+        let locale = request.locale.optional(problems, |value| {
+            locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
+        });
+        let send_id = request.send.id.optional(problems, send::id);
+        // One-time codes and links. The Resend-compatible API accepts them in any JSON shape.
+        let secret = if is_resend_api {
+            send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
+        } else {
+            send::check_secret(request, family, families, problems)
+        };
+        let file_rules = Rules {
+            are_allowed: family.is_none_or(|family| family.attachments),
+            has_store: families.has_file_store(),
+            uploads: self.uploads,
+        };
+        let attachments = attachment::check::check(&request.attachments, file_rules, problems);
+
+        // The remaining checks concern the mail as a whole, and run only if all its fields are valid.
+        let family = family?;
+        if problems.found() == 0 && !families.allows_sender(family, &head) {
+            let head_with_sender = inner_head.filter(|head| head.from.is_sent()).unwrap_or(&request.head);
+            problems.refuse(&head_with_sender.from.place, SENDER_NOT_ALLOWED);
+        }
+        let content = MailContent {
+            recipients: recipients?,
+            head,
+            subject,
+            body: body?,
+            tag_spelling: if tags.is_empty() {
+                Spelling::Escaped
+            } else {
+                tag_spelling
+            },
+            tags,
+            time_zone: schedule.time_zone,
+            locale,
+            secret,
+            attachments: attachments.len(),
+        };
+        if problems.found() > 0 {
+            return None;
+        }
+        if let Err(fault) = check_size(&content, &attachments, file_rules) {
+            problems.refuse(&place.field(content.body.kind()), fault);
+            return None;
+        }
+        // Check that the template can render the data and that the provider can carry the mail. Both depend on the
+        // configuration, so an error is deferred in `refusal`.
+        let refusal = families
+            .invalid_data(family, &content, &attachments)
+            // A missing secret is no error in a later revision, which may reuse the secrets of an earlier one.
+            .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
+            .map(|error| refusal_for(error, request, place));
+        let optional_members = content.optional_members();
+        Some(Intent {
+            family: family.name.clone(),
+            prefix: family.prefix.clone(),
+            identity: identity?,
+            revision,
+            optional_members_json: (!optional_members.is_empty()).then(|| canonical(&optional_members.into())),
+            emails_request: self.emails_request.map(str::to_owned),
+            content,
+            fingerprint_body: None,
+            attachments,
+            not_before: schedule.requested.opens,
+            not_after: schedule.requested.closes,
+            window: schedule.window,
+            delay: schedule.delay,
+            send_id,
+            refusal,
+        })
+    }
+}
+
+/// Checks that the content, and later the stored provider request, fit into the database.
+fn check_size(content: &MailContent, attachments: &[Attachment], file_rules: Rules<'_>) -> Result<(), Fault> {
+    let bytes = content.to_json().len();
+    if matches!(content.body, Body::Data(_)) && bytes > CONTENT_BYTES_MAX {
+        return Err(CONTENT_TOO_LARGE);
+    }
+    let sizes = attachments.iter().map(|file| file.content.size());
+    // Count only the files that stay in the database: all of them without a file store, and otherwise the small ones.
+    let files: usize = sizes
+        .filter(|size| !file_rules.has_store || *size <= SMALL_FILE_BYTES_MAX)
+        .map(base64_len)
+        .sum();
+    if bytes.saturating_add(files) > STORED_BYTES_MAX {
+        return Err(STORED_TOO_LARGE);
+    }
+    Ok(())
+}
+
+/// Converts an error whose path starts at the intent into a refusal with the full path. `from`, `replyTo` and `headers`
+/// may be at the top level or in `content`, so the path names the one that the app used.
+fn refusal_for(mut error: FieldError, request: &IntentRequest<'_>, place: &Pointer) -> Problem {
+    let field = error.path.split('/').nth(1).unwrap_or_default();
+    let parent = match request.content.get().and_then(|content| content.get(field)) {
+        None | Some(Value::Null) => "",
+        Some(_) => "/content",
+    };
+    error.path = format!("{}{parent}{}", place.as_str(), error.path);
+    invalid(vec![error])
+}
