@@ -28,7 +28,7 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
     if let Some(note) = &visit.reveals
         && let Ok(OperationResponse::Message(message)) = context.run("message", &mail_fields.with("note", note)).await
     {
-        original_recipients = message.course.recipients;
+        original_recipients = message.history.recipients;
     }
     let may_be_redirected = matches!(can_send_again(context, &copy.resend_of).await, CanSendAgain::ToAnybody);
     let copy_recipients = copy.recipients.as_deref().unwrap_or_default();

@@ -9,7 +9,8 @@ use super::format::{counted, date, grouped, or_empty, phrase, scope, short, when
 use super::lists::ListContext;
 use super::mails::{MailRow, mail_table};
 use super::parts::{Tone, badge, buttons, link, mail_link, plain, recipient_link, switch, table, untrusted};
-use crate::operate::monitoring::{Differences, LogEntry, ReconciledDay, StrayEvent};
+use crate::operate::audit::LogEntry;
+use crate::operate::reconciliation::{Differences, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
 
 /// Renders the operator log. `listed.visit` is the current page request, and its `given` are the query parameters.

@@ -78,7 +78,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     // `course` is the `Timeline`, and `message` is the mail's content, if it is revealed.
     let (explained, story, course, message) = match &responses {
         (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
-            (explained, story, &message.course, Some(message))
+            (explained, story, &message.history, Some(message))
         }
         (Ok(explained), Ok(story), Ok(OperationResponse::Timeline(course))) => (explained, story, course, None),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {

@@ -25,7 +25,7 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
         @for file in &message.files {
             div {
                 @if file.can_be_downloaded {
-                    a href=(url("file", &[("id", &message.course.id), ("position", &file.position.to_string())])) {
+                    a href=(url("file", &[("id", &message.history.id), ("position", &file.position.to_string())])) {
                         (untrusted(&file.name))
                     }
                 } @else { (untrusted(&file.name)) }

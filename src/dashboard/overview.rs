@@ -15,8 +15,8 @@ use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
 use crate::http::responses::Items;
 use crate::mail::time::Millis;
-use crate::operate::monitoring::ReconciledDay;
 use crate::operate::queues::FamilyStats;
+use crate::operate::reconciliation::ReconciledDay;
 use crate::ports::World;
 use crate::ports::database::SpaceReport;
 

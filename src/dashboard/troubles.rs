@@ -26,10 +26,10 @@ use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::is_rate_reason;
 use crate::mail::time::{Millis, whole_ms};
+use crate::operate::alarms::RaisedAlarm;
 use crate::operate::causes::refused::RefusedMail;
 use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
-use crate::operate::monitoring::RaisedAlarm;
 use crate::operate::queues::{self, QueueStats};
 use crate::ports::World;
 

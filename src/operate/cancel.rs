@@ -5,10 +5,9 @@
 //! queue message is left alone: the queue consumer will find a finished mail and acknowledge it.
 
 use super::handler::{Context, Failure};
-use super::story::{intent_id, no_such_intent};
-use crate::db::operate::cancel::{cancel as cancel_rows, is_canceled_on_request};
+use super::story::no_such_intent;
+use crate::db::operate::cancel::{cancel_with_copies, is_canceled_on_request};
 use crate::db::operate::operator_log::Attribution;
-use crate::http::lists::note;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::status::{Phase, Status};
@@ -16,11 +15,9 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Cancels for an operator, who is named in the operator log.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
-    let id = intent_id(context.value)?;
-    let note = note(context.only_note()?)?;
-    let attribution = context
-        .operator
-        .attribution(note.as_deref(), context.world.clock().now());
+    let id = context.mail_id()?;
+    let note = context.only_note()?;
+    let attribution = context.attribution(note.as_deref())?;
     cancel(context.world, id, Some(&attribution)).await
 }
 
@@ -31,7 +28,7 @@ pub(crate) async fn cancel<W: World>(
     attribution: Option<&Attribution<'_>>,
 ) -> Result<Canceled, Failure> {
     let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
-    let rows = cancel_rows(world.database(), id, now, attribution).await?;
+    let rows = cancel_with_copies(world.database(), id, now, attribution).await?;
     // The rows are the mail and its copies. The last decides the response: an unfinished one if there is any, or else a
     // canceled one, or else the newest. Its `status` is its own, whereas `id_status` is the combined state that the API
     // reports for the requested id.

@@ -28,7 +28,8 @@ const ROUNDS_MAX: u32 = 3;
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
-    (ids, expected): (&[&str], Status),
+    ids: &[&str],
+    expected: Status,
     unsendable: &[i64],
     attribution: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
@@ -64,46 +65,42 @@ pub(crate) async fn retry<W: World>(
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
 fn decide(mail: &Mail, expected: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
-    // The tuple is (result for the operator, reason code, new state). A state of `None` leaves the mail unchanged.
-    let (result, why, status) = if mail.status == expected {
-        conditions.is_dequeued = true;
-        // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
-        let reset_mail = Mail {
-            status: Status::Retry,
-            isolated_crashes: 0,
-            ..mail.clone()
-        };
-        match next_step(&reset_mail, &conditions, now) {
-            // A purged or failed mail that must not be sent already has a final state, and `stays` in it.
-            NextStep::Stop(_, cause) if expected != Status::DeadLetter => ("stays", cause.as_str(), None),
-            // The mail would become a dead letter again at once. The result is called `still_unreadable` whatever the
-            // cause.
-            NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
-            NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
-            NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing
-                if unsendable.contains(&mail.seq) =>
-            {
-                // Report the stored cause. The look-up in `Cause::ALL` only provides it as a static string.
-                let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
-                (
-                    "still_unreadable",
-                    cause.unwrap_or(&Cause::ContentMissing).as_str(),
-                    None,
-                )
-            }
-            NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => {
-                ("retried", "retried_by_operator", Some(Status::Retry))
-            }
-        }
-    } else {
-        ("not_dead", mail.status.as_str(), None)
-    };
-    Retried {
+    // `result` and `why` are codes for the operator. A `status` of `None` leaves the mail unchanged.
+    let decision = |result, why, status| Retried {
         id: mail.id.clone(),
         seq: mail.seq,
         result,
         why,
         was: expected,
         status,
+    };
+    if mail.status != expected {
+        return decision("not_dead", mail.status.as_str(), None);
+    }
+    conditions.is_dequeued = true;
+    // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
+    let reset_mail = Mail {
+        status: Status::Retry,
+        isolated_crashes: 0,
+        ..mail.clone()
+    };
+    match next_step(&reset_mail, &conditions, now) {
+        // A purged or failed mail that must not be sent already has a final state, and `stays` in it.
+        NextStep::Stop(_, cause) if expected != Status::DeadLetter => decision("stays", cause.as_str(), None),
+        // The mail would become a dead letter again at once. The result is `still_unreadable` whatever the cause.
+        NextStep::Stop(Status::DeadLetter, cause) => decision("still_unreadable", cause.as_str(), None),
+        NextStep::Stop(status, cause) => decision(status.as_str(), cause.as_str(), Some(status)),
+        NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => {
+            if unsendable.contains(&mail.seq) {
+                let stored_cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
+                decision(
+                    "still_unreadable",
+                    stored_cause.unwrap_or(&Cause::ContentMissing).as_str(),
+                    None,
+                )
+            } else {
+                decision("retried", "retried_by_operator", Some(Status::Retry))
+            }
+        }
     }
 }

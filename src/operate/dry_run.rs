@@ -4,7 +4,7 @@
 //! Handlers do all their IO through the trait `World`. [`OperationWorld`] wraps its database and log to apply both
 //! options, so a dry run goes through the same code and checks as the real operation.
 
-use core::cell::{Cell, RefCell};
+use core::cell::Cell;
 
 use serde_json::Value;
 
@@ -35,7 +35,7 @@ pub(crate) struct OperationDatabase<'a, D> {
     dry: bool,
     now: Millis,
     /// The request's `orderId`. The first write transaction consumes it, and leaves `None`.
-    id: RefCell<Option<String>>,
+    id: Cell<Option<String>>,
     /// Set if the transaction was refused because the id had been used before.
     was_id_reused: Cell<bool>,
 }
@@ -57,7 +57,11 @@ impl<'a, W: World> OperationWorld<'a, W> {
                 database: world.database(),
                 dry,
                 now: world.clock().now(),
-                id: RefCell::new(options.id.clone().filter(|_| operation.is_one_write)),
+                id: Cell::new(if operation.is_one_write {
+                    options.id.clone()
+                } else {
+                    None
+                }),
                 was_id_reused: Cell::new(false),
             },
             log: OperationLog { log: world.log(), dry },
@@ -75,23 +79,15 @@ impl<D: Database> Database for OperationDatabase<'_, D> {
         if self.dry {
             return self.database.run(transaction.as_dry_run()).await;
         }
-        let id = if transaction.mode == Mode::Write {
-            self.id.take()
-        } else {
-            None
-        };
-        let Some(id) = id else {
-            return self.database.run(transaction).await;
-        };
-        // `run_once` stores the id in the same transaction. If the id exists, the check `OPERATION_ID` aborts
-        // everything.
-        let results = run_once(self.database, transaction, &id, self.now).await;
-        self.was_id_reused.set(
-            results
-                .as_ref()
-                .is_err_and(|error| error.refused_by() == Some(OPERATION_ID)),
-        );
-        results
+        if transaction.mode == Mode::Write
+            && let Some(id) = self.id.take()
+        {
+            // `run_once` stores the id in the same transaction, which its guard `OPERATION_ID` aborts if the id exists.
+            return run_once(self.database, transaction, &id, self.now)
+                .await
+                .inspect_err(|error| self.was_id_reused.set(error.refused_by() == Some(OPERATION_ID)));
+        }
+        self.database.run(transaction).await
     }
 }
 
@@ -149,10 +145,18 @@ pub(crate) struct Options {
     /// The id under which it runs at most once.
     pub(crate) id: Option<String>,
     /// The request's body without these options; `None` if it has none of them.
-    pub(crate) body: Option<Vec<u8>>,
+    body: Option<Vec<u8>>,
 }
 
 impl Options {
+    /// Returns the request as its handler sees it, without these options in its body.
+    pub(crate) fn remove_from<'a>(&'a self, request: &Request<'a>) -> Request<'a> {
+        Request {
+            body: self.body.as_deref().or(request.body),
+            ..request.clone()
+        }
+    }
+
     /// For a dry run, marks the response and drops follow-up work such as queueing mails.
     pub(crate) fn finish<T>(&self, done: Done<T>) -> Done<T> {
         if self.dry {

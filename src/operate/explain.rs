@@ -2,8 +2,8 @@
 //! which actions are possible. The reasoning is in `mail/explain`; this handler loads the data and builds the response.
 
 use super::handler::{Context, Failure};
-use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
-use crate::db::operate::explain::known;
+use super::story::{SecondCopy, no_such_intent, second_copy, time};
+use crate::db::operate::explain::explanation_data;
 use crate::db::operate::inspect::effective_row;
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
@@ -25,78 +25,72 @@ const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of
 /// Explains one mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
-    let id = intent_id(context.value)?;
+    let id = context.mail_id()?;
     let now = world.clock().now();
-    let known = known(world.database(), id, config.program())
+    let stored = explanation_data(world.database(), id, config.program())
         .await?
         .ok_or_else(no_such_intent)?;
-    let (mail, conditions) = (known.mail, known.conditions);
+    let (mail, conditions, row) = (stored.mail, stored.conditions, stored.row);
     // `content` is loaded only for a dead letter (a mail that was given up), to list the errors in its template data.
     // They are checked against the current template of its family (kind of mail), which may differ from the one that
     // failed. The empty slice leaves attachments out of the check.
-    let invalid_data = known.content.and_then(|text| {
+    let invalid_data = stored.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
         families.invalid_data(families.shape(&mail.family)?, &content, &[])
     });
     let explanation = explain(&mail, &conditions, now);
-    let attempts: Vec<_> = known
+    let attempts = stored
         .attempts
-        .iter()
+        .into_iter()
         .map(|attempt| ExplainedAttempt {
             opened_at: time(attempt.opened_at),
             outcome: attempt.outcome,
-            code: attempt.error.clone(),
-            provider: attempt.provider.clone(),
+            code: attempt.error,
+            provider: attempt.provider,
             // An unfinished or ambiguous attempt may have succeeded. `was_offered` is false only if an SMTP session
             // ended before the server could accept the mail.
             may_have_gone_out: attempt.outcome == Some(Outcome::Accepted)
                 || attempt.was_offered && attempt.outcome.is_none_or(Outcome::is_ambiguous),
         })
         .collect();
-    // `doubts` counts the attempts that the provider may have accepted. Some explanations have a different text then.
-    let doubt_text = explanation
-        .why
-        .text_if_maybe_accepted()
-        .filter(|_| known.row.doubts > 0);
+    let text = match explanation.why.text_if_maybe_accepted() {
+        // `state_of` is the id of the mail's replacement.
+        _ if row.state_of.is_some() => SENT_AGAIN,
+        // `doubts` counts the attempts that the provider may have accepted.
+        Some(text) if row.doubts > 0 => text,
+        _ => explanation.why.text_for(mail.recipients.len()),
+    };
     // `last_wait` is set only for an expired mail, and is the reason code of its last wait. `Wait` has a past-tense
     // sentence (`history`) for each code, except for those of an ordinary retry backoff.
-    let wait_advice = match known.last_wait.as_deref().map(Wait::entry_of) {
-        Some(Some(entry)) => Some(entry.history),
-        Some(None) => Some("It waited for another attempt."),
+    let wait_advice = match &stored.last_wait {
+        Some(cause) => Some(Wait::entry_of(cause).map_or("It waited for another attempt.", |entry| entry.history)),
         // A mail whose deadline (`not_after`) had already passed at its creation never waited at all.
-        None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
+        None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(row.created_at))
             .then_some(NEVER_QUEUED),
     };
     // If the mail was sent again as a new one, the response reports the state of that replacement.
-    let effective = effective_row(world.database(), &known.row).await?;
+    let effective = effective_row(world.database(), &row).await?;
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
         status: effective.status,
         cause: effective.cause,
-        state_of: known.row.state_of.clone(),
+        state_of: row.state_of.clone(),
         delivery: effective.delivery,
         why: explanation.why,
-        // `state_of` is the id of the replacement, if there is one.
-        text: known
-            .row
-            .state_of
-            .as_ref()
-            .map(|_| SENT_AGAIN)
-            .or(doubt_text)
-            .unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
+        text,
         advice: explanation
             .advice(&mail)
             .or(wait_advice)
-            .or((known.row.recipients_limited > 0).then_some(SOME_LIMITED)),
-        held_by: known.last_wait,
-        second_copy: second_copy(&known.row),
+            .or((row.recipients_limited > 0).then_some(SOME_LIMITED)),
+        held_by: stored.last_wait,
+        second_copy: second_copy(&row),
         until: explanation.until.map(Time),
         stop: explanation.stop.map(StopCause::as_str),
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
-        doubts: known.row.doubts,
+        doubts: row.doubts,
         deduplicated_until: conditions.program.deduplicated_until(&mail).map(Time),
         recipient_hash: mail.recipient_hash.clone(),
         suppressed_for: conditions

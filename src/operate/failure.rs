@@ -14,34 +14,29 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
         LogCode::DatabaseFailed
     };
     world.log().warn(line, error.code());
-    let code = error.refusal();
+    let retry_later =
+        |seconds: &'static str, detail| Response::problem(error.refusal(), detail).with_header("retry-after", seconds);
     match error {
-        DatabaseError::Busy => {
-            Response::problem(code, "Nothing was written. Repeat the request.").with_header("retry-after", "1")
-        }
+        DatabaseError::Busy => retry_later("1", "Nothing was written. Repeat the request."),
         // The database's response was lost, so the transaction may have been committed.
-        DatabaseError::Ambiguous => Response::problem(
-            code,
+        DatabaseError::Ambiguous => retry_later(
+            "2",
             "The request may have been recorded. Repeat the very same request: it is recorded once.",
-        )
-        .with_header("retry-after", "2"),
-        DatabaseError::Refused { .. } | DatabaseError::SchemaMismatch => Response::problem(
-            code,
+        ),
+        DatabaseError::Refused { .. } | DatabaseError::SchemaMismatch => retry_later(
+            "60",
             "Nothing was written. The service cannot use its database; its operators have to act.",
-        )
-        .with_header("retry-after", "60"),
-        DatabaseError::Closed => Response::problem(
-            code,
+        ),
+        DatabaseError::Closed => retry_later(
+            "60",
             "Nothing was written. The database is closed for a move or a restore. Repeat the request later; sealpost check tells an admin how to open it.",
-        )
-        .with_header("retry-after", "60"),
-        DatabaseError::Full => Response::problem(
-            code,
+        ),
+        DatabaseError::Full => retry_later(
+            "60",
             "Nothing was written. The database is full, and keeps its last free space for the mails that it has accepted. Repeat the request later.",
-        )
-        .with_header("retry-after", "60"),
+        ),
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape => Response::problem(
-            code,
+            error.refusal(),
             "This is an error of the service. Nothing needs to change in the request.",
         ),
     }
@@ -66,22 +61,16 @@ pub(crate) fn operation_failed<W: World>(
     if world.was_id_reused() {
         return already_applied();
     }
-    let detail = match error {
-        DatabaseError::Ambiguous if options.dry => "This was a dry run: nothing was changed. Try it again.",
-        DatabaseError::Ambiguous if options.id.is_some() => {
-            "It may have been carried out. Send the very same operation again, with the same orderId or confirmation: it is carried out once."
-        }
-        DatabaseError::Ambiguous => {
-            "It may have been carried out. Look at the operator log before you send it again: a bulk operation would continue with the next entries. One with an orderId is carried out once."
-        }
-        DatabaseError::Busy
-        | DatabaseError::Refused { .. }
-        | DatabaseError::Full
-        | DatabaseError::SchemaMismatch
-        | DatabaseError::Closed
-        | DatabaseError::Constraint { .. }
-        | DatabaseError::Failed { .. }
-        | DatabaseError::Shape => return database_failed(world, error),
+    let response = database_failed(world, error);
+    if *error != DatabaseError::Ambiguous {
+        return response;
+    }
+    let detail = if options.dry {
+        "This was a dry run: nothing was changed. Try it again."
+    } else if options.id.is_some() {
+        "It may have been carried out. Send the very same operation again, with the same orderId or confirmation: it is carried out once."
+    } else {
+        "It may have been carried out. Look at the operator log before you send it again: a bulk operation would continue with the next entries. One with an orderId is carried out once."
     };
-    database_failed(world, error).with_detail(detail)
+    response.with_detail(detail)
 }

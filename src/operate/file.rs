@@ -3,15 +3,13 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Failure};
-use super::story::intent_id;
 use crate::db::operate::message::file;
-use crate::http::lists::note;
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
 use crate::pipeline::view::MailView;
+use crate::ports::World;
 use crate::ports::file_store::FileStore as _;
-use crate::ports::{Clock as _, World};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -25,10 +23,9 @@ struct FileArguments {
 /// Logs the access, and responds with the file.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
     let Context { world, config, .. } = context;
-    let id = intent_id(context.value)?;
-    let FileArguments { position, note: text } = context.request.json_body()?;
-    let note = note(text)?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let id = context.mail_id()?;
+    let FileArguments { position, note } = context.request.json_body()?;
+    let attribution = context.attribution(note.as_deref())?;
     let gone = || Failure::refused(RefusalCode::NoSuchContent, "This file is not stored, or not any more.");
     // This transaction writes the operator log, and reads the mail and the attachment's stored JSON.
     let (mail, json) = file(world.database(), id, position, &attribution)
@@ -59,10 +56,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFil
         name: file.file_name.clone(),
         content_type: file.content_type.clone(),
         bytes: file.content.size(),
-        content: file
-            .content
-            .base64()
-            .filter(|_| matches!(file.content, FileContent::Bytes(_))),
+        content: if matches!(file.content, FileContent::Bytes(_)) {
+            file.content.base64()
+        } else {
+            None
+        },
         file,
     })
 }

@@ -6,10 +6,10 @@ use serde::Deserialize;
 
 use super::failure::already_applied;
 use super::handler::{Context, Failure};
+use super::suppressions::parse_address;
 use crate::config::Config;
 use crate::db::operate::forget::{Person, Removed, forget, newest_content};
 use crate::db::operate::once;
-use crate::http::lists::note;
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::address::{self, Address};
@@ -18,7 +18,7 @@ use crate::mail::status::Status;
 use crate::pipeline::files::delete_unreferenced;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The warning if mails to the person are unfinished.
 const STILL_THERE: &str =
@@ -65,15 +65,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
     let Context { world, config, .. } = context;
     let arguments: ForgetArguments = context.request.json_body()?;
     let address = match (&arguments.address, &arguments.recipient_hash) {
-        (Some(address), None) => address::parse(address).map_err(|_| {
-            Failure::refused(
-                RefusalCode::AddressInvalid,
-                "Send one address, in the format of a mail's to field.",
-            )
-        })?,
+        (Some(address), None) => parse_address(address)?,
         // After a successful run no address can be found for the hash, so first check whether this request's
-        // idempotency key (`order_id`) has been used.
-        (None, Some(_)) if once::is_over(world.database(), context.order_id.unwrap_or_default()).await? => {
+        // idempotency key (`operation_id`) has been used.
+        (None, Some(_)) if once::is_over(world.database(), context.operation_id.unwrap_or_default()).await? => {
             return Err(already_applied().into());
         }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
@@ -89,7 +84,6 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
             ));
         }
     };
-    let note = note(arguments.note)?;
     let hash = recipient_hash(&config.recipient_secret, &address);
     // A website form sends the visitor's data to the team's address, so mails to the team are searched too. Without a
     // team address, the person's own hash stands in.
@@ -104,7 +98,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         erases_elsewhere: arguments.erase_elsewhere,
         policy: config.policy,
     };
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.attribution(arguments.note.as_deref())?;
     let erasure = forget(world.database(), person, &attribution).await?;
     // Canceling leaves a mail `unknown` if the provider may already have accepted it. An operator must resolve that.
     for mail in erasure.stopped.iter().filter(|mail| mail.status == Status::Unknown) {
@@ -121,15 +115,15 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         erasure.elsewhere
     );
     let warnings = [
-        (erasure.kept.unfinished > 0).then_some(if arguments.cancel_waiting {
+        (erasure.retained.unfinished > 0).then_some(if arguments.cancel_waiting {
             NOT_CANCELED
         } else {
             STILL_THERE
         }),
-        (erasure.kept.mentions > 0).then_some(MENTIONS_STAY),
+        (erasure.retained.mentions > 0).then_some(MENTIONS_STAY),
         (erasure.elsewhere > 0).then_some(elsewhere.as_str()),
         (!erasure.has_searched_all).then_some(NOT_ALL_SEARCHED),
-        (erasure.kept.shared > 0).then_some(SHARED_CALL_STAYS),
+        (erasure.retained.shared > 0).then_some(SHARED_CALL_STAYS),
         (!are_files_gone).then_some(FILES_STAY),
     ];
     let warning = warnings.into_iter().flatten().collect::<Vec<_>>().join(" ");
@@ -142,11 +136,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
             .filter(|mail| mail.status == Status::Canceled)
             .count(),
         open: erasure
-            .kept
+            .retained
             .unfinished
-            .saturating_add(erasure.kept.shared)
-            .saturating_as::<i64>(),
-        mentions: erasure.kept.mentions,
+            .saturating_add(erasure.retained.shared)
+            .saturating_as(),
+        mentions: erasure.retained.mentions,
         elsewhere: erasure.elsewhere,
         warning: Some(warning).filter(|warning| !warning.is_empty()),
     })

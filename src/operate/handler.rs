@@ -1,14 +1,24 @@
 //! The argument and result types shared by all handlers of the operators' API.
 
 use super::failure::database_failed;
+use super::story::no_such_intent;
 use crate::config::Config;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Reservation;
 use crate::http::auth::Operator;
+use crate::http::lists;
 use crate::http::message::{Request, Response};
 use crate::http::responses::ProblemDocument;
 use crate::mail::codes::RefusalCode;
-use crate::ports::World;
+use crate::mail::id::is_outbox_id;
+use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World};
+
+/// An alias for the main queue that works in every deployment.
+pub(super) const MAIN_QUEUE: &str = "main";
+/// The most mail ids in one request: a page of any list.
+const IDS_MAX: usize = 100;
 
 /// An authenticated operator's request, with everything that a handler may need.
 pub(crate) struct Context<'a, W> {
@@ -17,12 +27,40 @@ pub(crate) struct Context<'a, W> {
     pub(crate) request: &'a Request<'a>,
     pub(crate) operator: &'a Operator,
     /// The raw value of the path parameter, such as `{id}`; empty if the path has none.
-    pub(crate) value: &'a str,
+    pub(crate) path_parameter: &'a str,
     /// The id under which the operation runs at most once, if the request has one.
-    pub(crate) order_id: Option<&'a str>,
+    pub(crate) operation_id: Option<&'a str>,
 }
 
-impl<W> Context<'_, W> {
+impl<W: World> Context<'_, W> {
+    /// Checks the operator's note, and returns what the operator log records about this request: who, why and when.
+    pub(crate) fn attribution<'b>(&'b self, note: Option<&'b str>) -> Result<Attribution<'b>, Response> {
+        // The check returns `None` for a blank note, which is not recorded.
+        let note = lists::note(note.map(str::to_owned))?.and(note);
+        Ok(self.operator.attribution(note, self.world.clock().now()))
+    }
+
+    /// The mail's id in the path. A malformed id is refused as not found.
+    pub(crate) fn mail_id(&self) -> Result<&str, Response> {
+        if is_outbox_id(self.path_parameter) {
+            Ok(self.path_parameter)
+        } else {
+            Err(no_such_intent())
+        }
+    }
+
+    /// Checks that the path names the main queue. Cloudflare's dead-letter queue is not accepted, because dead letters
+    /// are stored in the database and not there.
+    pub(crate) fn require_main_queue(&self) -> Result<(), Response> {
+        if self.path_parameter == MAIN_QUEUE || self.path_parameter == self.config.queue_name {
+            return Ok(());
+        }
+        Err(Response::problem(
+            RefusalCode::NoSuchQueue,
+            "Name the main queue: main, or as QUEUE_NAME has it.",
+        ))
+    }
+
     /// Parses a body whose only field is the optional `note`. The note itself is not validated here.
     pub(crate) fn only_note(&self) -> Result<Option<String>, Response> {
         #[derive(serde::Deserialize)]
@@ -32,6 +70,16 @@ impl<W> Context<'_, W> {
         }
         Ok(self.request.json_body::<Arguments>()?.note)
     }
+}
+
+/// Whether an argument lists 1 to [`IDS_MAX`] well-formed mail ids.
+pub(super) fn are_mail_ids(ids: &[String]) -> bool {
+    (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id))
+}
+
+/// Parses an optional RFC 3339 argument, and fails with `refusal` if it is malformed.
+pub(super) fn optional_time(text: Option<&str>, refusal: impl Fn() -> Failure) -> Result<Option<Millis>, Failure> {
+    text.map(Millis::parse_rfc3339).transpose().map_err(|_| refusal())
 }
 
 /// A successful response with its HTTP status and follow-up work. A handler can also return the bare response, which

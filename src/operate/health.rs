@@ -3,6 +3,8 @@
 
 use core::time::Duration;
 
+use super::pauses::{ShownPause, listed};
+use super::story::time;
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;
@@ -16,8 +18,6 @@ use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::codes::{Cause, Trouble};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
-use crate::operate::pauses::{ShownPause, listed};
-use crate::operate::story::time;
 use crate::ports::database::{DatabaseError, DatabaseObject};
 use crate::ports::{Clock as _, World};
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -31,44 +31,88 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// For how long it is reported that a request was refused for lack of memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause of sending is serious enough to report. Its `scope` is `*` (all mail), a family (kind of mail), or
+/// Whether a pause affects enough mail to be reported. Its `scope` is `*` (all mail), a family (kind of mail), or
 /// `provider:NAME`.
-///
-/// All of these must hold:
-///
-/// - It is wide: it stops all mail, or it stops a family and no operator chose that. A provider's pause counts only if
-///   some family has no working provider left.
-/// - Its reason needs an operator (`alarms_at_once`), or it has lasted more than ten minutes (`LATE_MAX`).
-/// - It is still active. `strikes` counts its renewals, and is 0 once it has been lifted.
-fn stops_sending(pause: &Pause, all_pauses: &[Pause], config: &Config, now: Millis) -> bool {
+fn is_wide(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
+    let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) else {
+        // A family's pause counts only if no operator chose it.
+        return pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str();
+    };
     let is_paused = |provider| {
         all_pauses
             .iter()
-            .any(|other| other.scope == pause_scope(provider) && other.strikes > 0)
+            .any(|other| other.scope == pause_scope(provider) && !other.is_lifted())
     };
-    let is_wide = if let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) {
-        let providers_of = |family| config.providers.candidates_for(family);
-        let mut families = config.policy.families();
-        // Providers are paused individually only if a fallback is configured. Without one, ignore such a pause.
-        config.providers.fallback.is_some()
-            && families.any(|family| {
-                providers_of(family.name).any(|candidate| candidate == paused_provider)
-                    && providers_of(family.name).all(is_paused)
-            })
-    } else {
-        // No operator chose a family's pause if it is automatic (`system`), or was caused by restoring a backup.
-        pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
-    };
-    let is_serious = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
-    // A provider's pause is active until a probe succeeds. Other automatic pauses count as active a little past their
-    // end, because the next probe may renew them.
-    let probe_time = if pause.set_by == "system" {
-        config.timing.tick.saturating_mul(PROBE_TICKS)
-    } else {
-        Duration::ZERO
-    };
-    let is_active = Millis::new(pause.until).plus(probe_time) > now || pause.scope.starts_with(PAUSE_PREFIX);
-    is_wide && is_serious && pause.strikes > 0 && is_active
+    // A provider's pause counts if it leaves some family without a working provider. Without a fallback, such a pause
+    // has no effect.
+    config.providers.fallback.is_some()
+        && config.policy.families().any(|family| {
+            let providers = || config.providers.candidates_for(family.name);
+            providers().any(|provider| provider == paused_provider) && providers().all(is_paused)
+        })
+}
+
+/// Whether a pause is still active, and either needs an operator or has lasted too long.
+fn is_serious(pause: &Pause, config: &Config, now: Millis) -> bool {
+    let mut ends_at = Millis::new(pause.until);
+    if pause.set_by == "system" {
+        // The next probe may renew an automatic pause.
+        ends_at = ends_at.plus(config.timing.tick.saturating_mul(PROBE_TICKS));
+    }
+    // A provider's pause lasts until a probe succeeds.
+    let is_active = !pause.is_lifted() && (ends_at > now || pause.scope.starts_with(PAUSE_PREFIX));
+    is_active && (alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX)
+}
+
+/// Checks the stored data and the settings. The troubles are in the order of the response.
+fn find_troubles(stored: &inspect::Health, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
+    let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
+    // `schema_serves_from` is the oldest schema version that a Worker may expect and still use this database. The
+    // special value `CLOSED` blocks all writes during a move or a restore.
+    let is_closed = stored.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
+    let is_too_old = stored.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
+    let is_too_new = stored.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
+    let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
+    let stops_sending = |pause| is_wide(pause, pauses, config) && is_serious(pause, config, now);
+    let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
+    let checks = [
+        (Trouble::DatabaseClosed, is_closed),
+        (Trouble::SchemaMismatch, !is_closed && (is_too_old || is_too_new)),
+        (Trouble::RelayStopped, is_older(stored.last_tick_at, tick_gap_max)),
+        (Trouble::RelayNeverRan, stored.last_tick_at.is_none()),
+        (Trouble::RowsLate, is_older(stored.oldest_due_at, LATE_MAX)),
+        // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
+        (Trouble::LetterboxLate, is_older(stored.letterbox_at, LATE_MAX)),
+        (Trouble::QueueRefuses, stored.broker_error.is_some()),
+        (Trouble::SendingPaused, pauses.iter().any(stops_sending)),
+        (Trouble::UrgentMailHeld, stored.holds_urgent_mail),
+        // The quarantine holds input that could not be parsed. A threshold of 0 disables this check.
+        (
+            Trouble::InputQuarantined,
+            config.quarantined_alarm_at > 0 && stored.quarantined >= i64::from(config.quarantined_alarm_at),
+        ),
+        // `alarms_unheard` counts failed posts. Without `ALARM_URL`, alarms go only to the log.
+        (
+            Trouble::AlarmsNotDelivered,
+            config.alarm_url.is_some() && stored.alarms_unheard > 0,
+        ),
+        // No app is configured, so nobody can submit mail.
+        (Trouble::AppEndpointClosed, config.producers.names().next().is_none()),
+        (Trouble::AppWithoutToken, config.names_an_app_without_token()),
+        (
+            Trouble::OperatorRuleWithoutToken,
+            config.operators.roles_of_missing_tokens().next().is_some(),
+        ),
+        (Trouble::ProviderEventSecretInvalid, is_secret_malformed),
+        (
+            Trouble::ProviderEventEndpointClosed,
+            !is_secret_malformed && !config.gets_events(),
+        ),
+    ];
+    checks
+        .into_iter()
+        .filter_map(|(trouble, applies)| applies.then_some(trouble))
+        .collect()
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {
@@ -89,91 +133,23 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
     let is_operator = bearer(request).is_some_and(|token| config.operators.tokens.admits(token));
-    health.details = health.details.filter(|_| is_operator);
+    if !is_operator {
+        health.details = None;
+    }
     Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).with_header("cache-control", "no-store")
 }
 
 /// Runs all checks, and returns the full report.
 pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     let now = world.clock().now();
-    let mut troubles: Vec<Trouble> = Vec::new();
-    let mut pauses = Vec::new();
     let urgent = Vec::from_iter(config.policy.urgent_families());
-    let health = match inspect::health(world.database(), &urgent, now).await {
-        Ok((health, list)) => {
-            pauses = list;
-            Some(health)
-        }
-        Err(error) => {
-            troubles.push(trouble_of(&error));
-            // A read fails for lack of space only if the Durable Object's migrations do not fit.
-            troubles.extend((error == DatabaseError::Full).then_some(Trouble::SchemaMismatch));
-            None
-        }
+    let stored = inspect::health(world.database(), &urgent, now).await;
+    let mut troubles = match &stored {
+        Ok((stored, pauses)) => find_troubles(stored, pauses, config, now),
+        // A read fails for lack of space only if the Durable Object's migrations do not fit.
+        Err(DatabaseError::Full) => vec![Trouble::DatabaseFull, Trouble::SchemaMismatch],
+        Err(error) => vec![trouble_of(error)],
     };
-    if let Some(health) = &health {
-        // `schema_serves_from` is the oldest schema version that a Worker may expect and still use this database. The
-        // special value `CLOSED` blocks all writes during a move or a restore.
-        let too_old = health.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
-        let too_new = health.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
-        if health.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some() {
-            troubles.push(Trouble::DatabaseClosed);
-        } else if too_old || too_new {
-            troubles.push(Trouble::SchemaMismatch);
-        }
-        let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
-        match health.last_tick_at {
-            Some(at) if now.since(Millis::new(at)) <= tick_gap_max => {}
-            Some(_) => troubles.push(Trouble::RelayStopped),
-            None => troubles.push(Trouble::RelayNeverRan),
-        }
-        if health
-            .oldest_due_at
-            .is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX)
-        {
-            troubles.push(Trouble::RowsLate);
-        }
-        // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
-        if health
-            .letterbox_at
-            .is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX)
-        {
-            troubles.push(Trouble::LetterboxLate);
-        }
-        // Cloudflare Queues has rejected a mail that is still waiting to be queued.
-        if health.broker_error.is_some() {
-            troubles.push(Trouble::QueueRefuses);
-        }
-        if pauses.iter().any(|pause| stops_sending(pause, &pauses, config, now)) {
-            troubles.push(Trouble::SendingPaused);
-        }
-        troubles.extend(health.holds_urgent_mail.then_some(Trouble::UrgentMailHeld));
-        // The quarantine holds input that could not be parsed. A threshold of 0 disables this check.
-        if config.quarantined_alarm_at > 0 && health.quarantined >= i64::from(config.quarantined_alarm_at) {
-            troubles.push(Trouble::InputQuarantined);
-        }
-        // Without `ALARM_URL`, alarms go only to the log and cannot fail to be posted.
-        if config.alarm_url.is_some() && health.alarms_unheard > 0 {
-            troubles.push(Trouble::AlarmsNotDelivered);
-        }
-        // No app is configured, so nobody can submit mail.
-        if config.producers.names().next().is_none() {
-            troubles.push(Trouble::AppEndpointClosed);
-        }
-        if config.names_an_app_without_token() {
-            troubles.push(Trouble::AppWithoutToken);
-        }
-        if config.operators.roles_of_missing_tokens().next().is_some() {
-            troubles.push(Trouble::OperatorRuleWithoutToken);
-        }
-        // These secrets verify the provider's webhook, and `Closed` means that none is set. That is fine if events can
-        // still arrive from every provider in use (`gets_events`).
-        match &config.webhooks {
-            WebhookSecrets::Malformed => troubles.push(Trouble::ProviderEventSecretInvalid),
-            WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.gets_events() => {}
-            WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ProviderEventEndpointClosed),
-        }
-    }
     // Only a Durable Object reports its size; on Turso this is `None`.
     let space = world.database_object().map(DatabaseObject::space);
     if space.is_some_and(|space| space.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
@@ -186,18 +162,18 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         troubles.push(Trouble::MemoryShort);
     }
     let status = if troubles.is_empty() { "ok" } else { "troubled" };
-    let details = health.as_ref().map(|health| HealthDetails {
-        schema_version: health.schema_version,
-        last_tick_at: health.last_tick_at.map(time),
-        oldest_due_at: health.oldest_due_at.map(time),
+    let details = stored.ok().map(|(stored, pauses)| HealthDetails {
+        schema_version: stored.schema_version,
+        last_tick_at: stored.last_tick_at.map(time),
+        oldest_due_at: stored.oldest_due_at.map(time),
         pause: WidePause {
-            reason: health.pause_reason.clone(),
-            until: health.pause_until.map(time),
+            reason: stored.pause_reason,
+            until: stored.pause_until.map(time),
         },
         pauses: listed(&pauses, now),
         bulk: BulkBacklog {
-            waiting: health.bulk_waiting,
-            oldest_due_at: health.bulk_due_at.map(time),
+            waiting: stored.bulk_waiting,
+            oldest_due_at: stored.bulk_due_at.map(time),
         },
         memory: InstanceMemory {
             reserved_bytes: memory.reserved_bytes,
@@ -209,9 +185,9 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             limit_bytes: space.limit_bytes,
             days_left: space.days_left,
         }),
-        queue_error: health.broker_error.clone(),
-        quarantined: health.quarantined,
-        unknown: health.unknown,
+        queue_error: stored.broker_error,
+        quarantined: stored.quarantined,
+        unknown: stored.unknown,
     });
     Health {
         status,

@@ -1,12 +1,11 @@
 //! `GET /v1/mails`: lists for operators the mails that are waiting, were sent, or did not reach their recipient.
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, optional_time};
 use super::story::time;
 use crate::db::operate::mails::{ListedMail, MailFilter, MailList, beginning, mails};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::time::Millis;
 use crate::ports::World;
 
 /// Lists mails.
@@ -23,24 +22,18 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     };
     // The cursor is `TIME.SEQ`: the time by which this list is sorted (`place`), and the mail's sequence number.
     let after = page.after_place(beginning(which)).ok_or_else(query_invalid)?;
-    let time = |name| {
-        request
-            .parameter(name)
-            .as_deref()
-            .map(Millis::parse_rfc3339)
-            .transpose()
+    let invalid_time = || {
+        Failure::refused(
+            RefusalCode::QueryInvalid,
+            "Send settledFrom and settledUntil as RFC 3339 times with an offset, with which=sent or which=unreached.",
+        )
     };
-    let (from, until) = match (time("settledFrom"), time("settledUntil")) {
-        (Ok(None), Ok(None)) => (None, None),
-        // A waiting mail has not finished (settled) yet, so these filters cannot apply to it.
-        (Ok(from), Ok(until)) if which != MailList::Waiting => (from, until),
-        _ => {
-            return Err(Failure::refused(
-                RefusalCode::QueryInvalid,
-                "Send settledFrom and settledUntil as RFC 3339 times with an offset, with which=sent or which=unreached.",
-            ));
-        }
-    };
+    let from = optional_time(request.parameter("settledFrom").as_deref(), invalid_time)?;
+    let until = optional_time(request.parameter("settledUntil").as_deref(), invalid_time)?;
+    // A waiting mail has not finished (settled) yet, so these filters cannot apply to it.
+    if which == MailList::Waiting && from.or(until).is_some() {
+        return Err(invalid_time());
+    }
     let family = request.parameter("family");
     let cause = request.parameter("cause").filter(|cause| !cause.is_empty());
     if cause.is_some() && which != MailList::Waiting {

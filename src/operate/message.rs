@@ -7,15 +7,14 @@ use serde::Serialize;
 
 use super::handler::{Context, Failure};
 use super::send_again::sendable;
-use super::story::{intent_id, no_such_intent, time};
+use super::story::{no_such_intent, time};
 use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;
-use crate::http::lists::note;
 use crate::http::responses::{Time, responses};
 use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// Where the shown text comes from, or why there is none.
 #[derive(Clone, Copy, Serialize)]
@@ -71,18 +70,18 @@ impl TextSource {
 /// Logs the access, and responds with the mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
     let Context { world, config, .. } = context;
-    let id = intent_id(context.value)?;
-    let (note, now) = (note(context.only_note()?)?, world.clock().now());
-    let attribution = context.operator.attribution(note.as_deref(), now);
+    let id = context.mail_id()?;
+    let note = context.only_note()?;
+    let attribution = context.attribution(note.as_deref())?;
     // One transaction logs the access and reads everything. `reports` are the provider's messages, newest first.
     let (mail, files, reports, history) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
     // `Ok` if the mail can be sent again, or else an error with the reason. It is `Ok(true)` if the mail may also go to
     // another address, because it has no *secrets*: one-time codes or links meant for its recipient.
-    let may_redirect =
-        sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
-    let mail = mail.into_stored();
+    let may_redirect = sendable(world, config, &mail, attribution.now)
+        .map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
+    let mail = mail.stored;
     // `MailView` parses the stored content and masks its secrets; it is `None` if the content is deleted or unreadable.
     // Its `wording` is the rendered subject, HTML and text.
     let view = MailView::of(&mail, config);
@@ -106,7 +105,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
         recipient.address = Some(mailbox(address));
     }
     Ok(ShownMessage {
-        course: history,
+        history,
         content,
         notice: content.notice(),
         from: view.map(|_| from),
@@ -198,7 +197,7 @@ responses! {
     /// A mail with its text, in which the values of `secret` are hidden.
     struct ShownMessage {
         #[serde(flatten)]
-        course: Timeline,
+        history: Timeline,
         content: TextSource,
         /// A readable explanation of `content`.
         notice: Option<&'static str>,

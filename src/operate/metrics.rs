@@ -1,6 +1,6 @@
 //! `GET /metrics`: Sealpost's metrics in the Prometheus text format (0.0.4). No label identifies a person or a mail.
 
-use core::fmt::Write as _;
+use core::fmt::{Display, Write as _};
 use std::collections::BTreeMap;
 
 use crate::config::Config;
@@ -39,12 +39,12 @@ pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Respons
 /// result. The two ages are those of the longest-waiting ordinary mail and bulk mail.
 fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
     let mut text = Exposition(String::new());
-    text.metric(
+    text.single(
         "sealpost_claims_minted_total",
         "counter",
         "Mails recorded in total, including corrected and resent ones.",
+        &figures.minted,
     );
-    text.sample("sealpost_claims_minted_total", &[], &figures.minted.to_string());
     text.metric(
         "sealpost_duplicates_suppressed_total",
         "counter",
@@ -56,12 +56,12 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
         text.families(metric, name, None, counters);
     }
     // Despite its name, this metric counts mails with an unknown outcome, and not quarantined input.
-    text.metric(
+    text.single(
         "sealpost_quarantine",
         "gauge",
         "Unresolved mails with an unknown outcome, counted up to 1000.",
+        &figures.quarantine,
     );
-    text.sample("sealpost_quarantine", &[], &figures.quarantine.to_string());
     text.metric(
         "sealpost_claim_to_settle_p99_seconds",
         "gauge",
@@ -71,24 +71,24 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
     if let Some(ms) = claims_ms.get((claims_ms.len() * 99).saturating_sub(1) / 100) {
         text.sample("sealpost_claim_to_settle_p99_seconds", &[], &seconds(*ms));
     }
-    text.metric(
+    text.single(
         "sealpost_claim_to_settle_claims",
         "gauge",
         "The number of samples behind that percentile.",
+        &claims_ms.len(),
     );
-    text.sample("sealpost_claim_to_settle_claims", &[], &claims_ms.len().to_string());
-    text.metric(
+    text.single(
         "sealpost_pending_age_seconds",
         "gauge",
         "How long the oldest mail that is ready to send has waited; 0 if there is none.",
+        &seconds(age_ms),
     );
-    text.sample("sealpost_pending_age_seconds", &[], &seconds(age_ms));
-    text.metric(
+    text.single(
         "sealpost_bulk_pending_age_seconds",
         "gauge",
         "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
+        &seconds(bulk_age_ms),
     );
-    text.sample("sealpost_bulk_pending_age_seconds", &[], &seconds(bulk_age_ms));
     // In shadow mode, a family's mails are recorded but never sent, as a trial.
     text.metric(
         "sealpost_shadow_would_suppress_total",
@@ -103,7 +103,7 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
     );
     for code in [RefusalCode::UploadTooSlow, RefusalCode::WorkerBusy].map(RefusalCode::as_str) {
         let counter = counters.iter().find(|counter| counter.name == code);
-        let count = counter.map_or(0, |counter| counter.value).to_string();
+        let count = counter.map_or(0, |counter| counter.value);
         text.sample("sealpost_large_requests_refused_total", &[("code", code)], &count);
     }
     text.0
@@ -119,7 +119,7 @@ fn rates_text(rows: &[RateRow]) -> String {
     for (metric, kind, count, help) in OUTCOMES {
         text.metric(metric, kind, help);
         for (family, counts) in &families {
-            text.sample(metric, &[("family", family)], &count(counts).to_string());
+            text.sample(metric, &[("family", family)], &count(counts));
         }
     }
     text.metric(
@@ -132,14 +132,10 @@ fn rates_text(rows: &[RateRow]) -> String {
         // `within` has the cumulative count for each bound, and `timed` counts all measured mails.
         let buckets = WAIT_BOUNDS_MS.map(seconds).into_iter().zip(counts.within);
         for (bound, mails) in buckets.chain([("+Inf".to_owned(), counts.timed)]) {
-            text.sample(
-                "sealpost_accept_seconds_bucket",
-                &[family, ("le", &bound)],
-                &mails.to_string(),
-            );
+            text.sample("sealpost_accept_seconds_bucket", &[family, ("le", &bound)], &mails);
         }
         text.sample("sealpost_accept_seconds_sum", &[family], &seconds(counts.waited_ms));
-        text.sample("sealpost_accept_seconds_count", &[family], &counts.timed.to_string());
+        text.sample("sealpost_accept_seconds_count", &[family], &counts.timed);
     }
     text.0
 }
@@ -211,7 +207,13 @@ impl Exposition {
         );
     }
 
-    fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: &str) {
+    /// Declares a metric, and writes its only sample.
+    fn single(&mut self, name: &str, kind: &str, help: &str, value: &dyn Display) {
+        self.metric(name, kind, help);
+        self.sample(name, &[], value);
+    }
+
+    fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: &dyn Display) {
         self.0.push_str(name);
         for (index, (label, value)) in labels.iter().enumerate() {
             let open = if index == 0 { '{' } else { ',' };
@@ -235,7 +237,7 @@ impl Exposition {
                 .into_iter()
                 .chain(extra_label)
                 .collect();
-            self.sample(metric, &labels, &counter.value.to_string());
+            self.sample(metric, &labels, &counter.value);
         }
     }
 }

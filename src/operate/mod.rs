@@ -4,6 +4,8 @@
 //! Each action is an *operation*. `catalogue` lists them all, `run` executes one for the HTTP API, the dashboard or
 //! `/mcp`, and most other modules hold the handlers.
 
+pub(crate) mod alarms;
+pub(crate) mod audit;
 pub(crate) mod cancel;
 pub mod catalogue;
 pub(crate) mod causes;
@@ -21,18 +23,19 @@ pub(crate) mod health;
 pub(crate) mod mails;
 pub(crate) mod message;
 pub(crate) mod metrics;
-pub(crate) mod monitoring;
 pub(crate) mod pauses;
 pub(crate) mod purge;
 pub(crate) mod quarantine;
 mod quarantined_body;
 pub(crate) mod queues;
 pub(crate) mod rates;
+pub(crate) mod reconciliation;
 pub(crate) mod replays;
 pub(crate) mod retry_dead;
 pub(crate) mod reveal;
 pub(crate) mod run;
 pub(crate) mod search;
+mod search_keys;
 pub(crate) mod send_again;
 pub(crate) mod story;
 pub(crate) mod suppressions;

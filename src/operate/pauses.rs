@@ -8,10 +8,9 @@ use serde_json::json;
 
 use super::handler::{Context, Done, Failure};
 use super::story::time;
-use crate::db::operate::operator_log::Attribution;
+use super::suppressions::known_family;
 use crate::db::operate::pauses::{self, Pause};
 use crate::http::lists::{note, selection};
-use crate::http::message::Response;
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
@@ -70,12 +69,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: PauseArguments = context.request.json_body()?;
-    if arguments.scope != EVERYTHING && config.policy.family(&arguments.scope).is_none() {
-        return Err(Failure::refused(
-            RefusalCode::FamilyUnknown,
-            "Send a family of this version, or * for all.",
-        ));
-    }
+    known_family(config, Some(&arguments.scope))?;
     let latest = now.get().saturating_add(UNTIL_MS_MAX);
     let until = match Millis::parse_rfc3339(&arguments.until) {
         Ok(until) if until > now && until.get() <= latest => until,
@@ -88,11 +82,11 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     };
     let note = note(arguments.note)?;
     // `attribution` is what the operator log records: who paused, why, and until when.
-    let selection = selection(json!({ "until": time(until.get()) }));
-    let attribution = Attribution {
-        selection: Some(&selection),
-        ..context.operator.attribution(note.as_deref(), now)
-    };
+    let selection = selection(json!({ "until": Time(until) }));
+    let attribution = context
+        .operator
+        .attribution(note.as_deref(), now)
+        .with_selection(&selection);
     // `under_way` counts the mails that are already being sent, and may still go out.
     let (pause, under_way) = pauses::set(
         world.database(),
@@ -109,29 +103,31 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     })
 }
 
-/// Lifts the pause whose scope is the URL's path parameter (`value`).
+/// Lifts the pause whose scope is the URL's path parameter.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
-    let Context { world, value, .. } = context;
+    let Context {
+        world, path_parameter, ..
+    } = context;
     let now = world.clock().now();
     let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode `*` and `:`.
-    let scope = &*percent_encoding::percent_decode_str(value).decode_utf8_lossy();
+    let scope = &*percent_encoding::percent_decode_str(path_parameter).decode_utf8_lossy();
     let no_such_pause = || {
-        Response::problem(
+        Failure::refused(
             RefusalCode::NoSuchPause,
             "Nothing is paused under this scope, and nothing waits for it.",
         )
     };
     let is_scope_byte = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"_:".contains(&byte);
     if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(is_scope_byte)) {
-        return Err(no_such_pause().into());
+        return Err(no_such_pause());
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
     let lifted = pauses::lift(world.database(), scope, &attribution).await?;
     // `woken` counts the mails that waited for the pause and are due again. There can be some even if the pause is
     // gone.
     if lifted.pause.is_none() && lifted.woken == 0 {
-        return Err(no_such_pause().into());
+        return Err(no_such_pause());
     }
     let response = PauseLifted {
         scope: scope.to_owned(),

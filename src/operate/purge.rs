@@ -8,18 +8,14 @@ use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::handler::{Context, Failure};
-use super::queues::require_main_queue;
-use super::story::time;
+use super::handler::{Context, Failure, optional_time};
 use crate::config::is_name;
 use crate::db::operate::dead_letters::DeadClass;
-use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
-use crate::http::responses::responses;
+use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The most rows of one purge. One transaction changes them all, and writes an event and a log line for each.
 const PURGES_MAX: i64 = 1_000;
@@ -48,24 +44,22 @@ struct PurgeArguments {
 /// Cancels the mails that the request selects.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
-    // `context.value` is the `{name}` in the path.
-    require_main_queue(config, context.value)?;
+    context.require_main_queue()?;
     let arguments: PurgeArguments = context.request.json_body()?;
-    let (scope, family, class) = (arguments.scope, arguments.family, arguments.class);
+    let (scope, family, class) = (arguments.scope, arguments.family.as_deref(), arguments.class);
     let rows_max = arguments.limit.unwrap_or(PURGES_MAX);
-    let time_of = |text: Option<String>| text.as_deref().map(Millis::parse_rfc3339).transpose();
-    // Both times must parse, and the limit must be in range. `class` is a kind of dead letter (a mail that was given
-    // up), so it needs the scope `dead`.
-    let (Ok(recorded_from), Ok(recorded_until), true) = (
-        time_of(arguments.recorded_from),
-        time_of(arguments.recorded_until),
-        (1..=PURGES_MAX).contains(&rows_max) && (class.is_none() || scope == Scope::Dead),
-    ) else {
-        return Err(Failure::refused(
+    let invalid = || {
+        Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send limit as 1 to 1000, recordedFrom and recordedUntil as RFC 3339 times with an offset, and class with scope dead alone.",
-        ));
+        )
     };
+    let recorded_from = optional_time(arguments.recorded_from.as_deref(), invalid)?;
+    let recorded_until = optional_time(arguments.recorded_until.as_deref(), invalid)?;
+    // Only dead letters (mails that were given up) have a class.
+    if !(1..=PURGES_MAX).contains(&rows_max) || (class.is_some() && scope != Scope::Dead) {
+        return Err(invalid());
+    }
     let note = required_note(arguments.note)?;
     let app = arguments.app.as_deref();
     if app.is_some_and(|app| !is_name(app)) {
@@ -78,7 +72,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     let names = app.map(|app| config.producers.names_of(app));
     let criteria = Purge {
         scope,
-        family: family.as_deref(),
+        family,
         app: names.as_deref(),
         class,
         recorded_from,
@@ -91,24 +85,20 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         "family": family,
         "app": app,
         "class": class,
-        "recordedFrom": recorded_from.map(|from| time(from.get())),
-        "recordedUntil": recorded_until.map(|until| time(until.get())),
+        "recordedFrom": recorded_from.map(Time),
+        "recordedUntil": recorded_until.map(Time),
         "limit": rows_max,
     }));
-    let attribution = Attribution {
-        selection: Some(&selection),
-        ..context.operator.attribution(Some(&note), world.clock().now())
-    };
+    let attribution = context.attribution(Some(&note))?.with_selection(&selection);
     let purged = purge(world.database(), &criteria, &attribution).await?;
     // `passed_over` counts matching mails that were skipped because they may be in flight or sent. If nothing matched
     // at all, the family (kind of mail) or the app may be misspelt.
     let matched_count = purged.ids.len().max(purged.passed_over.saturating_as());
-    refuse_unknown_family(config, family.as_deref(), matched_count)?;
+    refuse_unknown_family(config, family, matched_count)?;
     let is_unknown_app = matched_count == 0 && app.is_some_and(|app| !config.producers.has_name(app));
     // Build the command that undoes this purge. All its mails ended at the same instant, so that time selects them.
-    let filter_flags =
-        [("family", family.as_deref()), ("app", app)].map(|(flag, name)| name.map(|name| format!(" --{flag} {name}")));
-    let (filter_flags, at) = (String::from_iter(filter_flags.into_iter().flatten()), attribution.now);
+    let flag = |flag, name: Option<&str>| name.map(|name| format!(" --{flag} {name}")).unwrap_or_default();
+    let (filter_flags, at) = (flag("family", family) + &flag("app", app), attribution.now);
     let undo = format!("npx sealpost retry-dead --scope purged{filter_flags} --ended-from {at} --ended-until {at}");
     Ok(Purged {
         scheduled: purged.scheduled,
@@ -117,20 +107,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         // The matching mails beyond the limit, which are left for another request.
         remaining: purged.remaining,
         passed_over: purged.passed_over,
-        warning: (purged.passed_over > 0)
-            .then_some(SOME_SKIPPED)
-            .or(is_unknown_app.then_some(NO_SUCH_APP)),
-        items: purged.kinds.iter().map(kind).collect(),
+        warning: if purged.passed_over > 0 {
+            Some(SOME_SKIPPED)
+        } else {
+            is_unknown_app.then_some(NO_SUCH_APP)
+        },
+        items: purged.kinds,
         mark: mark(purged.ids),
     })
-}
-
-fn kind(kind: &PurgedGroup) -> PurgedKind {
-    PurgedKind {
-        family: kind.family.clone(),
-        was: kind.was.clone(),
-        count: kind.count,
-    }
 }
 
 responses! {
@@ -145,15 +129,8 @@ responses! {
         remaining: i64,
         passed_over: i64,
         warning: Option<&'static str>,
-        items: Vec<PurgedKind>,
+        items: Vec<PurgedGroup>,
         /// A short hash of exactly these mails.
         mark: String,
-    }
-
-    /// The canceled mails of one family and former state.
-    struct PurgedKind {
-        family: String,
-        was: String,
-        count: i64,
     }
 }

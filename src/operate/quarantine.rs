@@ -17,7 +17,7 @@ use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
-use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
+use crate::http::lists::{Page, is_sha256, mark, query_invalid, required_note, selection};
 use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -26,7 +26,7 @@ use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::provider_events::{EventOutcome, record_event};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 use crate::provider::author_of;
 
 /// The most entries that one operation discards.
@@ -53,19 +53,17 @@ pub(crate) async fn list<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<Quarantined>, Failure> {
     let page = Page::of(request)?;
-    let state = match request.parameter("state").as_deref() {
-        None => Some(State::Quarantined),
-        Some(text) => State::of(text),
+    let state = match request.parameter("state") {
+        None => State::Quarantined,
+        Some(text) => State::of(&text).ok_or_else(query_invalid)?,
     };
-    // The cursor is `TIME.HASH`. The outer `None` means a malformed cursor, and the inner one the first page.
-    let after = match page.after.as_deref() {
-        None => Some(None),
-        Some(cursor) => cursor
-            .split_once('.')
-            .and_then(|(at, hash)| at.parse::<i64>().ok().map(|at| Some((at, hash)))),
-    };
-    let (Some(state), Some(after)) = (state, after) else {
-        return Err(query_invalid().into());
+    // The cursor is `TIME.HASH`.
+    let after = match &page.after {
+        None => (i64::MIN, ""),
+        Some(cursor) => {
+            let (at, hash) = cursor.split_once('.').ok_or_else(query_invalid)?;
+            (at.parse().map_err(|_| query_invalid())?, hash)
+        }
     };
     let entries = quarantine::list(world.database(), state, after, page.rows_max()).await?;
     Ok(page.respond(
@@ -79,11 +77,9 @@ pub(crate) async fn list<W: World>(
 }
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
-    let Context {
-        world, config, value, ..
-    } = context;
-    let hash = entry_hash(value)?;
-    let attribution = context.operator.attribution(None, world.clock().now());
+    let Context { world, config, .. } = context;
+    let hash = entry_hash(context.path_parameter)?;
+    let attribution = context.attribution(None)?;
     let EntryWithBody { entry, body } = quarantine::show(world.database(), hash, &attribution)
         .await?
         .ok_or_else(no_such_entry)?;
@@ -94,11 +90,10 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Quarantine
 }
 
 pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarantined, Failure> {
-    let Context { world, value, .. } = context;
-    let hash = entry_hash(value)?;
+    let hash = entry_hash(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
-    let attribution = context.operator.attribution(Some(&note), world.clock().now());
-    match discard::discard(world.database(), hash, &attribution).await? {
+    let attribution = context.attribution(Some(&note))?;
+    match discard::discard(context.world.database(), hash, &attribution).await? {
         None => Err(no_such_entry().into()),
         // An entry is *closed* once it has been replayed or discarded.
         Some(discard::Closed::Earlier) => Err(entry_closed().into()),
@@ -116,7 +111,6 @@ struct DiscardManyArguments {
 }
 
 pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Discarded, Failure> {
-    let world = context.world;
     let arguments: DiscardManyArguments = context.request.json_body()?;
     let note = required_note(arguments.note)?;
     let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
@@ -131,14 +125,16 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
         source: arguments.source.as_deref(),
         reason: arguments.reason.as_deref(),
     };
-    let rows_max = limit.saturating_as::<i64>();
     // The operator log records the filter, as JSON.
     let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
-    let attribution = Attribution {
-        selection: Some(&selection),
-        ..context.operator.attribution(Some(&note), world.clock().now())
-    };
-    let discarded = discard::discard_many(world.database(), entry_filter, rows_max, &attribution).await?;
+    let attribution = context.attribution(Some(&note))?.with_selection(&selection);
+    let discarded = discard::discard_many(
+        context.world.database(),
+        entry_filter,
+        limit.saturating_as(),
+        &attribution,
+    )
+    .await?;
     Ok(Discarded {
         discarded: discarded.hashes.len(),
         more: discarded.more,
@@ -149,10 +145,10 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
 /// Processes an entry again, in the way that fits its source.
 pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
     let Context { world, config, .. } = context;
-    let hash = entry_hash(context.value)?;
-    let note = note(context.only_note()?)?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let stored = quarantine::whole(world.database(), hash)
+    let hash = entry_hash(context.path_parameter)?;
+    let note = context.only_note()?;
+    let attribution = context.attribution(note.as_deref())?;
+    let stored = quarantine::read_entry(world.database(), hash)
         .await?
         .ok_or_else(no_such_entry)?;
     if stored.entry.state != State::Quarantined {
@@ -209,7 +205,12 @@ async fn replay_event<W: World>(
     let outcome = record_event(world, config, provider, event_id, body).await?;
     match outcome {
         EventOutcome::Unreadable(_) => return Err(still_unreadable().into()),
-        EventOutcome::TooEarly => return Err(being_sent().into()),
+        EventOutcome::TooEarly => {
+            return Err(Failure::refused(
+                RefusalCode::BeingSent,
+                "The mail that it may be about is being sent at this moment. Replay it again in a few minutes.",
+            ));
+        }
         EventOutcome::Recorded
         | EventOutcome::Known
         | EventOutcome::Unmatched
@@ -235,10 +236,10 @@ async fn replay_row<W: World>(
 ) -> Result<ReplayedInput, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
     // An unreadable mail has the state `DeadLetter`. The empty list means that no mail is ruled out in advance.
-    let retried = retry(world, config, (&[id], Status::DeadLetter), &[], attribution).await?;
+    let retried = retry(world, config, &[id], Status::DeadLetter, &[], attribution).await?;
     let row = retried.first().filter(|row| row.result != "still_unreadable");
     let row = row.ok_or_else(still_unreadable)?;
-    let stored = quarantine::whole(world.database(), &entry.hash)
+    let stored = quarantine::read_entry(world.database(), &entry.hash)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(ReplayedInput {
@@ -261,7 +262,7 @@ async fn replay_letterbox_row<W: World>(
     let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
     // A dry run leaves the entry open, so the adoption's result shows whether the row was valid.
     let was_adopted = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
-    let stored = quarantine::whole(world.database(), &entry.hash).await?;
+    let stored = quarantine::read_entry(world.database(), &entry.hash).await?;
     let stored = stored.filter(|stored| was_adopted || stored.entry.state == State::Replayed);
     Ok(Done {
         to_publish: adopted.to_publish,
@@ -271,13 +272,6 @@ async fn replay_letterbox_row<W: World>(
 
 fn no_such_entry() -> Response {
     Response::problem(RefusalCode::NoSuchEntry, "No unreadable input has this hash.")
-}
-
-fn being_sent() -> Response {
-    Response::problem(
-        RefusalCode::BeingSent,
-        "The mail that it may be about is being sent at this moment. Replay it again in a few minutes.",
-    )
 }
 
 fn entry_closed() -> Response {

@@ -5,41 +5,20 @@ use core::time::Duration;
 
 use az::SaturatingAs;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, MAIN_QUEUE};
 use super::story::time;
-use crate::config::Config;
 use crate::db::monitoring::figures::{self, COUNT_MAX, Counted};
 use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter, Filter};
 use crate::http::lists::{self, Page, query_invalid};
-use crate::http::message::Response;
 use crate::http::responses::{Items, Paged, Time, responses};
-use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
-
-/// An alias for the main queue that works in every deployment.
-const MAIN: &str = "main";
-
-/// Checks that the path names the main queue. Cloudflare's dead-letter queue is not accepted, because dead letters are
-/// stored in the database and not there.
-///
-/// # Errors
-/// The error response for any other name.
-pub(crate) fn require_main_queue(config: &Config, name: &str) -> Result<(), Response> {
-    if name == MAIN || name == config.queue_name {
-        return Ok(());
-    }
-    Err(Response::problem(
-        RefusalCode::NoSuchQueue,
-        "Name the main queue: main, or as QUEUE_NAME has it.",
-    ))
-}
 
 /// Lists the queues with their settings, and the settings of each family (kind of mail).
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Items<Queue>, Failure> {
     let ms = |duration: Duration| duration.as_millis().saturating_as::<u64>();
     let timing = &config.timing;
-    let families: Vec<_> = config
+    let families = config
         .policy
         .families()
         .map(|family| FamilySettings {
@@ -53,7 +32,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
         .collect();
     let main = MainQueue {
         name: config.queue_name.clone(),
-        role: MAIN,
+        role: MAIN_QUEUE,
         dead_letter_queue: config.dead_letter_queue_name.clone(),
         lease_ms: ms(timing.lease),
         rows_per_invocation: timing.rows_per_invocation(),
@@ -70,9 +49,9 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
     Ok(Items { items })
 }
 
-/// Returns the statistics of the queue that the URL's path names (`context.value`).
+/// Returns the statistics of the queue that the URL's path names.
 pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStats, Failure> {
-    require_main_queue(context.config, context.value)?;
+    context.require_main_queue()?;
     count(context.world, Counted::Everything).await
 }
 
@@ -93,10 +72,10 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
         stats.suppressions,
     ];
     let age = |at: i64| u64::try_from(now.since(Millis::new(at)).as_millis()).ok();
-    let families: Vec<_> = families
-        .iter()
+    let families = families
+        .into_iter()
         .map(|waiting| FamilyStats {
-            family: waiting.family.clone(),
+            family: waiting.family,
             ready: waiting.ready,
             pending_age_ms: age(waiting.since),
         })
@@ -126,17 +105,14 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
 /// Lists a page of dead letters, optionally filtered by class and family.
 pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Paged<DeadMail>, Failure> {
     let Context { config, request, .. } = context;
-    require_main_queue(config, context.value)?;
+    context.require_main_queue()?;
     let page = Page::of(request)?;
-    let after = page.after.as_deref().map_or(Ok(0), str::parse::<i64>);
+    let after = page.after_seq().ok_or_else(query_invalid)?;
     // The class is whose fault it was: `pipeline` for ours, or `recipient` if the provider kept declining the mail.
-    let class = match request.parameter("class").as_deref() {
-        None => Ok(None),
-        Some(text) => DeadClass::of(text).map(Some).ok_or(()),
-    };
-    let (Ok(after), Ok(class)) = (after, class) else {
-        return Err(query_invalid().into());
-    };
+    let class = request
+        .parameter("class")
+        .map(|text| DeadClass::of(&text).ok_or_else(query_invalid))
+        .transpose()?;
     // Search even for a family that this version does not define, because a removed family is a common cause of dead
     // letters. It is refused below only if nothing is found.
     let family = request.parameter("family");

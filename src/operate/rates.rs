@@ -27,8 +27,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
     let Context {
         world, config, request, ..
     } = context;
-    let days = request.parameter("days").map_or(Ok(DAYS_DEFAULT), |text| text.parse());
-    let Some(days) = days.ok().filter(|days| (1..=DAYS_MAX).contains(days)) else {
+    let Ok(days @ 1..=DAYS_MAX) = request.parameter("days").map_or(Ok(DAYS_DEFAULT), |text| text.parse()) else {
         return Err(Failure::refused(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
     };
     let family = request.parameter("family");
@@ -40,8 +39,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
     rows.retain(|row| is_selected(&row.family));
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     // Start with empty entries, so that every configured family is listed and the total has every day.
-    let entry = config.policy.families().filter(|entry| is_selected(entry.name));
-    let mut families: BTreeMap<&str, ByDay> = entry.map(|entry| (entry.name, ByDay::new())).gather();
+    let selected = config.policy.families().filter(|family| is_selected(family.name));
+    let mut families: BTreeMap<&str, ByDay> = selected.map(|family| (family.name, ByDay::new())).gather();
     let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).gather();
     for row in &rows {
         for by_day in [families.entry(&row.family).or_default(), &mut total] {
@@ -63,9 +62,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
         items: families.into_iter().map(of_family).collect(),
         total: period(&total),
         limits: RateLimits {
-            provider: tolerance.map(|entry| entry.provider),
-            bounce_percent: as_percent(tolerance.map_or(BOUNCES.per_10000, |entry| entry.bounces)),
-            complaint_percent: as_percent(tolerance.map_or(COMPLAINTS.per_10000, |entry| entry.complaints)),
+            provider: tolerance.map(|limits| limits.provider),
+            bounce_percent: as_percent(tolerance.map_or(BOUNCES.per_10000, |limits| limits.bounces)),
+            complaint_percent: as_percent(tolerance.map_or(COMPLAINTS.per_10000, |limits| limits.complaints)),
             bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
             complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
         },

@@ -37,7 +37,9 @@ fn figures(totals: &Totals) -> ReplayTotals {
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySummary, Failure> {
     let Context {
-        world, value: batch, ..
+        world,
+        path_parameter: batch,
+        ..
     } = context;
     let totals = totals(world.database(), batch).await?;
     let modes: Vec<_> = totals.iter().map(figures).collect();

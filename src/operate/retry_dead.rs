@@ -9,17 +9,15 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::dead_letters::retry;
-use super::handler::{Context, Failure};
-use super::queues::require_main_queue;
+use super::handler::{Context, Failure, are_mail_ids};
 use super::undo::retry_ended;
-use crate::db::operate::dead_letters::{self, Chosen, DeadClass, Filter, Retried};
+use crate::db::operate::dead_letters::{DeadClass, Filter, Retried, id_of, next_dead};
 use crate::db::operate::operator_log::Attribution;
-use crate::http::lists::{self, note};
+use crate::http::lists;
 use crate::http::responses::{OrNull, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The most rows that one operation retries.
 pub(super) const RETRIES_MAX: usize = 100;
@@ -33,8 +31,8 @@ const NOT_FOUND: RetriedMail = RetriedMail {
 
 /// The request body. `scope` is `dead` (the default), `purged` or `failed`.
 ///
-/// The fields that choose dead letters become a `Selection`. Only the other two scopes accept `app` (the app that
-/// requested the mail) and the time filters. `note` is the operator's comment for the log.
+/// Dead letters are selected by `seq` (a sequence number), by `ids`, or by a filter: the oldest `limit` after the cursor
+/// `after`, optionally of one `class` (kind of fault) or `family` (kind of mail). `note` is for the operator log.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct RetryArguments {
@@ -46,150 +44,153 @@ pub(super) struct RetryArguments {
     pub(super) app: Option<String>,
     pub(super) limit: Option<usize>,
     pub(super) after: Option<i64>,
-    recorded_from: Option<String>,
-    recorded_until: Option<String>,
-    ended_from: Option<String>,
-    ended_until: Option<String>,
+    pub(super) recorded_from: Option<String>,
+    pub(super) recorded_until: Option<String>,
+    pub(super) ended_from: Option<String>,
+    pub(super) ended_until: Option<String>,
     note: Option<String>,
 }
 
-/// The rows to retry, selected in exactly one of three ways.
-enum Selection {
-    /// One mail, by its sequence number.
-    Seq(i64),
-    Ids(Vec<String>),
-    /// The oldest dead letters after the sequence number `after`, optionally of one class (kind of fault) or family
-    /// (kind of mail).
-    Oldest {
-        class: Option<DeadClass>,
-        family: Option<String>,
-        limit: usize,
-        after: i64,
-    },
-}
-
 impl RetryArguments {
-    /// The four time filters, which only the scopes `purged` and `failed` accept.
-    pub(super) fn times(&self) -> [Option<&str>; 4] {
+    /// Whether it has a filter that only the scopes `purged` and `failed` accept.
+    fn has_app_or_time(&self) -> bool {
         [
+            &self.app,
             &self.recorded_from,
             &self.recorded_until,
             &self.ended_from,
             &self.ended_until,
         ]
-        .map(Option::as_deref)
+        .into_iter()
+        .any(Option::is_some)
     }
 
-    /// Returns `None` if the arguments are out of range, or mix several ways of selecting.
-    fn selection(self) -> Option<Selection> {
-        match (self.seq, self.ids, self.class, self.family, self.limit) {
-            // The cursor `after` is valid only with a filter.
-            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) if self.after.is_some() => None,
-            (Some(seq), None, None, None, None) => Some(Selection::Seq(seq)),
-            (None, Some(ids), None, None, None) => {
-                let is_valid = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
-                is_valid.then_some(Selection::Ids(ids))
-            }
-            // An empty request is refused, so that nobody retries everything by accident.
-            (None, None, None, None, None) => None,
-            (None, None, class, family, limit) => {
-                let limit = limit.unwrap_or(RETRIES_MAX);
-                (1..=RETRIES_MAX).contains(&limit).then_some(Selection::Oldest {
-                    class,
-                    family,
-                    limit,
-                    after: self.after.unwrap_or(0),
-                })
-            }
-            (Some(_), _, _, _, _) | (_, Some(_), _, _, _) => None,
+    /// Whether it selects dead letters in exactly one way, with values in range. An empty request is invalid, so that
+    /// nobody retries everything by accident.
+    fn is_valid_selection(&self) -> bool {
+        let has_filter = self.class.is_some() || self.family.is_some() || self.limit.is_some();
+        let is_paged = has_filter || self.after.is_some();
+        match (self.seq, &self.ids) {
+            (Some(_), Some(_)) => false,
+            (Some(_), None) => !is_paged,
+            (None, Some(ids)) => !is_paged && are_mail_ids(ids),
+            (None, None) => has_filter && matches!(self.limit, None | Some(1..=RETRIES_MAX)),
         }
     }
 }
 
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
-    let Context { world, config, .. } = context;
-    // `context.value` is the `{name}` in the URL.
-    require_main_queue(config, context.value)?;
-    let mut arguments: RetryArguments = context.request.json_body()?;
-    let note = note(arguments.note.take())?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let final_status = match arguments.scope.as_deref() {
-        Some("purged") => Some(Status::Canceled),
-        Some("failed") => Some(Status::Failed),
-        None | Some("dead") if arguments.app.is_none() && arguments.times() == [None; 4] => None,
-        _ => {
-            return Err(Failure::refused(
-                RefusalCode::SelectionInvalid,
-                "Send scope as dead, purged or failed. Only the last two take app and times.",
-            ));
+    context.require_main_queue()?;
+    let arguments: RetryArguments = context.request.json_body()?;
+    let attribution = context.attribution(arguments.note.as_deref())?;
+    match arguments.scope.as_deref() {
+        Some("purged") => retry_ended(&context, Status::Canceled, &arguments, attribution).await,
+        Some("failed") => retry_ended(&context, Status::Failed, &arguments, attribution).await,
+        None | Some("dead") if !arguments.has_app_or_time() => {
+            retry_dead_letters(&context, &arguments, attribution).await
         }
-    };
-    if let Some(status) = final_status {
-        return retry_ended(&context, status, &arguments, attribution).await;
+        _ => Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "Send scope as dead, purged or failed. Only the last two take app and times.",
+        )),
     }
-    let Some(selection) = arguments.selection() else {
+}
+
+async fn retry_dead_letters<W: World>(
+    context: &Context<'_, W>,
+    arguments: &RetryArguments,
+    attribution: Attribution<'_>,
+) -> Result<RetriedMails, Failure> {
+    let Context { world, config, .. } = *context;
+    if !arguments.is_valid_selection() {
         return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
-    };
-    // The sequence numbers of mails that would fail again for the same reason, such as a template that is still
-    // missing.
-    let mut unsendable = Vec::new();
-    // `next` is the cursor for the next page: absent without a filter, and JSON null on the last page. `logged_filter`
-    // is the filter as the operator log records it.
-    let (seq, ids, next, logged_filter) = match selection {
-        Selection::Seq(seq) => {
-            let id = dead_letters::id_of(world.database(), seq).await?;
-            (Some(seq), id.into_iter().collect(), None, None)
-        }
-        Selection::Ids(ids) => (None, ids, None, None),
-        Selection::Oldest {
-            class,
-            family,
-            limit,
-            after,
-        } => {
-            let filter = Filter {
-                class,
-                family: family.as_deref(),
-            };
-            // Read one extra row to detect another page.
-            let rows_max = limit.saturating_add(1).saturating_as::<i64>();
-            let templates = config.policy.known_templates();
-            let mut candidates = dead_letters::next_dead(world.database(), filter, after, rows_max, templates).await?;
-            let more = candidates.len() > limit;
-            candidates.truncate(limit);
-            let next = candidates.last().filter(|_| more).map(|last| last.seq);
-            unsendable.extend(candidates.iter().filter(|mail| mail.is_unsendable).map(|mail| mail.seq));
-            let ids = candidates.into_iter().map(|Chosen { id, .. }| id).collect();
-            let logged_filter =
-                lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
-            (None, ids, Some(OrNull(next)), Some(logged_filter))
-        }
-    };
+    }
+    let selection = select(context, arguments).await?;
     let attribution = Attribution {
-        selection: logged_filter.as_deref(),
+        selection: selection.logged_filter.as_deref(),
         ..attribution
     };
-    let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
-    let retried = retry(world, config, (&ids, Status::DeadLetter), &unsendable, &attribution).await?;
-    let mut items: Vec<_> = retried.iter().map(item).collect();
+    let ids = Vec::from_iter(selection.ids.iter().map(String::as_str));
+    let retried = retry(
+        world,
+        config,
+        &ids,
+        Status::DeadLetter,
+        &selection.unsendable,
+        &attribution,
+    )
+    .await?;
+    let mut items = Vec::from_iter(retried.iter().map(item));
     // `retry` leaves out mails that do not exist, so report those here.
-    let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
-    items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
-        id: Some((*id).to_owned()),
-        ..NOT_FOUND
-    }));
-    if let Some(seq) = seq
-        && retried.is_empty()
-    {
+    for id in selection.ids {
+        if retried.iter().all(|row| row.id != id) {
+            items.push(RetriedMail {
+                id: Some(id),
+                ..NOT_FOUND
+            });
+        }
+    }
+    if arguments.seq.is_some() && retried.is_empty() {
         items.push(RetriedMail {
-            seq: Some(seq),
+            seq: arguments.seq,
             ..NOT_FOUND
         });
     }
-    Ok(RetriedMails { items, next })
+    Ok(RetriedMails {
+        items,
+        next: selection.next,
+    })
+}
+
+/// The dead letters that a request selects. All fields but `ids` are set only if it selects by a filter.
+#[derive(Default)]
+struct Selection {
+    ids: Vec<String>,
+    /// The sequence numbers of those that would fail again, for example because their template is still missing.
+    unsendable: Vec<i64>,
+    /// The cursor for the next page, which is null on the last one.
+    next: Option<OrNull<i64>>,
+    /// The filter as the operator log records it.
+    logged_filter: Option<String>,
+}
+
+async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) -> Result<Selection, Failure> {
+    let database = context.world.database();
+    let mut selection = Selection::default();
+    if let Some(seq) = arguments.seq {
+        selection.ids.extend(id_of(database, seq).await?);
+    } else if let Some(ids) = &arguments.ids {
+        selection.ids.clone_from(ids);
+    } else {
+        let (class, family) = (arguments.class, arguments.family.as_deref());
+        let (limit, after) = (arguments.limit.unwrap_or(RETRIES_MAX), arguments.after.unwrap_or(0));
+        // Read one extra row to detect another page.
+        let rows_max = limit.saturating_add(1).saturating_as();
+        let templates = context.config.policy.known_templates();
+        let mut mails = next_dead(database, Filter { class, family }, after, rows_max, templates).await?;
+        let has_more = mails.len() > limit;
+        mails.truncate(limit);
+        selection = Selection {
+            next: Some(OrNull(if has_more {
+                mails.last().map(|last| last.seq)
+            } else {
+                None
+            })),
+            unsendable: mails
+                .iter()
+                .filter(|mail| mail.is_unsendable)
+                .map(|mail| mail.seq)
+                .collect(),
+            ids: mails.into_iter().map(|mail| mail.id).collect(),
+            logged_filter: Some(lists::selection(
+                json!({ "class": class, "family": family, "limit": limit, "after": after }),
+            )),
+        };
+    }
+    Ok(selection)
 }
 
 /// Converts the decision about one mail to its response entry.

@@ -3,17 +3,12 @@
 
 use serde::Deserialize;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, are_mail_ids};
 use crate::db::operate::reveal::{reveal, reveal_mails};
-use crate::http::lists::note;
 use crate::http::responses::{Items, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_outbox_id;
 use crate::pipeline::view::MailView;
-use crate::ports::{Clock as _, World};
-
-/// The most mails of one request: a page of any list.
-const IDS_MAX: usize = 100;
+use crate::ports::World;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -22,11 +17,11 @@ struct ListArguments {
     note: Option<String>,
 }
 
-/// Logs the access, and responds with the recipients of one mail. `context.value` is the `{id}` in the path.
+/// Logs the access, and responds with the recipients of one mail.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
-    let (world, config, id) = (context.world, context.config, context.value);
-    let note = note(context.only_note()?)?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let (world, config, id) = (context.world, context.config, context.path_parameter);
+    let note = context.only_note()?;
+    let attribution = context.attribution(note.as_deref())?;
     let mail = reveal(world.database(), id, &attribution).await?;
     let gone = "There is no content of such an intent, or it was removed after the retention.";
     let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchContent, gone))?;
@@ -47,12 +42,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
 /// Logs the access once, and responds with the recipients and the subject of each mail.
 pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RevealedMail>, Failure> {
     let Context { world, config, .. } = context;
-    let ListArguments { ids, note: text } = context.request.json_body()?;
-    if !(1..=IDS_MAX).contains(&ids.len()) || !ids.iter().all(|id| is_outbox_id(id)) {
+    let ListArguments { ids, note } = context.request.json_body()?;
+    if !are_mail_ids(&ids) {
         return Err(Failure::refused(RefusalCode::IdsInvalid, "Send 1 to 100 ids of mails."));
     }
-    let note = note(text)?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.attribution(note.as_deref())?;
     let rows = reveal_mails(world.database(), &ids, &attribution).await?;
     let items = rows.iter().map(|row| {
         let view = MailView::of(&row.mail, config);

@@ -31,7 +31,9 @@ impl Done<OperationResponse> {
     /// Serialises the result as a JSON response.
     pub(crate) fn response(&self) -> Response {
         let mut response = Response::json(self.status, &self.response);
-        if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {
+        if self.is_dry_run
+            && let Value::Object(members) = &mut response.body
+        {
             members.insert(DRY_RUN.to_owned(), true.into());
         }
         // Pass on the follow-up work: queueing specific mails (`to_publish`) or all due mails (`sweeps`).
@@ -78,10 +80,10 @@ pub(crate) async fn run_for_app<W: World>(
     }
 }
 
-/// The body of an app's cancellation, which has no arguments.
+/// The body of an operation without arguments, which refuses any instead of ignoring them.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct NoArguments {}
+pub(super) struct NoArguments {}
 
 /// Cancels a mail for an app. Like an operator, the app may request a dry run.
 async fn cancel_for_app<W: World>(
@@ -93,10 +95,7 @@ async fn cancel_for_app<W: World>(
     let mut options = options(request)?;
     // `options.id` is the `orderId`. The prefix keeps those of apps ("producers") and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
-    let without_options = Request {
-        body: options.body.as_deref().or(request.body),
-        ..request.clone()
-    };
+    let without_options = options.remove_from(request);
     // Once the options are removed, the body must be empty or `{}`. An unreadable body is refused, because it may have
     // asked for a dry run.
     if without_options.body != Some(&[]) {
@@ -158,13 +157,10 @@ pub(crate) async fn operate<W: World>(
     let context = Context {
         world: &operation_world,
         config,
-        request: &Request {
-            body: options.body.as_deref().or(request.body),
-            ..request.clone()
-        },
+        request: &options.remove_from(request),
         operator,
-        value: path_parameter,
-        order_id: options.id.as_deref(),
+        path_parameter,
+        operation_id: options.id.as_deref(),
     };
     let done = handle(operation, context).await.map_err(|failure| match failure {
         Failure::Refused(refusal) => refusal.with_header("cache-control", "no-store"),

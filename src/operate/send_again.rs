@@ -7,7 +7,7 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure};
-use super::story::{intent_id, no_such_intent};
+use super::story::no_such_intent;
 use crate::config::Config;
 use crate::db::facts::about;
 use crate::db::intake::record::NewIntent;
@@ -20,8 +20,7 @@ use crate::http::message::Response;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
-use crate::mail::id::request_id;
-use crate::mail::id::{UUID, is_uuid};
+use crate::mail::id::{UUID, is_uuid, request_id};
 use crate::mail::intent::{FamilyLookup as _, Intent, Window};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::content::MailContent;
@@ -37,7 +36,7 @@ use crate::ports::{Clock as _, World};
 /// Why a mail is not sent again.
 pub(crate) type Obstacle = (RefusalCode, &'static str);
 
-const WAITS: Obstacle = (
+const UNFINISHED: Obstacle = (
     RefusalCode::NotFinished,
     "This mail is still on its way. Wait for it, or cancel it first.",
 );
@@ -97,10 +96,17 @@ struct SendAgainArguments {
     note: Option<String>,
 }
 
+/// The one person whom the operator has chosen to get the copy.
+struct Choice {
+    hash: String,
+    /// `None` if the operator gave only the hash.
+    address: Option<Address>,
+}
+
 /// Sends a mail again.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<NewCopy>, Failure> {
     let Context { world, config, .. } = context;
-    let id = intent_id(context.value)?;
+    let id = context.mail_id()?;
     let arguments: SendAgainArguments = context.request.json_body()?;
     let note = note(arguments.note)?;
     let to = arguments.to.as_deref().map(address::parse).transpose().map_err(|_| {
@@ -114,113 +120,131 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         let problem = ProblemDocument::new(code, detail);
         problem.of_mail(source_mail.status, &source_mail.cause).into()
     };
-    let copy_response = |id_and_seq: Option<(String, i64)>, status| {
-        let (new_id, seq) = id_and_seq.unzip();
-        NewCopy {
-            id: new_id,
-            seq,
-            status,
-            duplicate: false,
-            recipients: None,
-            resend_of: id.to_owned(),
-            replaces_dead_letter: source_mail.status == Status::DeadLetter
-                || Cause::ReplacedByCopy == source_mail.cause.as_str(),
-        }
-    };
-    // `order_id` is the request's idempotency key. Without one, a random id makes every request a new copy.
-    let operation_id = context
-        .order_id
-        .map_or_else(|| request_id(world.random()), str::to_owned);
-    // The copy's deduplication key is made of the original's id and the operation's id, so a repeated request finds the
-    // same copy. It cannot collide with an app's key, because their field names never contain a space.
-    let identity = Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(operation_id))]);
-    let hash_of = |address: &Address| recipient_hash(&config.recipient_secret, address);
-    // `hash` is set if the copy goes to a single chosen recipient.
-    let hash = match (&to, arguments.recipient_hash) {
+    let identity = copy_key(&context, id);
+    let choice = match (to, arguments.recipient_hash) {
         (Some(_), Some(_)) => return Err(refused(NO_RECIPIENT)),
-        (Some(to), None) => Some(hash_of(to)),
-        (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
+        (Some(to), None) => Some(Choice {
+            hash: recipient_hash(&config.recipient_secret, &to),
+            address: Some(to),
+        }),
+        (None, hash) => hash.map(|hash| Choice {
+            hash: hash.to_ascii_lowercase(),
+            address: None,
+        }),
     };
+    let replaces_dead_letter =
+        source_mail.status == Status::DeadLetter || Cause::ReplacedByCopy == source_mail.cause.as_str();
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
-        // An earlier request had this `orderId`. Return its copy if it has the requested recipients, and refuse
-        // otherwise.
-        //
-        // If the original has several recipients, `further_recipients` counts the copy's recipients after the first. It
-        // must be 0 exactly if this request chooses one person. In any case, the first recipient must match.
-        let has_same_scope = copy
-            .further_recipients
-            .is_none_or(|extra_count| (extra_count == 0) == hash.is_some());
-        if !has_same_scope || copy.recipient_hash != *hash.as_ref().unwrap_or(&source_mail.recipient_hash) {
+        if !has_requested_recipients(copy, &source_mail, choice.as_ref()) {
             return Err(refused(OTHER_ADDRESS));
         }
-        let mut response = copy_response(Some((copy.id.clone(), copy.seq)), copy.status);
-        response.duplicate = true;
-        return Ok(response.into());
+        return Ok(Done::from(NewCopy {
+            id: Some(copy.id.clone()),
+            seq: Some(copy.seq),
+            status: copy.status,
+            duplicate: true,
+            recipients: None,
+            resend_of: id.to_owned(),
+            replaces_dead_letter,
+        }));
     }
+
     let now = world.clock().now();
     let (family, mut content) = sendable(world, config, &source_mail, now).map_err(refused)?;
-    // Find the chosen recipient among the original's recipients. A corrected address is not among them.
-    let stored_address = content
-        .recipients
-        .iter()
-        .find(|(_, recipient)| Some(hash_of(recipient)) == hash);
-    let stored_address = stored_address.map(|(_, recipient)| recipient.clone());
-    let is_new_address = hash.is_some() && stored_address.is_none();
-    if hash.is_some() {
-        let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
-        // A mail with secrets (such as a login code) ignores `to` and uses the stored address, because another spelling
-        // with the same hash could be another mailbox. If that leaves no address, the request is refused.
-        let only_recipient = to
-            .filter(|_| !config.policy.has_secrets(family.name, &content))
-            .or(stored_address);
-        content.recipients = only_recipient.ok_or_else(|| refused(obstacle))?.into();
-    }
-    let recipients = predict_recipients(world, config, id, &content, now).await?;
-    let copy_row = new_row(
-        world,
-        config,
-        &source_mail,
-        intent(&source_mail, family, identity, content, now),
-        now,
-    )?;
-    let logged_result = if is_new_address {
-        "other_address"
-    } else {
-        "same_address"
+    let logged_result = match choice {
+        Some(choice) => readdress(&mut content, choice, family, config).map_err(refused)?,
+        None => "same_address",
     };
+    let recipients = predict_recipients(world, config, id, &content, now).await?;
+    let intent = intent(&source_mail, family, identity, content, now);
+    let copy_row = new_row(world, config, &source_mail, intent, now)?;
     let attribution = context.operator.attribution(note.as_deref(), now);
-    // The transaction aborts if the original's state has changed, a dead letter already has a copy for this recipient,
-    // the content has been erased, or the recipient is suppressed.
-    let recorded = match record_copy(
+    let recorded = record_copy(
         world.database(),
-        (id, source_mail.status),
+        id,
+        source_mail.status,
         &copy_row,
         logged_result,
         &attribution,
     )
     .await
-    {
-        Err(error) if error.refused_by() == Some(ORIGINAL_UNCHANGED) => return Err(refused(CHANGED)),
-        Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Err(refused(REPLACED)),
-        Err(error) if error.refused_by() == Some(CONTENT_EXISTS) => return Err(refused(GONE)),
-        Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Err(refused(SUPPRESSED)),
-        other => other?,
-    };
+    .map_err(|error| match error.refused_by() {
+        Some(ORIGINAL_UNCHANGED) => refused(CHANGED),
+        Some(ONE_COPY_EACH) => refused(REPLACED),
+        Some(CONTENT_EXISTS) => refused(GONE),
+        Some(NOT_SUPPRESSED) => refused(SUPPRESSED),
+        _ => error.into(),
+    })?;
+
     // Reuse the code for apps' batches to get the copy's state and queue message. It takes all submitted mails, the
     // distinct ones, and each mail's index among the distinct ones. Here both lists are just the copy.
     let copy_row = [copy_row];
     let accepted = build_response(&copy_row, &copy_row, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
-    let id_and_seq = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
+    let is_stored = !world.is_dry_run();
+    let response = NewCopy {
+        id: is_stored.then(|| mail.id.clone()),
+        seq: is_stored.then_some(mail.seq),
+        status: mail.status,
+        duplicate: false,
+        recipients: Some(recipients),
+        resend_of: id.to_owned(),
+        replaces_dead_letter,
+    };
     Ok(Done {
         status: 202,
         to_publish: accepted.to_publish,
-        ..NewCopy {
-            recipients: Some(recipients),
-            ..copy_response(id_and_seq, mail.status)
-        }
-        .into()
+        ..response.into()
     })
+}
+
+/// Builds the copy's deduplication key from the original's id and the operation's id, so that a repeated request finds
+/// the same copy. Without an operation id, every request makes a new copy.
+fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
+    let operation_id = context
+        .operation_id
+        .map_or_else(|| request_id(context.world.random()), str::to_owned);
+    // This cannot collide with an app's key, because their field names never contain a space.
+    Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(operation_id))])
+}
+
+/// Whether an earlier copy went to those whom this request names: the chosen person alone, or else everybody.
+fn has_requested_recipients(copy: &CopyRow, source_mail: &Original, choice: Option<&Choice>) -> bool {
+    // `further_recipients` counts those after the first, and is `None` if even the original has only one.
+    match choice {
+        Some(choice) => copy.recipient_hash == choice.hash && copy.further_recipients.unwrap_or(0) == 0,
+        None => copy.recipient_hash == source_mail.recipient_hash && copy.further_recipients != Some(0),
+    }
+}
+
+/// Makes the chosen person the content's only recipient. Returns the operator log's code for whether they were a
+/// recipient before.
+fn readdress(
+    content: &mut MailContent,
+    choice: Choice,
+    family: &Family,
+    config: &Config,
+) -> Result<&'static str, Obstacle> {
+    let stored_address = content
+        .recipients
+        .iter()
+        .map(|(_, address)| address)
+        .find(|address| recipient_hash(&config.recipient_secret, address) == choice.hash)
+        .cloned();
+    let logged_result = if stored_address.is_some() {
+        "same_address"
+    } else {
+        "other_address"
+    };
+    let address = match choice.address {
+        // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
+        // with the same hash could be another mailbox.
+        Some(_) if config.policy.has_secrets(family.name, content) => stored_address.ok_or(HAS_SECRET)?,
+        Some(address) => address,
+        None => stored_address.ok_or(NO_RECIPIENT)?,
+    };
+    content.recipients = address.into();
+    Ok(logged_result)
 }
 
 /// Finds the copy that an earlier request made with this deduplication key (`identity`). A mail's `idempotency_key`
@@ -233,7 +257,7 @@ fn find_earlier_copy<'a>(
 ) -> Option<&'a CopyRow> {
     // The hashing secret may have been rotated, so try each one. A copy always has revision 0.
     config.keys.accepted().find_map(|secret| {
-        let key = business_key(secret, &source_mail.family, identity, 0);
+        let key = business_key(secret, &source_mail.stored.family, identity, 0);
         copies.iter().find(|copy| copy.idempotency_key.contains(&key))
     })
 }
@@ -247,22 +271,22 @@ pub(crate) fn sendable<'a, W: World>(
     now: Millis,
 ) -> Result<(&'a Family, MailContent), Obstacle> {
     if source_mail.status.phase() == Phase::Open {
-        return Err(WAITS);
+        return Err(UNFINISHED);
     }
     if source_mail.status == Status::Unknown {
         return Err(UNKNOWN);
     }
-    let content = MailContent::from_json(source_mail.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
+    let content = MailContent::from_json(source_mail.stored.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
     if source_mail.not_after.is_some_and(|end| end <= now.get()) {
         return Err(TOO_LATE);
     }
-    let family = config.policy.family(&source_mail.family).ok_or(NOT_SENDABLE)?;
+    let family = config.policy.family(&source_mail.stored.family).ok_or(NOT_SENDABLE)?;
     // The configuration may have changed since the original was sent, so validate the mail as if its app submitted it
     // today. `shape` holds the family's rules for that app. Attachments (the empty slice) are not checked.
     let app_config = source_mail.app.as_deref().map(|app| config.for_app(app));
     let families = Families::of(world, app_config.as_ref().unwrap_or(config));
     let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
-    let is_valid = shape.has_template == source_mail.template.is_some()
+    let is_valid = shape.has_template == source_mail.stored.template.is_some()
         && !shape.is_forbidden
         && families.allows_sender(shape, &content.head)
         && families.invalid_data(shape, &content, &[]).is_none();
@@ -330,7 +354,12 @@ fn intent(
     Intent {
         family: family.name.to_owned(),
         // An app whose mail has a UUID may be unable to read any other id in its events.
-        prefix: if is_uuid(&source_mail.id) { UUID } else { family.prefix }.to_owned(),
+        prefix: if is_uuid(&source_mail.stored.id) {
+            UUID
+        } else {
+            family.prefix
+        }
+        .to_owned(),
         identity,
         revision: 0,
         content,
@@ -362,7 +391,7 @@ fn new_row<W: World>(
     let row = row.ok_or(DatabaseError::Shape)?;
     let file_bytes = source_mail
         .content_bytes
-        .saturating_sub(source_mail.content.as_ref().map_or(0, String::len));
+        .saturating_sub(source_mail.stored.content.as_ref().map_or(0, String::len));
     Ok(NewIntent {
         app: source_mail.app.clone(),
         content_bytes: row.content_bytes.saturating_add(file_bytes),

@@ -7,22 +7,9 @@ use crate::http::message::Response;
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_outbox_id;
 use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
 use crate::ports::World;
-
-/// Checks that a text from a request has the format of a mail's id.
-///
-/// # Errors
-/// The "not found" response if it does not.
-pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
-    if is_outbox_id(text) {
-        Ok(text)
-    } else {
-        Err(no_such_intent())
-    }
-}
 
 /// The error response for an unknown mail id.
 pub(crate) fn no_such_intent() -> Response {
@@ -30,14 +17,14 @@ pub(crate) fn no_such_intent() -> Response {
 }
 
 /// The handler for operators. Requests from apps go through `run.rs`.
-pub(crate) async fn respond<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Story, Failure> {
-    story(world, intent_id(value)?).await
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Story, Failure> {
+    story(context.world, context.mail_id()?).await
 }
 
 /// Responds with a mail's state, attempts, state changes and provider events.
 pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failure> {
     let story = inspect::story(world.database(), id).await?.ok_or_else(no_such_intent)?;
-    let attempts: Vec<_> = story
+    let attempts = story
         .attempts
         .iter()
         .map(|attempt| Attempt {
@@ -50,7 +37,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             provider: attempt.provider.clone(),
         })
         .collect();
-    let events: Vec<_> = story
+    let events = story
         .events
         .iter()
         .map(|event| StateChange {
@@ -61,7 +48,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             replay_batch: event.replay_batch.clone(),
         })
         .collect();
-    let provider_events: Vec<_> = story
+    let provider_events = story
         .provider_events
         .iter()
         .map(|provider_event| ProviderEvent {

@@ -3,10 +3,10 @@
 //! The API calls a requested mail an *intent*. Its *retention* is the time for which its content and history are kept.
 
 use super::handler::{Context, Failure};
-use super::story::{intent_id, no_such_intent, second_copy, time};
+use super::story::{no_such_intent, second_copy, time};
 use crate::config::{AppEndpoint, Config};
-use crate::db::operate::inspect::{AttemptRow, Story};
-use crate::db::operate::message::{AppEventRow, TimelineData, course};
+use crate::db::operate::inspect::{AttemptRow, IntentRow, ProviderEventRow, Story};
+use crate::db::operate::message::{AppEventRow, TimelineData, timeline_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
@@ -17,15 +17,10 @@ use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
 use crate::ports::World;
 
-/// A step with its time in Unix ms.
-type TimedStep = (i64, TimelineStep);
-
 /// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
-    // `course` loads the mail's history. `context.value` is the `{id}` in the path.
-    let course = course(context.world.database(), intent_id(context.value)?).await?;
-    let course = course.ok_or_else(no_such_intent)?;
-    Ok(timeline(&course, context.config))
+    let history = timeline_data(context.world.database(), context.mail_id()?).await?;
+    Ok(timeline(&history.ok_or_else(no_such_intent)?, context.config))
 }
 
 /// Merges a mail's attempts, state changes, provider events and events for the app into one chronological list.
@@ -35,6 +30,7 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
     // `story` is the part of the history with the attempts, state changes and provider events. `row` is the mail's own
     // database row, whose `settled_at` is when sending ended.
     let (story, row) = (&history.story, &history.story.intent);
+    let ended_at = row.settled_at.unwrap_or(row.updated_at);
     let recorded = match &row.resend_of {
         Some(original_id) => format!("An operator had the mail {original_id} sent again as this one."),
         None => "Sealpost recorded the mail.".to_owned(),
@@ -49,27 +45,26 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
     // time of the last attempt at the second provider.
     steps.extend(second_copy(row).map(|copy| {
         let call = story.attempts.iter().rfind(|entry| entry.provider == copy.provider);
-        let at = call.map(|entry| entry.opened_at).or(row.settled_at);
-        step(at.unwrap_or(row.updated_at), "second_copy", &copy.text, None)
+        let at = call.map_or(ended_at, |entry| entry.opened_at);
+        step(at, "second_copy", &copy.text, None)
     }));
     steps.extend(state_steps(story));
-    // For a sent mail, add a step for each recipient who was left out. `reach` has the result for each recipient.
-    let results = history.reach.each().enumerate().filter(|_| row.status == Status::Sent);
-    let left_out = results.filter(|(_, entry)| entry.status == Status::Suppressed);
-    steps.extend(left_out.map(|(position, entry)| {
-        let text = if entry.is_limited {
-            "It was not sent to them, because they had reached the limit for this kind of mail."
-        } else {
-            "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
-        };
-        step(
-            row.settled_at.unwrap_or(row.updated_at),
-            "left_out",
-            &about_recipient(position, text),
-            None,
-        )
-    }));
+    for (position, recipient) in history.reach.each().enumerate() {
+        if row.status == Status::Sent && recipient.status == Status::Suppressed {
+            let text = if recipient.is_limited {
+                "It was not sent to them, because they had reached the limit for this kind of mail."
+            } else {
+                "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
+            };
+            steps.push(step(ended_at, "left_out", &about_recipient(position, text), None));
+        }
+    }
     steps.extend(delivery_steps(story, &history.reach.left_out));
+    let unsubscribed = "The recipient used its link to unsubscribe.";
+    steps.extend(
+        row.unsubscribed_at
+            .map(|at| step(at, "unsubscribed", unsubscribed, None)),
+    );
     // These rows are loaded newest first.
     let app_events = history.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
@@ -80,10 +75,9 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
     let pruned = "Its retention ended: the text, the addresses and its detailed history were removed.";
     steps.extend(row.pruned_at.map(|at| step(at, "pruned", pruned, None)));
     // Workers' clocks may differ, so no step is allowed to sort before the mail's creation.
-    steps.order_by_key(|(at, _)| *at.max(&row.created_at));
-    let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
+    steps.order_by_key(|step| step.at.0.get().max(row.created_at));
     // Collapse consecutive waits for the same reason.
-    timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
+    steps.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
     Timeline {
         id: row.id.clone(),
         family: row.family.clone(),
@@ -91,14 +85,16 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
         resend_of: row.resend_of.clone(),
         sent_again_as: history.copies.iter().map(|copy| copy.id.clone()).collect(),
         recipients: recipients(&history.reach),
-        timeline,
+        timeline: steps,
     }
 }
 
 /// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
 fn recipients(reach: &RecipientResults) -> Vec<RecipientState> {
-    let results = reach.each().filter(|_| reach.differs_by_recipient());
-    let entries = results.map(|recipient| RecipientState {
+    if !reach.differs_by_recipient() {
+        return Vec::new();
+    }
+    let entries = reach.each().map(|recipient| RecipientState {
         recipient_hash: recipient.hash.to_owned(),
         address: None,
         state: recipient.state(),
@@ -126,19 +122,18 @@ fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> 
         .or_else(|| endpoint_named("").filter(|_| !is_isolated))
 }
 
-fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> TimedStep {
-    let timeline_step = TimelineStep {
+fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> TimelineStep {
+    TimelineStep {
         at: time(at),
         step,
         text: text.to_owned(),
         code: code.map(str::to_owned),
         outcome: None,
         provider: None,
-    };
-    (at, timeline_step)
+    }
 }
 
-fn failed_attempt(attempt: &AttemptRow) -> Option<TimedStep> {
+fn failed_attempt(attempt: &AttemptRow) -> Option<TimelineStep> {
     let text = match attempt.outcome? {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
@@ -152,36 +147,48 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<TimedStep> {
         }
     };
     let at = attempt.closed_at.unwrap_or(attempt.opened_at);
-    let (at, mut timeline_step) = step(at, "attempt_failed", text, attempt.error.as_deref());
-    timeline_step.provider.clone_from(&attempt.provider);
-    Some((at, timeline_step))
+    Some(TimelineStep {
+        provider: attempt.provider.clone(),
+        ..step(at, "attempt_failed", text, attempt.error.as_deref())
+    })
 }
 
 /// The steps for the state changes that matter to a reader. If retention has deleted the history, the final state comes
 /// from the mail's row.
-fn state_steps(story: &Story) -> Vec<TimedStep> {
+fn state_steps(story: &Story) -> Vec<TimelineStep> {
     let row = &story.intent;
-    // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
-    let is_change = |from, to| from != Some(to) || to == Status::Retry;
-    let changes = story
-        .events
-        .iter()
-        .filter(|change| is_change(change.from_status, change.to_status));
-    let mut changes: Vec<_> = changes
-        .map(|change| (change.at, change.to_status, change.cause.as_str()))
-        .collect();
-    // `Phase::Open` means that the mail is still waiting or being sent.
-    if row.status.phase() != Phase::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
-        changes.push((row.settled_at.unwrap_or(row.updated_at), row.status, &row.cause));
+    let state_step = |at, status: Status, cause: &str| {
+        // `Phase::Open` means that the mail is still waiting or being sent.
+        let name = if status.phase() == Phase::Open {
+            "waiting"
+        } else {
+            status.as_str()
+        };
+        Some(TimelineStep {
+            provider: if status == Status::Sent {
+                row.provider.clone()
+            } else {
+                None
+            },
+            ..step(at, name, state_text(status, cause)?, Some(cause))
+        })
+    };
+    let (mut steps, mut last_status) = (Vec::new(), None);
+    for change in &story.events {
+        // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
+        if change.from_status != Some(change.to_status) || change.to_status == Status::Retry {
+            steps.extend(state_step(change.at, change.to_status, &change.cause));
+            last_status = Some(change.to_status);
+        }
     }
-    let steps = changes.into_iter().filter_map(|(at, status, cause)| {
-        let is_open = status.phase() == Phase::Open;
-        let name = if is_open { "waiting" } else { status.as_str() };
-        let (at, mut timeline_step) = step(at, name, state_text(status, cause)?, Some(cause));
-        timeline_step.provider = row.provider.clone().filter(|_| status == Status::Sent);
-        Some((at, timeline_step))
-    });
-    steps.collect()
+    if row.status.phase() != Phase::Open && last_status != Some(row.status) {
+        steps.extend(state_step(
+            row.settled_at.unwrap_or(row.updated_at),
+            row.status,
+            &row.cause,
+        ));
+    }
+    steps
 }
 
 /// The sentence for entering a state with this reason code; `None` for routine steps such as being queued.
@@ -221,70 +228,67 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 
 /// The steps for the provider's events. If retention has deleted them, their result comes from the mail's row.
 /// `left_out` has the positions of recipients who were not sent the mail.
-fn delivery_steps(story: &Story, left_out: &[usize]) -> Vec<TimedStep> {
+fn delivery_steps(story: &Story, left_out: &[usize]) -> Vec<TimelineStep> {
     let row = &story.intent;
-    let provider_events = story.provider_events.iter();
-    let mut events: Vec<_> = provider_events
-        .map(|event| {
-            (
-                // The provider's clock may be ahead of ours, but an event cannot happen after it was received.
-                event.at.min(event.received_at),
-                event.event_type.as_str(),
-                event.detail.as_deref(),
-                Some(event),
-            )
-        })
-        .collect();
-    if let (true, Some(at), Some(delivery)) = (events.is_empty(), row.delivery_at, &row.delivery) {
-        events.push((at, delivery, row.delivery_detail.as_deref(), None));
-    }
-    let steps = events
-        .into_iter()
-        .filter_map(|(at, event_type, detail, provider_event)| {
-            let kind = EventKind::of(event_type)?;
-            let position = provider_event.and_then(|event| event.position);
-            let text = match (kind, detail) {
-                (EventKind::Scheduled | EventKind::Sent, _) => return None,
-                (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
-                (EventKind::Delivered, _) => "It was delivered to the recipient's mail server.",
-                (EventKind::Opened, _) => "It was opened.",
-                (EventKind::Clicked, _) => "A link in it was clicked.",
-                (EventKind::Failed, _) => "The provider could not send it after all.",
-                (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
-                (EventKind::Bounced, _) if position.is_some_and(|position| left_out.contains(&position)) => {
-                    "It bounced: the mail server refused this recipient."
-                }
-                (EventKind::Bounced, Some("permanent")) => {
-                    "It bounced: the recipient's mail server refused it for good."
-                }
-                // `is_refusal`: the server certainly rejected the mail, which rules out an out-of-office reply.
-                (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|event| event.is_refusal) => {
-                    "It bounced for a passing reason, such as a full mailbox."
-                }
-                (EventKind::Bounced, Some("transient")) => {
-                    "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
-                }
-                (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
-                (EventKind::Complained, _) => "The recipient marked it as spam.",
-            };
-            let text = match position {
-                Some(position) => about_recipient(position, text),
-                None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
-                None => text.to_owned(),
-            };
-            // The provider's clock may be behind ours, so never show a delivery before the mail's acceptance.
-            Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
+    let mut events = story.provider_events.clone();
+    if events.is_empty()
+        && let (Some(at), Some(event_type)) = (row.delivery_at, row.delivery.clone())
+    {
+        events.push(ProviderEventRow {
+            event_type,
+            detail: row.delivery_detail.clone(),
+            at,
+            received_at: at,
+            is_refusal: false,
+            position: None,
+            recipient_unclear: false,
         });
-    let unsubscribed = "The recipient used its link to unsubscribe.";
-    let unsubscribed = row
-        .unsubscribed_at
-        .map(|at| step(at, "unsubscribed", unsubscribed, None));
-    steps.chain(unsubscribed).collect()
+    }
+    events
+        .iter()
+        .filter_map(|event| delivery_step(event, row, left_out))
+        .collect()
+}
+
+/// The step for one provider event; `None` for a routine or unknown type of event.
+fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) -> Option<TimelineStep> {
+    let (kind, detail) = (EventKind::of(&event.event_type)?, event.detail.as_deref());
+    let text = match (kind, detail) {
+        (EventKind::Scheduled | EventKind::Sent, _) => return None,
+        (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
+        (EventKind::Delivered, _) => "It was delivered to the recipient's mail server.",
+        (EventKind::Opened, _) => "It was opened.",
+        (EventKind::Clicked, _) => "A link in it was clicked.",
+        (EventKind::Failed, _) => "The provider could not send it after all.",
+        (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
+        (EventKind::Bounced, _) if event.position.is_some_and(|position| left_out.contains(&position)) => {
+            "It bounced: the mail server refused this recipient."
+        }
+        (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
+        // `is_refusal`: the server certainly rejected the mail, which rules out an out-of-office reply.
+        (EventKind::Bounced, Some("transient")) if event.is_refusal => {
+            "It bounced for a passing reason, such as a full mailbox."
+        }
+        (EventKind::Bounced, Some("transient")) => {
+            "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
+        }
+        (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
+        (EventKind::Complained, _) => "The recipient marked it as spam.",
+    };
+    let text = match event.position {
+        Some(position) => about_recipient(position, text),
+        None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
+        None => text.to_owned(),
+    };
+    // The provider's clock may differ from ours. An event cannot happen after it was received, or before the mail was
+    // accepted.
+    let at = event.at.min(event.received_at);
+    Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
 }
 
 /// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
 /// delivery is not stored.
-fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimedStep> {
+fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimelineStep> {
     // `word` is the stored state or provider event type, which is mapped to the event's public name.
     let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
@@ -308,9 +312,10 @@ fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Time
             format!("The event {name} is on its way to the app's endpoint."),
         ),
     };
-    let (at, mut timeline_step) = step(event.at, "app_event", &text, Some(name));
-    timeline_step.outcome = Some(outcome);
-    Some((at, timeline_step))
+    Some(TimelineStep {
+        outcome: Some(outcome),
+        ..step(event.at, "app_event", &text, Some(name))
+    })
 }
 
 responses! {

@@ -4,18 +4,11 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::handler::{Context, Done, Failure};
-use super::queues::require_main_queue;
-use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::try_now::try_now;
-use crate::http::lists::{note, refuse_unknown_family, selection};
-use crate::http::responses::responses;
+use super::handler::{Context, Done, Failure, are_mail_ids};
+use crate::db::operate::try_now::{Woken, try_now};
+use crate::http::lists::{refuse_unknown_family, selection};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_outbox_id;
-use crate::ports::{Clock as _, World};
-
-/// The most ids in one operation.
-const IDS_MAX: usize = 100;
+use crate::ports::World;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -25,44 +18,23 @@ struct TryNowArguments {
     note: Option<String>,
 }
 
-/// Ends the backoff of the selected mails. `context.value` is the queue's `{name}` in the path.
+/// Ends the backoff of the selected mails.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
     let Context { world, config, .. } = context;
-    require_main_queue(config, context.value)?;
-    let TryNowArguments {
-        family,
-        ids,
-        note: text,
-    } = context.request.json_body()?;
-    let are_valid = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
-    if !ids.as_ref().is_none_or(are_valid) {
+    context.require_main_queue()?;
+    let TryNowArguments { family, ids, note } = context.request.json_body()?;
+    if !ids.as_deref().is_none_or(are_mail_ids) {
         return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send 1 to 100 ids, or a family, or neither for everything that waits for its next try.",
         ));
     }
-    let note = note(text)?;
     // The operator log records the filter, with only the number of ids.
     let logged_filter = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
-    let attribution = Attribution {
-        selection: Some(&logged_filter),
-        ..context.operator.attribution(note.as_deref(), world.clock().now())
-    };
-    let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
+    let attribution = context.attribution(note.as_deref())?.with_selection(&logged_filter);
+    let response = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
     // If no mail matched and the family (kind of mail) is not configured, report a probable typo.
-    refuse_unknown_family(config, family.as_deref(), done.woken)?;
-    let response = Woken {
-        woken: done.woken,
-        remaining: done.remaining,
-    };
+    refuse_unknown_family(config, family.as_deref(), response.woken)?;
     // Queue all due mails after the response.
     Ok(Done::from(response).then_sweep())
-}
-
-responses! {
-    /// The mails that were made due, and those that still wait.
-    struct Woken {
-        woken: usize,
-        remaining: i64,
-    }
 }

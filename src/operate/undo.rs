@@ -8,17 +8,15 @@ use az::SaturatingAs;
 use serde_json::json;
 
 use super::dead_letters::retry;
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, optional_time};
 use super::retry_dead::{RETRIES_MAX, RetriedMail, RetriedMails, RetryArguments, item};
-use super::story::time;
 use crate::config::{Role, is_name};
 use crate::db::operate::dead_letters::{Ended, next_ended};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::{refuse_unknown_family, selection};
-use crate::http::responses::OrNull;
+use crate::http::responses::{OrNull, Time};
 use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
-use crate::mail::time::Millis;
 use crate::ports::World;
 
 /// The reason codes with which the query of `next_ended` marks a mail that must not be retried.
@@ -46,32 +44,30 @@ pub(super) async fn retry_ended<W: World>(
     context.operator.require(Role::Admin)?;
     let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
     let limit = arguments.limit.unwrap_or(RETRIES_MAX);
-    // All four times must parse, `limit` and `app` must be valid, and `seq`, `ids` and `class` must be absent, because
-    // they belong to the default scope `dead`.
-    let ([Ok(recorded_from), Ok(recorded_until), Ok(ended_from), Ok(ended_until)], (None, None, None), true) = (
-        arguments
-            .times()
-            .map(|text| text.map(Millis::parse_rfc3339).transpose()),
-        (arguments.seq, &arguments.ids, arguments.class),
-        (1..=RETRIES_MAX).contains(&limit) && app.is_none_or(is_name),
-    ) else {
-        return Err(Failure::refused(
+    let invalid = || {
+        Failure::refused(
             RefusalCode::SelectionInvalid,
             "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
-        ));
+        )
     };
+    let selects_dead_letters = arguments.seq.is_some() || arguments.ids.is_some() || arguments.class.is_some();
+    if selects_dead_letters || !(1..=RETRIES_MAX).contains(&limit) || !app.is_none_or(is_name) {
+        return Err(invalid());
+    }
     // An app's mails are stored under its name or the id of one of its tokens.
     let names = app.map(|app| config.producers.names_of(app));
-    let ended = Ended {
+    let filter = Ended {
         status,
         family,
         app: names.as_deref(),
-        recorded: (recorded_from, recorded_until),
-        ended: (ended_from, ended_until),
+        recorded_from: optional_time(arguments.recorded_from.as_deref(), invalid)?,
+        recorded_until: optional_time(arguments.recorded_until.as_deref(), invalid)?,
+        ended_from: optional_time(arguments.ended_from.as_deref(), invalid)?,
+        ended_until: optional_time(arguments.ended_until.as_deref(), invalid)?,
     };
     let candidates = next_ended(
         world.database(),
-        &ended,
+        &filter,
         arguments.after.unwrap_or(0),
         limit.saturating_as(),
     )
@@ -80,15 +76,12 @@ pub(super) async fn retry_ended<W: World>(
     if arguments.after.is_none() {
         refuse_unknown_family(config, family, candidates.len())?;
     }
-    let format_time = |at: Option<Millis>| at.map(|at| time(at.get()));
     let selection = selection(json!({
-        "scope": arguments.scope, "family": family, "app": app, "recordedFrom": format_time(recorded_from),
-        "recordedUntil": format_time(recorded_until), "endedFrom": format_time(ended_from), "endedUntil": format_time(ended_until),
+        "scope": arguments.scope, "family": family, "app": app,
+        "recordedFrom": filter.recorded_from.map(Time), "recordedUntil": filter.recorded_until.map(Time),
+        "endedFrom": filter.ended_from.map(Time), "endedUntil": filter.ended_until.map(Time),
     }));
-    let attribution = Attribution {
-        selection: Some(&selection),
-        ..attribution
-    };
+    let attribution = attribution.with_selection(&selection);
     // `stays` holds one of `REASONS` if the mail must not be retried.
     let ids = Vec::from_iter(
         candidates
@@ -97,7 +90,7 @@ pub(super) async fn retry_ended<W: World>(
             .map(|mail| mail.id.as_str()),
     );
     // The empty list means that none of these mails is known in advance to fail again.
-    let retried = retry(world, config, (&ids, status), &[], &attribution).await?;
+    let retried = retry(world, config, &ids, status, &[], &attribution).await?;
     let items = candidates
         .iter()
         .map(|mail| match retried.iter().find(|row| row.id == mail.id) {
@@ -109,13 +102,13 @@ pub(super) async fn retry_ended<W: World>(
                 why: REASONS.into_iter().find(|reason| mail.stays.as_deref() == Some(reason)),
             },
         });
+    let next = if candidates.len() == limit {
+        candidates.last().map(|last| last.seq)
+    } else {
+        None
+    };
     Ok(RetriedMails {
         items: items.collect(),
-        next: Some(OrNull(
-            candidates
-                .last()
-                .filter(|_| candidates.len() == limit)
-                .map(|last| last.seq),
-        )),
+        next: Some(OrNull(next)),
     })
 }

@@ -9,12 +9,10 @@ use core::time::Duration;
 use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure};
-use super::story::{intent_id, no_such_intent, time};
-use crate::config::Config;
-use crate::db::operate::operator_log::Attribution;
+use super::run::NoArguments;
+use super::story::{no_such_intent, time};
 use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
-use crate::db::publish::InlineSend;
-use crate::db::publish::Reservation;
+use crate::db::publish::{InlineSend, Reservation};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::http::responses::{Paged, ProblemDocument, Time, responses};
@@ -22,32 +20,11 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::id::{UUID, is_message_id, outbox_id, parse_message_id, stored_message_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
+use crate::ports::World;
 use crate::ports::subrequests::CONSUMER;
-use crate::ports::{Clock as _, World};
 
 /// The time limit of a look-up. It allows for waiting on the rate limit, and for a few calls that time out.
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
-
-/// Records an operator's verdict on one mail.
-pub(crate) async fn resolve_one<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
-    let Context { world, config, .. } = context;
-    // `context.value` is the mail's id from the URL path.
-    let id = intent_id(context.value)?;
-    let verdict = Verdict::of(context.request)?;
-    let attribution = context.operator.attribution(None, world.clock().now());
-    resolve(world, config, id, &verdict, attribution).await
-}
-
-/// Looks one mail up at the provider.
-pub(crate) async fn look_up_one<W: World>(context: Context<'_, W>) -> Result<LookedUp, Failure> {
-    let Context { world, request, .. } = context;
-    let id = intent_id(context.value)?;
-    if request.body != Some(&[]) {
-        request.json_body::<LookUpArguments>()?;
-    }
-    let attribution = context.operator.attribution(None, world.clock().now());
-    look_up(world, context.config, id, &attribution).await
-}
 
 pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Paged<UnknownMail>, Failure> {
     let page = Page::of(context.request)?;
@@ -77,11 +54,6 @@ fn describe_mail(row: &UnknownRow) -> UnknownMail {
     }
 }
 
-/// A look-up has no arguments, and refuses any instead of ignoring them.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct LookUpArguments {}
-
 /// An operator's verdict on an unknown outcome.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -101,7 +73,7 @@ enum VerdictWord {
 
 impl Verdict {
     /// Parses and checks the request.
-    fn of(request: &Request<'_>) -> Result<Self, Response> {
+    fn parse(request: &Request<'_>) -> Result<Self, Response> {
         let mut verdict: Self = request.json_body()?;
         // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
         // form. `parse_message_id` recognises a `Message-ID` that Sealpost generated. That is not a provider's id, so
@@ -119,10 +91,10 @@ impl Verdict {
                 "Say in note why you think so, without personal data.",
             ));
         }
-        let is_id_valid = match (verdict.verdict, &verdict.message_id) {
-            (VerdictWord::Sent, Some(id)) => is_message_id(id),
-            (VerdictWord::NotSent | VerdictWord::SendAgain, None) => true,
-            (VerdictWord::Sent, None) | (VerdictWord::NotSent | VerdictWord::SendAgain, Some(_)) => false,
+        let is_sent = verdict.verdict == VerdictWord::Sent;
+        let is_id_valid = match &verdict.message_id {
+            Some(id) => is_sent && is_message_id(id),
+            None => !is_sent,
         };
         if is_id_valid {
             Ok(verdict)
@@ -136,18 +108,12 @@ impl Verdict {
 }
 
 /// Stores a verdict. For `send_again`, this records a new mail (`resend`) with the same content.
-async fn resolve<W: World>(
-    world: &W,
-    config: &Config,
-    id: &str,
-    verdict: &Verdict,
-    attribution: Attribution<'_>,
-) -> Result<Done<Resolved>, Failure> {
+pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
+    let Context { world, config, .. } = context;
+    let id = context.mail_id()?;
+    let verdict = &Verdict::parse(context.request)?;
+    let attribution = context.attribution(Some(&verdict.note))?;
     let database = world.database();
-    let attribution = Attribution {
-        note: Some(&verdict.note),
-        ..attribution
-    };
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
     let (outcome, resend) = match verdict.verdict {
         VerdictWord::Sent => {
@@ -208,7 +174,7 @@ enum Applied {
 /// `may_duplicate` warns that the recipient may get the mail twice.
 fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
     let duplicate = applied == Applied::Before;
-    let Some(resend) = resend.filter(|_| verdict.verdict == VerdictWord::SendAgain) else {
+    let (VerdictWord::SendAgain, Some(resend)) = (verdict.verdict, resend) else {
         let is_sent = verdict.verdict == VerdictWord::Sent;
         let closed = Closed {
             id: id.to_owned(),
@@ -270,17 +236,21 @@ fn not_unknown(status: Status, cause: &str) -> Failure {
         .into()
 }
 
-async fn look_up<W: World>(
-    world: &W,
-    config: &Config,
-    id: &str,
-    attribution: &Attribution<'_>,
-) -> Result<LookedUp, Failure> {
+/// Looks one mail up at the provider.
+pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<LookedUp, Failure> {
+    let Context {
+        world, config, request, ..
+    } = context;
+    let id = context.mail_id()?;
+    if request.body != Some(&[]) {
+        request.json_body::<NoArguments>()?;
+    }
+    let attribution = context.attribution(None)?;
     // Cloudflare limits the subrequests of one invocation. Reserve as many for database work as a queue consumer needs,
     // and allow the rest for calls to the provider.
     let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
     let look_up_request = LookUpRequest {
-        attribution: Some(attribution),
+        attribution: Some(&attribution),
         // A dry run makes no calls, because calls and their use of the rate limit cannot be rolled back.
         calls_max: if world.is_dry_run() {
             0
@@ -291,7 +261,7 @@ async fn look_up<W: World>(
     };
     let reports = look_up::look_up(world, config, &[id], &look_up_request).await?;
     if let Some(report) = reports.into_iter().next() {
-        let mut response = look_up_response(&report);
+        let mut response = look_up_response(report);
         if world.is_dry_run() {
             response.result = "not_asked";
             response.why = "A dry run does not call the provider, so it is not known yet whether it has this mail.";
@@ -306,7 +276,7 @@ async fn look_up<W: World>(
         return Err(not_unknown(row.status, &row.cause));
     }
     // The mail was proved sent earlier, in whatever way.
-    Ok(look_up_response(&LookUpReport {
+    Ok(look_up_response(LookUpReport {
         id: id.to_owned(),
         conclusion: LookUpResult::Sent,
         message_id: row.provider_message_id,
@@ -315,11 +285,11 @@ async fn look_up<W: World>(
     }))
 }
 
-fn look_up_response(report: &LookUpReport) -> LookedUp {
+fn look_up_response(report: LookUpReport) -> LookedUp {
     LookedUp {
-        id: report.id.clone(),
+        id: report.id,
         result: report.conclusion.code(),
-        message_id: report.message_id.clone(),
+        message_id: report.message_id,
         looked: Looked {
             pages: report.pages,
             candidates: report.candidates,

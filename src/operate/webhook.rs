@@ -6,12 +6,12 @@ use serde::Deserialize;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
-use crate::http::lists::{Page, note, query_invalid};
+use crate::http::lists::{Page, query_invalid};
 use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
 use crate::mail::codes::RefusalCode;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// `GET /v1/webhook/undelivered`
 pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Paged<UndeliveredEvent>, Failure> {
@@ -56,10 +56,7 @@ pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEv
         .event
         .as_deref()
         .map(|id| parse_event_id(id).ok_or_else(invalid_id));
-    let note = note(arguments.note.clone())?;
-    let attribution = context
-        .operator
-        .attribution(note.as_deref(), context.world.clock().now());
+    let attribution = context.attribution(arguments.note.as_deref())?;
     let retried = deliveries::retry(context.world.database(), event.transpose()?, &attribution).await?;
     let has_more = retried >= u64::from(RETRY_ROWS_MAX);
     Ok(RetriedEvents { retried, has_more })

@@ -12,7 +12,7 @@ use crate::mail::app_event::FAILING_FOR;
 use crate::mail::codes::provider::OUTAGE_CODES;
 use crate::mail::daily::{DailyLimit, day_of};
 use crate::mail::rates::{PAUSED_FOR_RATE, Tolerance, alarm_rules};
-use crate::mail::time::{Millis, whole_ms};
+use crate::mail::time::Millis;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -91,15 +91,8 @@ impl ActiveAlarm {
             Some(_) => format!(" For the provider's response, see {}", mail_page(public_url, id)),
             None => format!(" For the provider's response, run sealpost message {id}"),
         });
-        [
-            self.code.text(),
-            &limit.unwrap_or_default(),
-            &apps.unwrap_or_default(),
-            &reason.unwrap_or_default(),
-            &families.unwrap_or_default(),
-            &response.unwrap_or_default(),
-        ]
-        .concat()
+        let details = [limit, apps, reason, families, response];
+        self.code.text().to_owned() + &String::from_iter(details.into_iter().flatten())
     }
 }
 
@@ -149,11 +142,10 @@ impl AlarmCheck {
         alarm_settings: AlarmSettings,
         limits: &[DailyLimit],
     ) -> Self {
-        let late = whole_ms(LATE_MAX);
         transaction.add(query!(
             "monitoring/raise_alarms",
             now = now,
-            late_since = now.get().saturating_sub(late),
+            late_since = now.minus(LATE_MAX),
             down_since = now.get().saturating_sub(DOWN_FOR_MS),
             limited_since = now.get().saturating_sub(LIMITED_FOR_MS),
             failing_since = now.minus(FAILING_FOR),

@@ -17,7 +17,6 @@ pub const CAUSE_ROWS_MAX: i64 = 1_000;
 const LATE: Duration = Duration::from_secs(120);
 
 /// A group of mails that are held up by the same cause.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct HeldGroup {
     /// The kind of holdup: `failing`, `late`, `paused`, `held` (the family is switched off), `unknown` (perhaps sent),

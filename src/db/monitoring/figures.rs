@@ -9,7 +9,6 @@ use crate::ports::database::{Database, DatabaseError};
 pub const COUNT_MAX: i64 = 10_000;
 
 /// The queue's statistics. A count above [`COUNT_MAX`] means that counting stopped there.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Stats {
     /// How many unfinished mails were examined for `ready`, `in_flight` and `delayed`, in the order in which they are
@@ -45,7 +44,6 @@ pub struct Stats {
 }
 
 /// The mails of one family (kind of mail) that are due, and that no Worker is sending yet.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Waiting {
     /// The family.

@@ -14,7 +14,6 @@ pub const METRIC_ROWS_MAX: i64 = 1_000;
 const CLAIMS_MAX: i64 = 100;
 
 /// The metrics that are not broken down by family (kind of mail).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Figures {
     /// The number of mails ever recorded.
@@ -29,7 +28,6 @@ pub struct Figures {
 }
 
 /// One counter of one family: a row of the table `tallies`.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Counter {
     /// The counter's name, such as `duplicate` or `expired`.

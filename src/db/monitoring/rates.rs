@@ -25,7 +25,6 @@ const ALL_DAYS: i64 = -1;
 
 /// Counts for one family and day. A read can return two such rows, which the caller adds up: the stored counts, and
 /// those since the last tick.
-#[derive(Clone, Debug)]
 pub struct RateRow {
     /// In days since 1970.
     pub day: i64,

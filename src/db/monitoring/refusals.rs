@@ -21,7 +21,6 @@ const KEPT_ROWS_MAX: i64 = 10_000;
 const SHOWN_ROWS_MAX: i64 = 20;
 
 /// The refusals of one app with one code.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct Refused {
@@ -33,7 +32,6 @@ pub struct Refused {
 }
 
 /// The refusals of mails to one recipient, by app, family and code.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct RefusedFor {

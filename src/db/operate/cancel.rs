@@ -19,7 +19,6 @@ pub fn is_canceled_on_request(cause: &str) -> bool {
 }
 
 /// A mail's state after a request to cancel it.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Canceled {
     /// The id of this mail, which is the requested one or a copy of it.
@@ -49,17 +48,16 @@ pub struct Canceled {
 ///
 /// # Errors
 /// [`DatabaseError`]; the caller repeats its request.
-pub async fn cancel(
+pub async fn cancel_with_copies(
     database: &impl Database,
     id: &str,
     now: Millis,
     by: Option<&Attribution<'_>>,
 ) -> Result<Vec<Canceled>, DatabaseError> {
-    let cause = if by.is_some() { BY_OPERATOR } else { BY_APP };
-    let mut transaction = if by.is_some() {
-        TransactionBuilder::write()
+    let (cause, mut transaction) = if by.is_some() {
+        (BY_OPERATOR, TransactionBuilder::write())
     } else {
-        TransactionBuilder::repeatable_write()
+        (BY_APP, TransactionBuilder::repeatable_write())
     };
     // With `false`, a mail that a Worker is sending is left alone: the caller can ask again afterwards.
     transaction.add_all(statements(id, now, cause, false));
@@ -77,7 +75,7 @@ pub async fn cancel(
     transaction.run(database).await?.all(&canceled)
 }
 
-/// Adds an app's [`cancel`] to a transaction that records a replacement mail. A mail that is being sent is marked to be
+/// Adds an app's cancellation to a transaction that records a replacement mail. A mail that is being sent is marked to be
 /// canceled later, because no caller will repeat the request.
 pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add_all(statements(id, now, BY_APP, true));

@@ -57,7 +57,6 @@ pub struct Filter<'a> {
 }
 
 /// A dead letter.
-#[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migration"
@@ -97,7 +96,6 @@ pub async fn dead_letters(
 }
 
 /// A dead letter selected for a retry by a filter.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Chosen {
     /// The mail.
@@ -133,7 +131,6 @@ pub async fn next_dead(
 }
 
 /// Selects purged or failed mails to retry.
-#[derive(Clone, Copy, Debug)]
 pub struct Ended<'a> {
     /// `Canceled` for the purged ones, or `Failed`.
     pub status: Status,
@@ -141,14 +138,17 @@ pub struct Ended<'a> {
     pub family: Option<&'a str>,
     /// Only mails of one app, given by all the names under which its mails are stored.
     pub app: Option<&'a [String]>,
-    /// Recorded from and until these times.
-    pub recorded: (Option<Millis>, Option<Millis>),
-    /// Ended from and until these times.
-    pub ended: (Option<Millis>, Option<Millis>),
+    /// Only mails recorded at or after this time.
+    pub recorded_from: Option<Millis>,
+    /// Only mails recorded at or before this time.
+    pub recorded_until: Option<Millis>,
+    /// Only mails that ended at or after this time.
+    pub ended_from: Option<Millis>,
+    /// Only mails that ended at or before this time.
+    pub ended_until: Option<Millis>,
 }
 
 /// A purged or failed mail that matches the selection.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct EndedMail {
     /// Its id.
@@ -162,19 +162,19 @@ pub struct EndedMail {
 /// Chooses the next purged or failed mails after `after_seq`.
 pub async fn next_ended(
     database: &impl Database,
-    chosen: &Ended<'_>,
+    filter: &Ended<'_>,
     after_seq: i64,
     rows_max: i64,
 ) -> Result<Vec<EndedMail>, DatabaseError> {
     let next = query!(
         "operate/next_ended",
-        status = chosen.status.as_str(),
-        family = chosen.family,
-        app = chosen.app.map_or(libsql::Value::Null, |names| json(&names)),
-        recorded_from = chosen.recorded.0.map_or(i64::MIN, Millis::get),
-        recorded_until = chosen.recorded.1.map_or(i64::MAX, Millis::get),
-        ended_from = chosen.ended.0.map_or(i64::MIN, Millis::get),
-        ended_until = chosen.ended.1.map_or(i64::MAX, Millis::get),
+        status = filter.status.as_str(),
+        family = filter.family,
+        app = filter.app.map(|names| json(&names)),
+        recorded_from = filter.recorded_from.map_or(i64::MIN, Millis::get),
+        recorded_until = filter.recorded_until.map_or(i64::MAX, Millis::get),
+        ended_from = filter.ended_from.map_or(i64::MIN, Millis::get),
+        ended_until = filter.ended_until.map_or(i64::MAX, Millis::get),
         after_seq = after_seq,
         rows_max = rows_max
     );

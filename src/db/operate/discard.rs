@@ -9,7 +9,6 @@ use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The result of discarding one entry.
-#[derive(Clone, Debug)]
 pub enum Closed {
     /// This operation discarded the entry.
     Now(Box<Entry>),
@@ -61,7 +60,6 @@ pub struct EntryFilter<'a> {
 }
 
 /// The result of discarding many entries.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Discarded {
     /// The hashes that identify the discarded entries.
     pub hashes: Vec<String>,

@@ -9,7 +9,6 @@ use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The data from which a mail's explanation is built.
-#[derive(Clone, Debug)]
 pub struct ExplanationData<'a> {
     /// The mail, in the form that the sending rules use.
     pub mail: Mail,
@@ -28,7 +27,7 @@ pub struct ExplanationData<'a> {
 
 /// Reads all of that data in one transaction. `program` holds the Worker's settings. Returns `None` if there is no such
 /// mail.
-pub async fn known<'a>(
+pub async fn explanation_data<'a>(
     database: &impl Database,
     id: &str,
     program: Program<'a>,

@@ -28,7 +28,11 @@ pub struct Candidate {
 
 /// Records the search in the operator log, without the words. Returns the lowest `seq` that this page may scan. The
 /// page starts just below the `seq` in `before`.
-pub async fn begin(database: &impl Database, before: i64, by: &Attribution<'_>) -> Result<i64, DatabaseError> {
+pub async fn log_and_bound_scan(
+    database: &impl Database,
+    before: i64,
+    by: &Attribution<'_>,
+) -> Result<i64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(line(by, "mails_searched", "mails", "shown"));
     let end = transaction.fetch(query!("operate/window_end", before = before, window = WINDOW_ROWS));
@@ -81,7 +85,7 @@ pub async fn store_search_texts(database: &impl Database, texts: &[(i64, String)
 
 /// Reads the mails in `seqs`. Also returns how far back the search went: the creation time of the first mail at or
 /// after `lowest_seq`.
-pub async fn found(
+pub async fn read_found(
     database: &impl Database,
     seqs: &[i64],
     lowest_seq: i64,

@@ -92,9 +92,8 @@ pub struct Removed {
 }
 
 /// The mails whose data had to stay.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_with(row)]
-pub struct Kept {
+pub struct Retained {
     /// The person's own mails that wait to be sent, or wait for an operator.
     pub unfinished: usize,
     /// Unfinished mails to others, and letterbox rows, that contain the address.
@@ -119,7 +118,6 @@ struct Found {
 }
 
 /// A waiting mail that was stopped. It is `unknown` if it may have gone out, and otherwise `canceled`.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Stopped {
@@ -128,14 +126,13 @@ pub struct Stopped {
 }
 
 /// The result of forgetting a person.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
     /// The waiting mails that were stopped.
     pub stopped: Vec<Stopped>,
     /// What had to stay.
-    pub kept: Kept,
+    pub retained: Retained,
     /// How many mails to other people have the address, and were left alone.
     pub elsewhere: usize,
     /// False if the search hit `PAGES_MAX` before reaching the oldest mail.
@@ -158,8 +155,7 @@ pub async fn forget(
     let has_searched_all = search_contents(database, person, &mut found).await?;
     let (recipient_hash, naming_mails) = (person.recipient_hash, json(&found.naming_mails));
     // `email` is the address in lower case. `counted_as` also drops dots and a `+tag`; forms are stored under it.
-    let (email, counted_as) = (person.address.hash_input(), person.address.counted_as());
-    let (email, counted_as) = (email.as_str(), counted_as.as_str());
+    let (email, counted_as) = (&person.address.hash_input(), &person.address.counted_as());
     let mut transaction = TransactionBuilder::write();
     let stopped = person.cancels_waiting.then(|| {
         transaction.fetch(query!(
@@ -229,7 +225,7 @@ pub async fn forget(
         counted_as = counted_as,
         keeps_pledges = person.keeps_pledges
     ));
-    let kept = transaction.fetch(query!(
+    let retained = transaction.fetch(query!(
         "operate/count_not_erased",
         recipient_hash = recipient_hash,
         naming_mails = &naming_mails
@@ -238,7 +234,7 @@ pub async fn forget(
     transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
     let attachments: Vec<String> = results.all(&attachments)?;
-    let kept: Kept = results.one(&kept)?;
+    let retained: Retained = results.one(&retained)?;
     let letterbox = results.count(&letterbox)?;
     // An invalid letterbox row that was edited or processed since the search is reported as kept. The next run finds
     // it.
@@ -260,9 +256,9 @@ pub async fn forget(
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
         stopped: stopped.map_or(Ok(Vec::new()), |stopped| results.all(&stopped))?,
-        kept: Kept {
-            mentions: kept.mentions.saturating_add(in_letterbox),
-            ..kept
+        retained: Retained {
+            mentions: retained.mentions.saturating_add(in_letterbox),
+            ..retained
         },
         elsewhere: found.elsewhere,
         has_searched_all,
@@ -298,18 +294,19 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
         bytes: usize,
         text: String,
     }
-    // The fragments are a word of the local part and a label of the domain. `after` is the cursor: (kind, id).
+    // The fragments are a word of the local part and a label of the domain.
     let [word, label] = person.address.literal_parts();
-    let (mut found, mut after) = (Found::default(), (String::new(), String::new()));
+    let mut found = Found::default();
+    let (mut after_kind, mut after_id) = (String::new(), String::new());
     loop {
         let page = query!(
             "operate/texts_to_search",
             recipient_hash = person.recipient_hash,
             team_hash = person.team_hash,
-            word = word.as_str(),
-            label = label.as_str(),
-            after_kind = after.0.as_str(),
-            after_id = after.1.as_str(),
+            word = &word,
+            label = &label,
+            after_kind = &after_kind,
+            after_id = &after_id,
             bytes_max = PAGE_BYTES_MAX
         );
         let mut bytes = 0usize;
@@ -325,7 +322,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
                 // The remaining kind is a form notification.
                 _ => found.naming_mails.push(id.clone()),
             }
-            after = (kind, id);
+            (after_kind, after_id) = (kind, id);
         }
         if bytes < PAGE_BYTES_MAX {
             return Ok(found);

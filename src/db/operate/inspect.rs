@@ -111,7 +111,6 @@ pub struct AttemptRow {
 }
 
 /// One change of state.
-#[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of events, documented in the migration"
@@ -146,7 +145,6 @@ pub struct ProviderEventRow {
 }
 
 /// One mail's history.
-#[derive(Clone, Debug)]
 pub struct Story {
     /// The row.
     pub intent: IntentRow,
@@ -216,7 +214,6 @@ pub(in crate::db) fn attempts_of(id: &str) -> Statement {
 }
 
 /// The stored data from which `/health` is computed.
-#[derive(Clone, Debug, Default)]
 #[derive_with(row)]
 pub struct Health {
     /// The schema's version.

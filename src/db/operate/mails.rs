@@ -41,7 +41,6 @@ pub struct ListedMail {
 }
 
 /// An entry in the list of one recipient's latest mails.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct RecentMail {

@@ -15,14 +15,7 @@ use crate::ports::database::{Database, DatabaseError};
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Original {
-    pub id: String,
-    /// Its kind of mail, such as a password reset.
-    pub family: String,
-    pub template: Option<String>,
-    pub template_version: Option<String>,
-    pub revision: u32,
-    /// The positions of the recipients who were left out when it was sent.
-    pub left_out: Vec<usize>,
+    pub stored: StoredMail,
     pub status: Status,
     /// The code of the reason for its status.
     pub cause: String,
@@ -31,27 +24,9 @@ pub struct Original {
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
     pub content_bytes: usize,
-    /// The stored content; `None` once it has been deleted.
-    pub content: Option<String>,
-}
-
-impl Original {
-    /// Keeps the fields that are needed to render the mail.
-    pub fn into_stored(self) -> StoredMail {
-        StoredMail {
-            id: self.id,
-            family: self.family,
-            template: self.template,
-            template_version: self.template_version,
-            revision: self.revision,
-            left_out: self.left_out,
-            content: self.content,
-        }
-    }
 }
 
 /// A new mail that was created when an operator sent the original again.
-#[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct CopyRow {
@@ -109,7 +84,6 @@ pub struct ReportRow {
 const REPORTS_MAX: i64 = 50;
 
 /// An event that is reported to the app, with the state of its webhook delivery.
-#[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
 #[derive_with(row)]
 pub struct AppEventRow {
@@ -127,7 +101,6 @@ pub struct AppEventRow {
 }
 
 /// The data for a mail's timeline, without personal data.
-#[derive(Clone, Debug)]
 pub struct TimelineData {
     /// Its row, attempts, state changes and provider events.
     pub story: Story,
@@ -139,27 +112,27 @@ pub struct TimelineData {
     pub reach: RecipientResults,
 }
 
-/// Handles to the results that make up `TimelineData`, in the order of its fields.
-struct TimelineRead(
-    HistoryRead,
-    Handle<AppEventRow>,
-    Handle<CopyRow>,
-    Handle<RecipientResults>,
-);
+/// The statements of a transaction that read [`TimelineData`].
+struct TimelineRead {
+    story: HistoryRead,
+    app_events: Handle<AppEventRow>,
+    copies: Handle<CopyRow>,
+    reach: Handle<RecipientResults>,
+}
 
 impl TimelineRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
-        Self(
-            HistoryRead::add(transaction, id),
-            transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
-            transaction.fetch(query!("operate/copies", id = id)),
-            transaction.fetch(query!("operate/reach", id = id)),
-        )
+        Self {
+            story: HistoryRead::add(transaction, id),
+            app_events: transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
+            copies: transaction.fetch(query!("operate/copies", id = id)),
+            reach: transaction.fetch(query!("operate/reach", id = id)),
+        }
     }
 
     fn read(&self, results: &Results) -> Result<Option<TimelineData>, DatabaseError> {
-        let (app_events, copies) = (results.all(&self.1)?, results.all(&self.2)?);
-        let mail = self.0.read(results)?.zip(results.first(&self.3)?);
+        let (app_events, copies) = (results.all(&self.app_events)?, results.all(&self.copies)?);
+        let mail = self.story.read(results)?.zip(results.first(&self.reach)?);
         Ok(mail.map(|(story, reach)| TimelineData {
             story,
             app_events,
@@ -170,7 +143,7 @@ impl TimelineRead {
 }
 
 /// Reads the data for a mail's timeline; `None` if there is no such mail.
-pub async fn course(database: &impl Database, id: &str) -> Result<Option<TimelineData>, DatabaseError> {
+pub async fn timeline_data(database: &impl Database, id: &str) -> Result<Option<TimelineData>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let timeline = TimelineRead::add(&mut transaction, id);
     timeline.read(&transaction.run(database).await?)

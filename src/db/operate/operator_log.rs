@@ -3,8 +3,6 @@
 //! The log is a hash chain, which makes tampering detectable. Lines are inserted without a hash. The relay, which runs
 //! every minute (one *tick*), then *links* each new line by storing the hash of that line and the previous hash.
 
-use libsql::Value;
-
 use crate::db::query::json;
 use crate::db::row::{FromRow, Row, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
@@ -34,8 +32,18 @@ pub struct Attribution<'a> {
     pub note: Option<&'a str>,
     /// The filter that chose the rows, as JSON, if the operation names no ids.
     pub selection: Option<&'a str>,
-    /// Now.
+    /// When the operation runs.
     pub now: Millis,
+}
+
+impl<'a> Attribution<'a> {
+    /// Adds the filter that chose the rows, as JSON.
+    pub const fn with_selection(self, selection: &'a str) -> Self {
+        Self {
+            selection: Some(selection),
+            ..self
+        }
+    }
 }
 
 /// The longest note; the column refuses a longer one.
@@ -102,10 +110,7 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
         return Ok(());
     }
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!(
-        "operate/link_lines",
-        links = Value::Text(serde_json::Value::Object(links).to_string())
-    ));
+    transaction.add(query!("operate/link_lines", links = json(&links)));
     transaction.run(database).await?;
     Ok(())
 }

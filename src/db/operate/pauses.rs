@@ -36,7 +36,6 @@ const PROBE_ROWS_MAX: i64 = 3;
 pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
 
 /// A pause.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Pause {
     /// `*` for all mail, a family's name, or `provider:NAME`.
@@ -57,6 +56,13 @@ pub struct Pause {
     pub caused_by: Option<String>,
     /// True if a longer pause of the same scope is in force. This one takes over when that one is lifted.
     pub behind: bool,
+}
+
+impl Pause {
+    /// Whether it was lifted, and no call has failed since.
+    pub const fn is_lifted(&self) -> bool {
+        self.strikes <= 0
+    }
 }
 
 /// Lists all pauses. Each scope has at most one active pause, and at most one for each reason behind it. An expired
@@ -135,7 +141,6 @@ fn one(scope: &str) -> Statement {
 }
 
 /// The result of lifting a pause.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lifted {
     /// The pause as it stands now; `None` if there is none.
     pub pause: Option<Pause>,

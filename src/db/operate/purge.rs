@@ -26,7 +26,6 @@ pub enum Scope {
 }
 
 /// Selects the mails to cancel. `purge_chosen.sql` never selects a mail that may be in flight, or may have gone out.
-#[derive(Clone, Copy, Debug)]
 pub struct Purge<'a> {
     /// In these states.
     pub scope: Scope,
@@ -44,20 +43,18 @@ pub struct Purge<'a> {
     pub rows_max: i64,
 }
 
-/// The canceled mails of one family and previous state.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The canceled mails of one family and former state.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "PurgedKind"))]
 #[derive_with(row)]
 pub struct PurgedGroup {
-    /// The family.
-    pub family: String,
-    /// `waiting`, or `dead_letter`.
-    pub was: String,
-    /// How many.
-    pub count: i64,
+    pub(crate) family: String,
+    // `waiting` or `dead_letter`.
+    pub(crate) was: String,
+    pub(crate) count: i64,
 }
 
 /// The result of a purge.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Purged {
     /// The ids of the canceled mails.
     pub ids: Vec<String>,
@@ -85,8 +82,8 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         scheduled: i64,
     }
 
-    let waiting = matches!(purge.scope, Scope::Pending | Scope::All);
-    let dead = matches!(purge.scope, Scope::Dead | Scope::All);
+    let waiting = purge.scope != Scope::Dead;
+    let dead = purge.scope != Scope::Pending;
     let from = purge.recorded_from.map_or(i64::MIN, Millis::get);
     let until = purge.recorded_until.map_or(i64::MAX, Millis::get);
     let app = purge.app.map_or(libsql::Value::Null, |names| json(&names));

@@ -85,7 +85,6 @@ impl State {
 words!(State);
 
 /// An entry without its body.
-#[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of parking, documented in the migrations"
@@ -117,7 +116,6 @@ pub struct Entry {
 }
 
 /// An entry with its body. No `Debug`: the body may hold personal data.
-#[derive(Clone)]
 pub struct EntryWithBody {
     /// The entry.
     pub entry: Entry,
@@ -140,10 +138,9 @@ impl FromRow for EntryWithBody {
 pub async fn list(
     database: &impl Database,
     state: State,
-    after: Option<(i64, &str)>,
+    (at, hash): (i64, &str),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
-    let (at, hash) = after.unwrap_or((i64::MIN, ""));
     let statement = match state {
         State::Quarantined => query!("operate/quarantined", after = at, hash = hash, rows_max = rows_max),
         State::Replayed | State::Discarded => {
@@ -167,21 +164,26 @@ pub async fn show(
     by: &Attribution<'_>,
 ) -> Result<Option<EntryWithBody>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
-        "operate/quarantine_line",
-        hash = hash,
-        now = by.now,
-        operator = by.operator,
-        action = "parking_shown",
-        result = "shown",
-        note = by.note
-    ));
+    transaction.add(entry_line(hash, "parking_shown", "shown", by));
     let entry = transaction.fetch(entry_with_body(hash));
     transaction.run(database).await?.first(&entry)
 }
 
+/// The statement that records an action on an entry in the operator log.
+fn entry_line(hash: &str, action: &str, result: &str, by: &Attribution<'_>) -> Statement {
+    query!(
+        "operate/quarantine_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = action,
+        result = result,
+        note = by.note
+    )
+}
+
 /// Reads an entry with its body, in order to replay it.
-pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<EntryWithBody>, DatabaseError> {
+pub async fn read_entry(database: &impl Database, hash: &str) -> Result<Option<EntryWithBody>, DatabaseError> {
     read_first(database, entry_with_body(hash)).await
 }
 
@@ -192,15 +194,7 @@ pub(in crate::db) fn entry_with_body(hash: &str) -> Statement {
 /// Logs a replay before it runs. It is used for letterbox rows (mail requests that an app inserted by SQL), whose
 /// normal processing closes the entry.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
-    let line = query!(
-        "operate/quarantine_line",
-        hash = hash,
-        now = by.now,
-        operator = by.operator,
-        action = "parking_replayed",
-        result = "read_again",
-        note = by.note
-    );
+    let line = entry_line(hash, "parking_replayed", "read_again", by);
     let mut transaction = TransactionBuilder::write();
     transaction.add(line);
     transaction.run(database).await?;

@@ -7,13 +7,13 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::recipient_results::RecipientResults;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
+use crate::provider;
 
 /// How many mails one page scans at most. The filters have no indexes, because each index would add a write to every
 /// mail.
 pub(super) const WINDOW_ROWS: i64 = 100_000;
 
 /// One mail.
-#[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment found_mail")]
 #[derive_with(row)]
 pub struct FoundRow {
@@ -52,17 +52,14 @@ pub struct Filter<'a> {
 }
 
 /// Every interpretation of the operator's search text. A mail is found if it matches any of them.
-#[derive(Clone, Debug)]
 pub struct SearchTerms<'a> {
     /// The Sealpost mail ids in the text.
     pub ids: &'a [String],
     /// The text in each form in which it may be the provider's id.
-    pub texts: &'a [String],
+    pub provider_ids: &'a [String],
     /// The families that are not sensitive, as a JSON array. `keys` find only their mails, because a key may be derived
     /// from a one-time code, and a match would confirm a guess.
     pub readable: &'a str,
-    /// The providers whose id it may be.
-    pub providers: Vec<&'static str>,
     /// The recipient's hash, if the text is an address or such a hash.
     pub recipient_hash: Option<&'a str>,
     /// The hashed deduplication keys that the text could stand for.
@@ -78,9 +75,9 @@ pub async fn find(
     let statement = query!(
         "operate/find_mails",
         ids = json(&terms.ids),
-        texts = json(&terms.texts),
+        texts = json(&terms.provider_ids),
         readable = terms.readable,
-        providers = json(&terms.providers),
+        providers = json(&provider::ALL.map(|provider| provider.name())),
         recipient_hash = terms.recipient_hash,
         keys = json(&terms.keys),
         family = filter.family,

@@ -39,7 +39,8 @@ pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Orig
 /// [`DatabaseError`], also where one of the guards above refuses.
 pub async fn record_copy(
     database: &impl Database,
-    (id, status): (&str, Status),
+    id: &str,
+    status: Status,
     new: &NewIntent,
     result: &str,
     by: &Attribution<'_>,

@@ -21,7 +21,6 @@ const MAILS_MAX: i64 = 20;
 const GROUNDS_MAX: i64 = 8;
 
 /// One suppression: a recipient, and a family or `*`.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of suppressions, documented in the migrations"
@@ -50,7 +49,6 @@ impl Entry {
 
 /// One change to a suppression, recorded by a database trigger. `family`, `reason`, `until` and `outbox_id` mean the
 /// same as in `Entry`.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of suppression_history, documented in the migration"
@@ -76,32 +74,22 @@ pub struct Subject<'a> {
     pub family: &'a str,
 }
 
-/// Which suppressions are listed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Listed {
-    /// Only active suppressions.
-    InForce,
-    /// Also lifted and expired suppressions.
-    All,
-}
-
 /// Lists suppressions, newest first. The cursor is the previous page's last entry: its creation time, recipient and
-/// family. A cursor without a time lists in hash order instead.
+/// family. A cursor without a time lists in hash order instead. `includes_ended` adds lifted and expired ones.
 pub async fn list(
     database: &impl Database,
     now: Millis,
-    listed: Listed,
+    includes_ended: bool,
     (after_at, after): (Option<i64>, Subject<'_>),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
-    let all = listed == Listed::All;
     let list = match after_at {
         Some(at) => query!(
             "operate/list_suppressions",
             after_at = at,
             after_hash = after.recipient_hash,
             after_family = after.family,
-            all = all,
+            all = includes_ended,
             now = now,
             rows_max = rows_max
         ),
@@ -109,7 +97,7 @@ pub async fn list(
             "operate/suppressions_by_hash",
             after_hash = after.recipient_hash,
             after_family = after.family,
-            all = all,
+            all = includes_ended,
             now = now,
             rows_max = rows_max
         ),
@@ -165,8 +153,9 @@ pub async fn suppress(
         families: &[subject.family],
         reason,
         spares_requested: false,
+        overrides_lifts: true,
     };
-    transaction.add_all(list.statements(until, Lifts::Undone, None, by.now));
+    transaction.add_all(list.statements(until, None, by.now));
     let entry = transaction.fetch(entry_of(subject));
     transaction.run(database).await?.one(&entry)
 }
@@ -183,18 +172,13 @@ pub struct List<'a> {
     /// Whether they still get mail that they requested themselves, such as a password reset (families with `requested =
     /// true`).
     pub spares_requested: bool,
-}
-
-/// Whether a recipient whose suppression was lifted is suppressed again (`Undone`) or left alone (`Kept`).
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Lifts {
-    Undone,
-    Kept,
+    /// Whether a recipient whose suppression was lifted is suppressed again.
+    pub overrides_lifts: bool,
 }
 
 impl List<'_> {
     /// Returns the statements that suppress these recipients. `ground` identifies the import, if there is one.
-    fn statements(&self, until: Option<Millis>, lifts: Lifts, ground: Option<&str>, now: Millis) -> Vec<Statement> {
+    fn statements(&self, until: Option<Millis>, ground: Option<&str>, now: Millis) -> Vec<Statement> {
         let (hashes, families) = (json(&self.hashes), json(&self.families));
         vec![
             query!(
@@ -205,7 +189,7 @@ impl List<'_> {
                 until = until,
                 spares = self.spares_requested,
                 ground = ground,
-                undoes_lift = lifts == Lifts::Undone,
+                undoes_lift = self.overrides_lifts,
                 now = now
             ),
             // The statement above keeps an existing suppression that lasts longer, but that one may let requested mail
@@ -222,7 +206,6 @@ impl List<'_> {
 }
 
 /// What an import did.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns of import_counts.sql")]
 #[derive_with(row)]
 pub struct ImportCounts {
@@ -236,7 +219,7 @@ pub struct ImportCounts {
 
 /// Suppresses a list of recipients permanently. With an `id`, the import can be [undone](undo_import).
 ///
-/// Lifted suppressions stay lifted, because the list may be older than the lift. Repeating an import changes nothing.
+/// Repeating an import changes nothing.
 pub async fn import(
     database: &impl Database,
     list: List<'_>,
@@ -275,7 +258,7 @@ pub async fn import(
             grounds_max = GROUNDS_MAX
         ));
     }
-    transaction.add_all(list.statements(None, Lifts::Kept, ground.as_deref(), by.now));
+    transaction.add_all(list.statements(None, ground.as_deref(), by.now));
     transaction.run(database).await?.one(&counts)
 }
 
@@ -319,7 +302,6 @@ fn entry_of(subject: Subject<'_>) -> Statement {
 }
 
 /// The result of lifting a suppression.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Lifted {
     /// It is lifted, by this operation or by an earlier one that meant the same suppression.
     Done(Entry),

@@ -8,13 +8,13 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::wait::{Entry, Wait};
 use crate::ports::database::{Database, DatabaseError};
 
-/// The result of [`try_now`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The mails that were made due, and those that still wait.
+#[derive(serde::Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct Woken {
-    /// Mails that are due now.
-    pub woken: usize,
-    /// Mails that still wait for a retry, counted up to [`WAKE_ROWS_MAX`].
-    pub remaining: i64,
+    pub(crate) woken: usize,
+    // Counted up to `WAKE_ROWS_MAX`.
+    pub(crate) remaining: i64,
 }
 
 /// Makes waiting mails due now: those of this family (kind of mail), those with these ids, or all.
@@ -28,6 +28,8 @@ pub async fn try_now(
     by: &Attribution<'_>,
 ) -> Result<Woken, DatabaseError> {
     let ids = ids.map(|ids| json(&ids));
+    // The reasons for waiting that are skipped, because an immediate attempt would only have to wait again.
+    let skipped_causes = json(&Wait::causes(Entry::ignores_try_now));
     let mut transaction = TransactionBuilder::write();
     let woken = transaction.fetch(query!(
         "operate/try_now",
@@ -35,8 +37,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family = family,
         ids = ids.as_ref(),
-        // The reasons for waiting that are skipped, because an immediate attempt would only have to wait again.
-        kept_back = json(&Wait::causes(Entry::ignores_try_now))
+        kept_back = &skipped_causes
     ));
     // Record the operation in the operator log.
     transaction.add(query!(
@@ -53,7 +54,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family = family,
         ids = ids.as_ref(),
-        kept_back = json(&Wait::causes(Entry::ignores_try_now))
+        kept_back = &skipped_causes
     ));
     let results = transaction.run(database).await?;
     Ok(Woken {

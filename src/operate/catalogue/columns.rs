@@ -45,14 +45,9 @@ pub fn is_identifying(name: &str) -> bool {
 
 /// Returns a member's sort key. Unlisted members come before `chain`, sorted by name.
 pub fn place(name: &str) -> (usize, &str) {
-    let listed_rank = IDENTIFYING.iter().chain(&DESCRIPTIVE).position(|other| *other == name);
-    let unlisted_rank = IDENTIFYING.len().saturating_add(DESCRIPTIVE.len());
-    let rank = listed_rank.unwrap_or(if name == LAST {
-        unlisted_rank.saturating_add(1)
-    } else {
-        unlisted_rank
-    });
-    (rank, name)
+    let mut listed = IDENTIFYING.iter().chain(&DESCRIPTIVE);
+    let unlisted_rank = if name == LAST { usize::MAX } else { usize::MAX - 1 };
+    (listed.position(|other| *other == name).unwrap_or(unlisted_rank), name)
 }
 
 /// Explicit labels for members whose names are not self-explanatory.

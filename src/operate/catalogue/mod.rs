@@ -200,7 +200,7 @@ impl Operation {
                     (None, Need::Default(text)) => text.to_owned(),
                     (None, Need::Required | Need::Optional) => return Err(ArgumentError::Missing(argument.name)),
                 };
-                path = path.replace(&argument.place(), &escape_segment(&text));
+                path = path.replace(&argument.placeholder(), &escape_segment(&text));
             } else if let Some(value) = given {
                 match self.method {
                     Method::Get => {
@@ -249,13 +249,13 @@ impl Operation {
 }
 
 impl Argument {
-    fn place(&self) -> String {
+    fn placeholder(&self) -> String {
         format!("{{{}}}", self.name)
     }
 
     /// Whether this argument is a placeholder in `path`.
     pub fn is_in(&self, path: &str) -> bool {
-        path.contains(&self.place())
+        path.contains(&self.placeholder())
     }
 
     /// The JSON Schema of its value.

@@ -1,6 +1,7 @@
 //! The building blocks of `list.rs`, which declares every operation that operators can run: the macro that expands the
 //! list, constructors for operations and arguments, and the arguments that several operations share.
 
+use super::ArgumentType::{Number, Text, Texts, Time, Word};
 use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 use crate::config::Role;
 use crate::mail::status::STATES;
@@ -157,43 +158,33 @@ pub(super) const fn choice(name: &'static str, words: &'static [&'static str], a
         [first, ..] => Need::Default(first),
         [] => Need::Optional,
     };
-    argument(name, ArgumentType::Word(words), need, about)
+    argument(name, Word(words), need, about)
 }
 
 const NOTE_HELP: &str = "Your reason, for the operator log; include no personal data";
 
 // The shared arguments. In their help texts, an "intent" is a recorded mail, and a "family" is a kind of mail.
-pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "The maximum number of entries");
-pub(super) const AFTER: Argument = optional(
-    "after",
-    ArgumentType::Text,
-    "The cursor that the previous page returned as next",
-);
-pub(super) const NOTE: Argument = optional("note", ArgumentType::Text, NOTE_HELP);
-pub(super) const REQUIRED_NOTE: Argument = required("note", ArgumentType::Text, NOTE_HELP);
-pub(super) const QUEUE: Argument = argument("queue", ArgumentType::Text, Need::Default("main"), "The queue");
-pub(super) const MAIL_ID: Argument = required("id", ArgumentType::Text, "The intent's id");
-pub(super) const HASH: Argument = required("hash", ArgumentType::Text, "The entry's hash, as the list has it");
-pub(super) const DAY: Argument = required("day", ArgumentType::Text, "The day, as 2026-12-24");
-pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Only mails of this family");
-pub(super) const APP: Argument = optional("app", ArgumentType::Text, "Only mails of this app");
+pub(super) const LIMIT: Argument = optional("limit", Number(1, 100), "The maximum number of entries");
+pub(super) const AFTER: Argument = optional("after", Text, "The cursor that the previous page returned as next");
+pub(super) const NOTE: Argument = optional("note", Text, NOTE_HELP);
+pub(super) const REQUIRED_NOTE: Argument = required("note", Text, NOTE_HELP);
+pub(super) const QUEUE: Argument = argument("queue", Text, Need::Default("main"), "The queue");
+pub(super) const MAIL_ID: Argument = required("id", Text, "The intent's id");
+pub(super) const HASH: Argument = required("hash", Text, "The entry's hash, as the list has it");
+pub(super) const DAY: Argument = required("day", Text, "The day, as 2026-12-24");
+pub(super) const FAMILY: Argument = optional("family", Text, "Only mails of this family");
+pub(super) const APP: Argument = optional("app", Text, "Only mails of this app");
 /// Filters dead letters (mails set aside for an operator) by whose side is at fault: ours (`pipeline`), or the
 /// recipient's.
 pub(super) const DEAD_CLASS: Argument = optional(
     "class",
-    ArgumentType::Word(&["pipeline", "recipient"]),
+    Word(&["pipeline", "recipient"]),
     "Ours to fix, or declined by the provider",
 );
 /// A caller identifies a recipient either by this email address or by its hash (`RECIPIENT`).
-pub(super) const ADDRESS: Argument = optional("address", ArgumentType::Text, "The recipient, or else recipientHash");
-pub(super) const RECIPIENT: Argument = optional(
-    "recipientHash",
-    ArgumentType::Text,
-    "The recipient's hash, or else address",
-);
-pub(super) const IDS: Argument = optional("ids", ArgumentType::Texts(100), "These intents");
-pub(super) const STATE: Argument = optional("state", ArgumentType::Word(STATES), "Only mails in this state");
-pub(super) const RECORDED_FROM: Argument =
-    optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time");
-pub(super) const RECORDED_UNTIL: Argument =
-    optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time");
+pub(super) const ADDRESS: Argument = optional("address", Text, "The recipient, or else recipientHash");
+pub(super) const RECIPIENT: Argument = optional("recipientHash", Text, "The recipient's hash, or else address");
+pub(super) const IDS: Argument = optional("ids", Texts(100), "These intents");
+pub(super) const STATE: Argument = optional("state", Word(STATES), "Only mails in this state");
+pub(super) const RECORDED_FROM: Argument = optional("recordedFrom", Time, "Recorded at or after this time");
+pub(super) const RECORDED_UNTIL: Argument = optional("recordedUntil", Time, "Recorded at or before this time");

@@ -10,6 +10,7 @@ use serde::Serialize;
 use self::explanation::{EVERYTHING, Explanation, explained_as, explanation};
 use super::handler::{Context, Failure};
 use super::story::time;
+use crate::config::Config;
 use crate::db::monitoring::alarms;
 use crate::db::monitoring::causes::{HeldGroup, causes};
 use crate::db::monitoring::refusals::{self, Refused};
@@ -52,25 +53,15 @@ const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
-    let world = context.world;
+    let Context { world, config, .. } = context;
     let (database, now) = (world.database(), world.clock().now());
-    let (group, refused) = try_join(causes(database, now), refusals::list_recent(database, now)).await?;
-    let providers = &context.config.providers;
-    let mut items: Vec<_> = group
-        .iter()
-        .map(|group| {
-            group_entry(
-                &explanation(group, providers),
-                group,
-                context.config.public_url.as_deref(),
-            )
-        })
-        .collect();
+    let (groups, refused) = try_join(causes(database, now), refusals::list_recent(database, now)).await?;
+    let mut items = Vec::from_iter(groups.into_iter().map(|group| group_entry(group, config)));
     items.extend(refused.into_iter().map(refusal_entry));
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     items.order_by_key(|holdup| (holdup.class, holdup.title));
-    if context.config.alarm_url.is_some() {
-        let raised = alarms::raised(world.database()).await?;
+    if config.alarm_url.is_some() {
+        let raised = alarms::raised(database).await?;
         let post_failure = explained_as(Class::Ours, "Alarms reach nobody", ALARM_URL_FAILS_TEXT, &[]);
         let alarm = raised.iter().find(|alarm| alarm.has_post_failed());
         items.extend(alarm.map(|alarm| base_entry(&post_failure, ALARM_URL_FAILS.to_owned(), alarm.since)));
@@ -103,7 +94,8 @@ fn base_entry(explanation: &Explanation, cause: String, since: i64) -> Holdup {
 }
 
 /// The entry for a group of stored mails.
-fn group_entry(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>) -> Holdup {
+fn group_entry(group: HeldGroup, config: &Config) -> Holdup {
+    let explanation = explanation(&group, &config.providers);
     // A scope is `*`, `provider:NAME`, or a family (kind of mail). Keep it only if it is a family.
     let scope = group
         .scope
@@ -111,15 +103,15 @@ fn group_entry(explanation: &Explanation, group: &HeldGroup, public_url: Option<
         .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
     Holdup {
         mails: group.mails,
-        family: group.family.clone().or(scope),
-        example: group.example.clone(),
-        dead_class: DEAD.contains(&group.category.as_str()).then(|| group.category.clone()),
+        family: group.family.or(scope),
+        example: group.example,
+        dead_class: DEAD.contains(&group.category.as_str()).then_some(group.category),
         // Only a pause has a `reason`. A family on hold has a scope too, but is not paused.
-        paused_for: group.reason.as_ref().and(group.scope.clone()),
-        pause_reason: group.reason.clone(),
+        paused_for: group.reason.as_ref().and(group.scope),
+        pause_reason: group.reason,
         until: group.until.map(time),
-        link: group.caused_by.as_ref().map(|id| mail_page(public_url, id)),
-        ..base_entry(explanation, group.cause.clone(), group.since)
+        link: group.caused_by.map(|id| mail_page(config.public_url.as_deref(), &id)),
+        ..base_entry(&explanation, group.cause, group.since)
     }
 }
 

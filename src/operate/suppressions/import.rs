@@ -6,14 +6,13 @@ use serde::Deserialize;
 use super::{ALL_FAMILIES, Reason, known_family};
 use crate::config::Config;
 use crate::db::operate::suppressions::{self, List};
-use crate::http::lists::note;
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::operate::dry_run::is_operation_id;
 use crate::operate::handler::{Context, Failure};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The most addresses of one request.
 pub(crate) const ADDRESSES_MAX: usize = 1_000;
@@ -48,8 +47,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
             "Send importId as 8 to 100 letters, digits, dots, hyphens or underscores. An undo needs that of its import.",
         ));
     }
-    let note = note(arguments.note.clone())?;
-    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.attribution(arguments.note.as_deref())?;
     let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
     let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
     let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
@@ -62,7 +60,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         )
     };
     let invalid = positions(&|hash| hash.is_none());
-    if let Some(id) = id.filter(|_| is_undo) {
+    if is_undo && let Some(id) = id {
         let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &attribution).await?;
         return Ok(ImportedSuppressions {
             undone: Some(undone),
@@ -79,6 +77,8 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         // A complaint that covers all families still lets through mail that the person requests, such as a password
         // reset. A complaint for one named family blocks it without exception.
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
+        // The imported list may be older than a lift.
+        overrides_lifts: false,
     };
     let counts = suppressions::import(world.database(), list, id, &attribution).await?;
     // The hashes that the import skipped, because their suppression had been lifted (ended) in Sealpost before.

@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
 use super::causes::refused::RefusedMail;
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, optional_time};
 use super::story::time;
 use crate::config::Config;
 use crate::db::monitoring::refusals;
@@ -21,7 +21,7 @@ use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
-use crate::mail::message::address;
+use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -34,9 +34,9 @@ pub(crate) async fn list<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<Suppression>, Failure> {
     let page = Page::of(request)?;
-    let listed = match request.parameter("all").as_deref() {
-        None | Some("false") => suppressions::Listed::InForce,
-        Some("true") => suppressions::Listed::All,
+    let includes_ended = match request.parameter("all").as_deref() {
+        None | Some("false") => false,
+        Some("true") => true,
         Some(_) => return Err(query_invalid().into()),
     };
     // The list is sorted newest first, and its cursor is `HASH.FAMILY.CREATED_AT`. The first page starts at the latest
@@ -51,7 +51,7 @@ pub(crate) async fn list<W: World>(
     // A `Subject` identifies one suppression.
     let after = (at, Subject { recipient_hash, family });
     let now = world.clock().now();
-    let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
+    let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
     Ok(page.respond(
         &entries,
         |entry| {
@@ -115,25 +115,30 @@ impl Reason {
     }
 }
 
+/// Parses the argument `address`.
+pub(super) fn parse_address(text: &str) -> Result<Address, Response> {
+    address::parse(text).map_err(|_| {
+        Response::problem(
+            RefusalCode::AddressInvalid,
+            "Send one address, in the format of a mail's to field.",
+        )
+    })
+}
+
 /// Returns the recipient's hash from the address or the hash in the request.
-fn recipient_hash_of(config: &Config, address: Option<&str>, hash: Option<&str>) -> Result<String, Response> {
+fn recipient_hash_of(config: &Config, address: Option<String>, hash: Option<String>) -> Result<String, Response> {
     match (address, hash) {
-        (Some(text), None) => match address::parse(text) {
-            Ok(address) => Ok(recipient_hash(&config.recipient_secret, &address)),
-            Err(_) => Err(Response::problem(
-                RefusalCode::AddressInvalid,
-                "Send one address, in the format of a mail's to field.",
-            )),
-        },
-        (None, Some(hash)) if is_sha256(hash) => Ok(hash.to_ascii_lowercase()),
-        (None, Some(_)) | (None, None) | (Some(_), Some(_)) => Err(Response::problem(
+        (Some(text), None) => Ok(recipient_hash(&config.recipient_secret, &parse_address(&text)?)),
+        (None, Some(hash)) if is_sha256(&hash) => Ok(hash.to_ascii_lowercase()),
+        _ => Err(Response::problem(
             RefusalCode::RecipientRequired,
             "Send exactly one of address and recipientHash; a hash has 64 hexadecimal digits.",
         )),
     }
 }
 
-fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Response> {
+/// Checks that an argument names a configured family or `*`, which is also the default.
+pub(super) fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Response> {
     let family = family.unwrap_or(ALL_FAMILIES);
     if family != ALL_FAMILIES && config.policy.family(family).is_none() {
         return Err(Response::problem(
@@ -148,19 +153,18 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: SuppressArguments = context.request.json_body()?;
-    let recipient_hash = recipient_hash_of(
-        config,
-        arguments.address.as_deref(),
-        arguments.recipient_hash.as_deref(),
-    )?;
+    let recipient_hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
     let family = known_family(config, arguments.family.as_deref())?;
-    let until = arguments.until.as_deref().map(Millis::parse_rfc3339).transpose();
-    let Some(until) = until.ok().filter(|until| until.is_none_or(|at| at > now)) else {
-        return Err(Failure::refused(
+    let invalid_until = || {
+        Failure::refused(
             RefusalCode::UntilInvalid,
             "Send an RFC 3339 time with an offset that is still to come, or leave until out.",
-        ));
+        )
     };
+    let until = optional_time(arguments.until.as_deref(), invalid_until)?;
+    if until.is_some_and(|at| at <= now) {
+        return Err(invalid_until());
+    }
     let note = note(arguments.note)?;
     let subject = Subject {
         recipient_hash: &recipient_hash,
@@ -183,17 +187,13 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: LiftArguments = context.request.json_body()?;
-    let recipient_hash = recipient_hash_of(
-        config,
-        arguments.address.as_deref(),
-        arguments.recipient_hash.as_deref(),
-    )?;
-    let Ok(created_at) = arguments.created_at.as_deref().map(Millis::parse_rfc3339).transpose() else {
-        return Err(Failure::refused(
+    let recipient_hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
+    let created_at = optional_time(arguments.created_at.as_deref(), || {
+        Failure::refused(
             RefusalCode::CreatedAtInvalid,
             "Send createdAt as the list or the look-up shows it, or leave it out.",
-        ));
-    };
+        )
+    })?;
     let note = note(arguments.note)?;
     let subject = Subject {
         recipient_hash: &recipient_hash,
@@ -218,11 +218,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
 pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipient, Failure> {
     let Context { world, config, .. } = context;
     let arguments: RecipientArguments = context.request.json_body()?;
-    let hash = recipient_hash_of(
-        config,
-        arguments.address.as_deref(),
-        arguments.recipient_hash.as_deref(),
-    )?;
+    let hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
     let now = world.clock().now();
     let database = world.database();
     let ((entries, history, mails), refused) = try_join(

@@ -1,5 +1,5 @@
-//! The operators' endpoints for monitoring: alarms, undelivered mails, the operator log (the audit trail), and the
-//! daily reconciliation, which checks that every recorded mail still exists and every sent mail has a provider event.
+//! The operators' endpoints for the daily reconciliation, which checks that every recorded mail still exists and every
+//! sent mail has a provider event, and for the list of mails whose delivery has not been reported.
 
 use core::time::Duration;
 
@@ -8,18 +8,13 @@ use az::SaturatingAs;
 use super::handler::{Context, Failure};
 use super::mails;
 use super::story::time;
-use crate::config::Config;
-use crate::db::monitoring::alarms;
-use crate::db::operate::operator_log::{Linked, Start, VIEWS, lines};
 use crate::db::provider_events::differences::{self, Gap, UnmatchedEvent};
 use crate::db::provider_events::reconciliations::{self, days};
 use crate::http::lists::{Page, query_invalid, required_note};
 use crate::http::responses::{Items, Paged, Time, responses};
-use crate::mail::alarm::Alarm;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
-use crate::provider::lowest_tolerance;
 
 /// The default number of hours without a final event after which a mail counts as undelivered. Greylisting and full mailboxes
 /// have cleared by then, or never will.
@@ -27,46 +22,11 @@ const HOURS_DEFAULT: u32 = 24;
 /// The most hours that may be named, because events are kept for a week.
 const HOURS_MAX: u32 = 168;
 
-/// The values of `first`, which says where the operator log's list begins.
-const NEWEST: &str = "newest";
-const OLDEST: &str = "oldest";
-
-pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Items<RaisedAlarm>, Failure> {
-    // The list has only one page, but invalid paging parameters are still refused.
-    Page::of(context.request)?;
-    let raised = alarms::raised(context.world.database()).await?;
-    let items: Vec<_> = raised.iter().map(|alarm| shown(alarm, context.config)).collect();
-    Ok(Items { items })
-}
-
-/// Formats one alarm. `told_at` is when it was reported: posted to `ALARM_URL` if that is set, or else logged.
-/// `unheard` means that the post failed.
-fn shown(alarm: &alarms::ActiveAlarm, config: &Config) -> RaisedAlarm {
-    let has_alarm_url = config.alarm_url.is_some();
-    RaisedAlarm {
-        alarm: alarm.code,
-        figure: alarm.figure,
-        since: time(alarm.since),
-        told_at: alarm
-            .told_at
-            .filter(|_| !(has_alarm_url && alarm.is_to_be_posted()))
-            .map(time),
-        unheard: has_alarm_url && alarm.has_post_failed(),
-        text: alarm.text(
-            config.public_url.as_deref(),
-            // Alarms about bounces and complaints quote the limits of the strictest provider.
-            lowest_tolerance(config.providers.in_use()),
-        ),
-        link: alarm.link(config.public_url.as_deref()),
-    }
-}
-
 /// Lists the reconciliation results of the newest days. There are never many, so the list has only one page.
-pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Items<ReconciledDay>, Failure> {
+pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<ReconciledDay>, Failure> {
     let page = Page::of(context.request)?;
-    let rows_max = page.limit.saturating_as::<i64>();
-    let days = days(context.world.database(), rows_max).await?;
-    let items: Vec<_> = days
+    let days = days(context.world.database(), page.limit.saturating_as()).await?;
+    let items = days
         .iter()
         .map(|day| ReconciledDay {
             // The first ten characters of a timestamp are its date.
@@ -88,11 +48,15 @@ pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<
 
 /// Lists each difference that a day's reconciliation found.
 pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Differences, Failure> {
-    let Context { world, value: day, .. } = context;
+    let Context {
+        world,
+        path_parameter: day,
+        ..
+    } = context;
     let page = Page::of(context.request)?;
-    let found = match Millis::parse_rfc3339(&format!("{day}T00:00:00Z")) {
-        Ok(beginning) => differences::differences(world.database(), beginning, page.rows_max()).await?,
-        Err(_) => None,
+    let found = match midnight(day) {
+        Some(beginning) => differences::differences(world.database(), beginning, page.rows_max()).await?,
+        None => None,
     };
     let Some(found) = found else {
         return Err(Failure::refused(
@@ -114,32 +78,38 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
         first_seq: gap.first,
         last_seq: gap.last,
     };
+    let unmatched_event = |event: UnmatchedEvent| StrayEvent {
+        message_id: event.message_id,
+        event_type: event.event_type,
+        at: time(event.at),
+    };
     Ok(Differences {
         day: day.to_owned(),
         missing: found.missing.iter().take(page.limit).map(gap).collect(),
         owed: found.owed.iter().take(page.limit).map(mails::shown).collect(),
         not_heard_of: found.silent.iter().take(page.limit).map(mails::shown).collect(),
-        events_without_mail: found.strays.iter().take(page.limit).map(stray).collect(),
+        events_without_mail: found.strays.into_iter().take(page.limit).map(unmatched_event).collect(),
         more,
     })
 }
 
-fn stray(stray: &UnmatchedEvent) -> StrayEvent {
-    StrayEvent {
-        message_id: stray.message_id.clone(),
-        event_type: stray.event_type.clone(),
-        at: time(stray.at),
-    }
+/// Parses a date such as `2026-12-24` as the start of that UTC day.
+fn midnight(day: &str) -> Option<Millis> {
+    Millis::parse_rfc3339(&format!("{day}T00:00:00Z")).ok()
 }
 
 /// Accepts a day's missing rows after an operator has looked into them. It ends the alarm and restores nothing.
 pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingAccepted, Failure> {
-    let Context { world, value: day, .. } = context;
+    let Context {
+        world,
+        path_parameter: day,
+        ..
+    } = context;
     let note = required_note(context.only_note()?)?;
-    let attribution = context.operator.attribution(Some(&note), world.clock().now());
-    let accepted = match Millis::parse_rfc3339(&format!("{day}T00:00:00Z")) {
-        Ok(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
-        Err(_) => None,
+    let attribution = context.attribution(Some(&note))?;
+    let accepted = match midnight(day) {
+        Some(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
+        None => None,
     };
     let detail = "That day is not reconciled, or has no missing rows that nobody has accepted yet.";
     let accepted = accepted.ok_or_else(|| Failure::refused(RefusalCode::NothingMissing, detail))?;
@@ -154,11 +124,10 @@ pub(crate) async fn undelivered<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<UndeliveredMail>, Failure> {
     let page = Page::of(request)?;
-    let hours = match request.parameter("hours").map(|hours| hours.parse::<u32>()) {
-        None => Some(HOURS_DEFAULT),
-        Some(hours) => hours.ok().filter(|hours| (1..=HOURS_MAX).contains(hours)),
-    };
-    let Some(hours) = hours else {
+    let Ok(hours @ 1..=HOURS_MAX) = request
+        .parameter("hours")
+        .map_or(Ok(HOURS_DEFAULT), |text| text.parse())
+    else {
         return Err(Failure::refused(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
     };
     // The cursor is (time of sending, sequence number), and the first page starts at (0, 0).
@@ -179,59 +148,7 @@ pub(crate) async fn undelivered<W: World>(
     ))
 }
 
-/// Lists the operator log. With `which=changes`, lines that only record access to personal data are left out.
-pub(crate) async fn audit<W: World>(
-    Context { world, request, .. }: Context<'_, W>,
-) -> Result<Paged<LogEntry>, Failure> {
-    let page = Page::of(request)?;
-    // `after_seq` is `None` only for a malformed cursor. Without a cursor it is 0, which suits only the oldest-first
-    // order.
-    let start = match (request.parameter("first").as_deref(), page.after_seq()) {
-        (None | Some(NEWEST), Some(_)) if page.after.is_none() => Start::Before(i64::MAX),
-        (None | Some(NEWEST), Some(seq)) => Start::Before(seq),
-        (Some(OLDEST), Some(seq)) => Start::After(seq),
-        _ => return Err(query_invalid().into()),
-    };
-    let hidden_actions = match request.parameter("which").as_deref() {
-        None | Some("all") => &[],
-        Some("changes") => VIEWS,
-        Some(_) => return Err(query_invalid().into()),
-    };
-    let log = lines(world.database(), start, hidden_actions, page.rows_max()).await?;
-    Ok(page.respond(&log, |entry| entry.line.seq.to_string(), log_entry))
-}
-
-fn log_entry(entry: &Linked) -> LogEntry {
-    let line = &entry.line;
-    LogEntry {
-        seq: line.seq,
-        at: time(line.at),
-        operator: line.operator.clone(),
-        action: line.action.clone(),
-        subject: line.subject.clone(),
-        was: line.was.clone(),
-        result: line.result.clone(),
-        selection: line.selection.clone(),
-        note: line.note.clone(),
-        chain: entry.chain.clone(),
-    }
-}
-
 responses! {
-    /// Something that a person must act on.
-    struct RaisedAlarm {
-        alarm: Alarm,
-        // The measured value: a count, or a delay in ms.
-        figure: i64,
-        since: Time,
-        told_at: Option<Time>,
-        unheard: bool,
-        text: String,
-        /// For a pause: the dashboard's page with the provider's response; only its path without `PUBLIC_URL`.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        link: Option<String>,
-    }
-
     /// The result of one day's reconciliation.
     struct ReconciledDay {
         day: String,
@@ -265,7 +182,9 @@ responses! {
     struct Differences {
         day: String,
         missing: Vec<MissingRows>,
+        // Overdue mails: due by the end of that day, and not known to be finished.
         owed: Vec<mails::Mail>,
+        // Sent mails for which the provider has reported no event.
         not_heard_of: Vec<mails::Mail>,
         #[serde(rename = "newsWithoutMail")]
         events_without_mail: Vec<StrayEvent>,
@@ -286,23 +205,5 @@ responses! {
         sent_at: Time,
         delivery: Option<String>,
         message_id: Option<String>,
-    }
-
-    /// One line of the operator log.
-    struct LogEntry {
-        seq: i64,
-        at: Time,
-        operator: String,
-        action: String,
-        // The action's target, such as a mail's id.
-        subject: String,
-        // The target's state before the action.
-        was: Option<String>,
-        result: String,
-        // The filter with which the operator chose the targets, as JSON.
-        selection: Option<String>,
-        note: Option<String>,
-        // The line's hash in the log's hash chain; `None` until a periodic job has computed it.
-        chain: Option<String>,
     }
 }

@@ -1,0 +1,111 @@
+//! Computes the stored key hashes that an operator's search text may stand for.
+//!
+//! A *key* is the value, such as an order number, by which Sealpost deduplicates an app's requests. Keys are stored
+//! only as hashes that also cover the family (kind of mail) or app, and a *revision*, a number that the app raises to
+//! send a corrected mail under the same key.
+//!
+//! The search therefore hashes the text in each plausible combination, and looks all of them up. For example, `4711` is
+//! tried as a string and as a number, in every family, with the revisions 0 to 9.
+
+use serde_json::{Map, Value};
+
+use crate::config::Config;
+use crate::mail::proof::identity::{Identity, KeyValue};
+use crate::mail::proof::keys::business_keys;
+
+/// How many revision numbers are tried, starting from 0.
+const REVISIONS: u32 = 10;
+/// The limit on the hashes computed for one spelling of the text. Low revisions are tried first.
+const KEYS_MAX: usize = 1_000;
+/// The limit on interpretations of a text as one family's key. Each numeric field doubles them, because the app may
+/// have sent a string or a number.
+const INTERPRETATIONS_MAX: usize = 16;
+
+/// Computes the key hashes that a text may stand for, for every app, and for every family unless `only_family` is set.
+pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>) -> Vec<String> {
+    // The Resend-compatible API hashes an `Idempotency-Key` as `POSITION key TEXT`. Position 0 finds a single mail, or
+    // the first mail of a batch.
+    let resend_key = Identity::Caller(format!("0 key {text}"));
+    let apps = config
+        .producers
+        .names()
+        .flat_map(|name| config.producers.names_of(name));
+    let resend_keys = Vec::from_iter(apps.map(|app| (format!("{app}/"), resend_key.clone())));
+    let family_keys = family_keys(config, text, only_family);
+    let mut hashes = Vec::new();
+    for revision in 0..REVISIONS {
+        // That API has no revisions.
+        let resend_keys = if revision == 0 { resend_keys.as_slice() } else { &[] };
+        for (namespace, key) in resend_keys.iter().chain(&family_keys) {
+            if hashes.len() >= KEYS_MAX {
+                return hashes;
+            }
+            // The hash is keyed with a secret that can be rotated, so try each secret that is still accepted.
+            for secret in config.keys.accepted() {
+                hashes.extend(business_keys(secret, namespace, key, revision));
+            }
+        }
+    }
+    hashes
+}
+
+/// Interprets a text as a key of each family, and pairs every result with each namespace that may hold it.
+fn family_keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<(String, Identity)> {
+    let mut keys = Vec::new();
+    for family in config.policy.families() {
+        if only_family.is_some_and(|name| name != family.name) {
+            continue;
+        }
+        // The text is either the values of the family's key fields, or an idempotency key that the app chose.
+        let mut identities = field_keys(family.key_fields, text);
+        identities.push(Identity::Caller(text.to_owned()));
+        // An app that is restricted to its own mails has a namespace of its own in each family.
+        let app_namespaces = config
+            .isolated_app_names()
+            .into_iter()
+            .map(|app| format!("{app}/{}", family.name));
+        for namespace in app_namespaces.chain([family.name.to_owned()]) {
+            keys.extend(identities.iter().map(|key| (namespace.clone(), key.clone())));
+        }
+    }
+    keys
+}
+
+/// Builds a key from the text for every combination of string and number values of these key fields.
+fn field_keys(fields: &[&str], text: &str) -> Vec<Identity> {
+    let values = field_values(fields, text);
+    if fields.is_empty() || values.len() != fields.len() {
+        return Vec::new();
+    }
+    let mut tuples = vec![Vec::new()];
+    for (field, value) in fields.iter().zip(values) {
+        // Only a number's canonical spelling counts: `007` can only have been a string.
+        let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
+        let mut extended_tuples = Vec::new();
+        for part in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
+            let member = [((*field).to_owned(), part)];
+            extended_tuples.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
+        }
+        extended_tuples.truncate(INTERPRETATIONS_MAX);
+        tuples = extended_tuples;
+    }
+    tuples.into_iter().map(Identity::Tuple).collect()
+}
+
+/// Reads the values of the key fields from a JSON object, or from plain values in the fields' order.
+fn field_values(fields: &[&str], text: &str) -> Vec<String> {
+    match serde_json::from_str::<Map<String, Value>>(text) {
+        Ok(members) => {
+            let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+            fields
+                .iter()
+                .filter_map(|field| members.get(*field).map(plain))
+                .collect()
+        }
+        Err(_) if fields.len() == 1 => vec![text.to_owned()],
+        Err(_) => {
+            let words = text.split([' ', ',']).filter(|word| !word.is_empty());
+            words.map(str::to_owned).collect()
+        }
+    }
+}
