@@ -5,11 +5,11 @@ use maud::{Markup, html};
 
 use super::fields::Fields;
 use super::frame::PageContext;
-use super::mail::{CanSendAgain, can_send_again};
+use super::mail::can_send_again;
 use super::parts::{buttons, mailboxes};
 use super::states::state_badge;
 use crate::operate::catalogue::OperationResponse;
-use crate::operate::send_again::NewCopy;
+use crate::operate::send_again::{CanSendAgain, NewCopy};
 use crate::ports::World;
 
 /// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail

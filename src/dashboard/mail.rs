@@ -25,34 +25,18 @@ use crate::mail::status::Status;
 use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
 use crate::operate::message::ShownMessage;
-use crate::operate::send_again::sendable;
+use crate::operate::send_again::CanSendAgain;
 use crate::operate::story::Story;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
-
-/// To whom a mail can be sent again. Suppressions are not considered here.
-#[derive(Clone, Copy)]
-pub(super) enum CanSendAgain {
-    ToAnybody,
-    /// Not to another address, because the mail has a one-time code or its family is sensitive.
-    ToItsRecipients,
-    /// To nobody, for this reason. The reason is empty if the mail could not be read.
-    No(&'static str),
-}
 
 /// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
 pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
     let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
         return CanSendAgain::No("");
     };
-    match sendable(context.world, context.visit.config, &mail, context.visit.now) {
-        Ok((family, content)) if !context.visit.config.policy.has_secrets(family.name, &content) => {
-            CanSendAgain::ToAnybody
-        }
-        Ok(_) => CanSendAgain::ToItsRecipients,
-        Err((_, why)) => CanSendAgain::No(why),
-    }
+    CanSendAgain::of(context.world, context.visit.config, &mail, context.visit.now)
 }
 
 /// Shows one mail.

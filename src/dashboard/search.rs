@@ -15,7 +15,7 @@ use super::controls;
 use super::fields::{Fields, url};
 use super::format::{or_empty, refusal, short};
 use super::frame::{PageContext, Visit, redirect};
-use super::mail::{CanSendAgain, can_send_again};
+use super::mail::can_send_again;
 use super::mails::{MailRow, mail_table};
 use super::parts::{alert, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
 use super::personal::{self, Revealed};
@@ -28,6 +28,7 @@ use crate::operate::catalogue::Need;
 use crate::operate::find::FoundByParts;
 use crate::operate::forget::address_of;
 use crate::operate::search::FoundMails;
+use crate::operate::send_again::CanSendAgain;
 use crate::operate::suppressions::Recipient;
 use crate::ports::World;
 

@@ -8,7 +8,7 @@ use super::failure::already_applied;
 use super::handler::{Context, Failure};
 use super::suppressions::parse_address;
 use crate::config::Config;
-use crate::db::operate::forget::{Person, Removed, forget, newest_content};
+use crate::db::operate::forget::{Erasure, Person, Removed, forget, newest_content};
 use crate::db::operate::once;
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -19,28 +19,6 @@ use crate::pipeline::files::delete_unreferenced;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
-
-/// The warning if mails to the person are unfinished.
-const STILL_THERE: &str =
-    "Mails to this person are still waiting, or need an operator's decision. Run this again when they are finished.";
-
-/// Replaces `STILL_THERE` if the request had `cancelWaiting`.
-const NOT_CANCELED: &str = "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided.";
-
-/// The warning if the address occurs in unfinished mails to other people, or in the letterbox (a table in which apps
-/// insert mail requests).
-const MENTIONS_STAY: &str =
-    "Mails to others or rows in the letterbox name this person, and are not finished. Run this again when they are.";
-
-/// The warning if the search stopped at its limit.
-const NOT_ALL_SEARCHED: &str = "Only the newest mails to other people were searched for the address. Older ones may have it until their retention ends.";
-
-/// The warning if the person's mail is part of a stored batch request that is still needed.
-const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are not sent yet. Run this again when those have ended.";
-
-/// The warning if attachments could not be deleted. The relay is the job that runs every minute.
-const FILES_STAY: &str =
-    "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -110,23 +88,6 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
     }
     // Delete the erased mails' attachments from R2, unless another mail still refers to them.
     let are_files_gone = world.is_dry_run() || delete_unreferenced(world, &erasure.objects).await;
-    let elsewhere = format!(
-        "The address stays in {} of other people's mails until their retention ends, unless you have those erased too.",
-        erasure.elsewhere
-    );
-    let warnings = [
-        (erasure.retained.unfinished > 0).then_some(if arguments.cancel_waiting {
-            NOT_CANCELED
-        } else {
-            STILL_THERE
-        }),
-        (erasure.retained.mentions > 0).then_some(MENTIONS_STAY),
-        (erasure.elsewhere > 0).then_some(elsewhere.as_str()),
-        (!erasure.has_searched_all).then_some(NOT_ALL_SEARCHED),
-        (erasure.retained.shared > 0).then_some(SHARED_CALL_STAYS),
-        (!are_files_gone).then_some(FILES_STAY),
-    ];
-    let warning = warnings.into_iter().flatten().collect::<Vec<_>>().join(" ");
     Ok(Forgotten {
         recipient_hash: hash,
         removed: erasure.removed,
@@ -142,8 +103,44 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
             .saturating_as(),
         mentions: erasure.retained.mentions,
         elsewhere: erasure.elsewhere,
-        warning: Some(warning).filter(|warning| !warning.is_empty()),
+        warning: warning(&erasure, arguments.cancel_waiting, are_files_gone),
     })
+}
+
+/// Describes the data that could not be erased, if there is any.
+fn warning(erasure: &Erasure, cancels_waiting: bool, are_files_gone: bool) -> Option<String> {
+    let in_other_mails = format!(
+        "The address stays in {} of other people's mails until their retention ends, unless you have those erased too.",
+        erasure.elsewhere
+    );
+    let mut warnings = Vec::new();
+    if erasure.retained.unfinished > 0 {
+        warnings.push(if cancels_waiting {
+            "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided."
+        } else {
+            "Mails to this person are still waiting, or need an operator's decision. Run this again when they are finished."
+        });
+    }
+    // The letterbox is a table in which apps insert mail requests.
+    if erasure.retained.mentions > 0 {
+        warnings.push("Mails to others or rows in the letterbox name this person, and are not finished. Run this again when they are.");
+    }
+    if erasure.elsewhere > 0 {
+        warnings.push(&in_other_mails);
+    }
+    if !erasure.has_searched_all {
+        warnings.push("Only the newest mails to other people were searched for the address. Older ones may have it until their retention ends.");
+    }
+    // A shared call is a batch request to the provider.
+    if erasure.retained.shared > 0 {
+        warnings.push("This person's address and text are still in the stored request of a shared call, whose other mails are not sent yet. Run this again when those have ended.");
+    }
+    if !are_files_gone {
+        warnings.push(
+            "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.",
+        );
+    }
+    (!warnings.is_empty()).then(|| warnings.join(" "))
 }
 
 /// The address with this hash, if a stored mail has it.

@@ -8,7 +8,7 @@ use super::story::time;
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;
-use crate::db::operate::inspect;
+use crate::db::monitoring::health::{HealthData, health_data};
 use crate::db::operate::pauses::Pause;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
@@ -65,7 +65,7 @@ fn is_serious(pause: &Pause, config: &Config, now: Millis) -> bool {
 }
 
 /// Checks the stored data and the settings. The troubles are in the order of the response.
-fn find_troubles(stored: &inspect::Health, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
+fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
     let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
     // `schema_serves_from` is the oldest schema version that a Worker may expect and still use this database. The
     // special value `CLOSED` blocks all writes during a move or a restore.
@@ -143,7 +143,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     let now = world.clock().now();
     let urgent = Vec::from_iter(config.policy.urgent_families());
-    let stored = inspect::health(world.database(), &urgent, now).await;
+    let stored = health_data(world.database(), &urgent, now).await;
     let mut troubles = match &stored {
         Ok((stored, pauses)) => find_troubles(stored, pauses, config, now),
         // A read fails for lack of space only if the Durable Object's migrations do not fit.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::handler::{Context, Failure};
-use super::send_again::sendable;
+use super::send_again::CanSendAgain;
 use super::story::{no_such_intent, time};
 use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
@@ -77,10 +77,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let (mail, files, reports, history) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
-    // `Ok` if the mail can be sent again, or else an error with the reason. It is `Ok(true)` if the mail may also go to
-    // another address, because it has no *secrets*: one-time codes or links meant for its recipient.
-    let may_redirect = sendable(world, config, &mail, attribution.now)
-        .map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
+    let can_send_again = CanSendAgain::of(world, config, &mail, attribution.now);
+    let obstacle = if let CanSendAgain::No(why) = can_send_again {
+        Some(why)
+    } else {
+        None
+    };
     let mail = mail.stored;
     // `MailView` parses the stored content and masks its secrets; it is `None` if the content is deleted or unreadable.
     // Its `wording` is the rendered subject, HTML and text.
@@ -120,18 +122,17 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
         hidden: view.map(MailView::secret_names).unwrap_or_default(),
         files: files.iter().map(|row| file(row, view)).collect(),
         tags: view.map(MailView::tags).unwrap_or_default(),
-        reports: reports.iter().rev().filter_map(|row| report(row, view?)).collect(),
+        reports: reports.into_iter().rev().filter_map(|row| report(row, view?)).collect(),
         send_again: MaySendAgain {
-            possible: may_redirect.is_ok(),
-            // The mail can be sent again, and has no secrets that tie it to its recipient.
-            to_another_address: may_redirect == Ok(true),
-            why: may_redirect.err().map(|(_, why)| why),
+            possible: obstacle.is_none(),
+            to_another_address: can_send_again == CanSendAgain::ToAnybody,
+            why: obstacle,
         },
     })
 }
 
 /// Extracts the provider's own message from an attempt or event, with secrets hidden; `None` if there is no text.
-fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
+fn report(row: ReportRow, view: &MailView<'_>) -> Option<Report> {
     let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).ok()?;
     // An attempt's message is in `reply`. An event's is in one of these fields of its details.
     let event_messages = ["diagnosticCode", "message", "reason"]
@@ -142,8 +143,8 @@ fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
     lines.dedup();
     (!lines.is_empty()).then(|| Report {
         at: time(row.at),
-        about: row.kind.clone(),
-        provider: row.provider.clone(),
+        about: row.kind,
+        provider: row.provider,
         text: view.hide_in_report(&lines.join("\n")),
     })
 }

@@ -4,11 +4,12 @@ use core::fmt::{Display, Write as _};
 use std::collections::BTreeMap;
 
 use crate::config::Config;
-use crate::db::monitoring::metrics::{Counter, Figures, metrics};
+use crate::db::monitoring::metrics::{Counter, Metrics, metrics};
 use crate::db::monitoring::rates::RateRow;
 use crate::http::message::{RawBody, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
+use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -21,23 +22,23 @@ const MS_PER_SECOND: i64 = 1_000;
 /// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
-    // `figures` are overall numbers, `counters` are stored counts for each family (kind of mail), and `rates` are
-    // delivery results.
-    let (figures, counters, rates, claims_ms) = metrics(world.database(), now, config.policy.held_families()).await?;
-    let age_of = |since: Option<i64>| since.map_or(0, |at| now.get().saturating_sub(at).max(0));
-    let ages_ms = [age_of(figures.waiting_since), age_of(figures.bulk_waiting_since)];
+    let metrics = metrics(world.database(), now, config.policy.held_families()).await?;
     Ok(Response {
         content_type: CONTENT_TYPE,
-        content: Some(RawBody::Text(text(&figures, &counters, &claims_ms, ages_ms) + &rates_text(&rates)).into()),
+        content: Some(RawBody::Text(text(&metrics, now) + &rates_text(&metrics.rates)).into()),
         ..Response::json(200, serde_json::Value::Null).with_header("cache-control", "no-store")
     })
 }
 
 /// Formats all metrics except those of `rates_text`.
-///
-/// `claims_ms` has the sorted durations of recent sends, from a Worker locking (*claiming*) a mail until it stored the
-/// result. The two ages are those of the longest-waiting ordinary mail and bulk mail.
-fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
+fn text(metrics: &Metrics, now: Millis) -> String {
+    let Metrics {
+        figures,
+        counters,
+        claims_ms,
+        ..
+    } = metrics;
+    let age = |since: Option<i64>| seconds(since.map_or(0, |at| now.get().saturating_sub(at).max(0)));
     let mut text = Exposition(String::new());
     text.single(
         "sealpost_claims_minted_total",
@@ -81,13 +82,13 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
         "sealpost_pending_age_seconds",
         "gauge",
         "How long the oldest mail that is ready to send has waited; 0 if there is none.",
-        &seconds(age_ms),
+        &age(figures.waiting_since),
     );
     text.single(
         "sealpost_bulk_pending_age_seconds",
         "gauge",
         "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
-        &seconds(bulk_age_ms),
+        &age(figures.bulk_waiting_since),
     );
     // In shadow mode, a family's mails are recorded but never sent, as a trial.
     text.metric(
@@ -233,10 +234,8 @@ impl Exposition {
     /// Writes each family's counter of this name.
     fn families(&mut self, metric: &str, name: &str, extra_label: Option<(&str, &str)>, counters: &[Counter]) {
         for counter in counters.iter().filter(|counter| counter.name == name) {
-            let labels: Vec<_> = [("family", counter.family.as_str())]
-                .into_iter()
-                .chain(extra_label)
-                .collect();
+            let mut labels = vec![("family", counter.family.as_str())];
+            labels.extend(extra_label);
             self.sample(metric, &labels, &counter.value);
         }
     }
@@ -255,27 +254,34 @@ fn seconds(ms: i64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::db::monitoring::metrics::Figures;
 
     #[test]
     fn the_text_has_help_type_and_escaped_labels() {
         let figures = Figures {
             minted: 7,
             quarantine: 1,
-            waiting_since: None,
-            bulk_waiting_since: None,
+            waiting_since: Some(100_000 - 61_002),
+            bulk_waiting_since: Some(100_000 - 9),
         };
         let counter = |name: &str, family: &str| Counter {
             name: name.to_owned(),
             family: family.to_owned(),
             value: 3,
         };
-        let counters = [
+        let counters = vec![
             counter("duplicate", "a\"b\\c\nd"),
             counter("shadow_window_closed", "notice"),
             counter("expired", "notice"),
             counter("of a later version", "notice"),
         ];
-        let text = text(&figures, &counters, &[3, 1_050], [61_002, 9]);
+        let metrics = Metrics {
+            figures,
+            counters,
+            rates: Vec::new(),
+            claims_ms: vec![3, 1_050],
+        };
+        let text = text(&metrics, Millis::new(100_000));
         assert!(text.ends_with('\n'));
         for line in [
             "# TYPE sealpost_claims_minted_total counter\n",

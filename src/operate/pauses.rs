@@ -57,7 +57,7 @@ impl Reason {
 }
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[serde(deny_unknown_fields)]
 struct PauseArguments {
     scope: String,
     until: String,

@@ -102,7 +102,7 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
 }
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[serde(deny_unknown_fields)]
 struct DiscardManyArguments {
     source: Option<String>,
     reason: Option<String>,

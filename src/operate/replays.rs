@@ -36,14 +36,9 @@ fn figures(totals: &Totals) -> ReplayTotals {
 }
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySummary, Failure> {
-    let Context {
-        world,
-        path_parameter: batch,
-        ..
-    } = context;
-    let totals = totals(world.database(), batch).await?;
-    let modes: Vec<_> = totals.iter().map(figures).collect();
-    if modes.is_empty() {
+    let batch = context.path_parameter;
+    let totals = totals(context.world.database(), batch).await?;
+    if totals.is_empty() {
         return Err(Failure::refused(
             RefusalCode::NoSuchReplay,
             "No replay of this name was recorded.",
@@ -51,7 +46,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySumm
     }
     Ok(ReplaySummary {
         batch: batch.to_owned(),
-        modes,
+        modes: totals.iter().map(figures).collect(),
     })
 }
 

@@ -34,7 +34,7 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
 /// Why a mail is not sent again.
-pub(crate) type Obstacle = (RefusalCode, &'static str);
+type Obstacle = (RefusalCode, &'static str);
 
 const UNFINISHED: Obstacle = (
     RefusalCode::NotFinished,
@@ -262,9 +262,29 @@ fn find_earlier_copy<'a>(
     })
 }
 
+/// To whom a mail can be sent again. Suppressions are not considered here.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CanSendAgain {
+    ToAnybody,
+    /// Not to another address, because the mail has a one-time code or its family is sensitive.
+    ToItsRecipients,
+    /// To nobody, for this reason. The reason is empty if the mail could not be read.
+    No(&'static str),
+}
+
+impl CanSendAgain {
+    pub(crate) fn of<W: World>(world: &W, config: &Config, mail: &Original, now: Millis) -> Self {
+        match sendable(world, config, mail, now) {
+            Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
+            Ok(_) => Self::ToAnybody,
+            Err((_, why)) => Self::No(why),
+        }
+    }
+}
+
 /// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
 /// checked here.
-pub(crate) fn sendable<'a, W: World>(
+fn sendable<'a, W: World>(
     world: &W,
     config: &'a Config,
     source_mail: &Original,

@@ -26,34 +26,34 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
     let story = inspect::story(world.database(), id).await?.ok_or_else(no_such_intent)?;
     let attempts = story
         .attempts
-        .iter()
+        .into_iter()
         .map(|attempt| Attempt {
-            id: attempt.id.clone(),
+            id: attempt.id,
             opened_at: time(attempt.opened_at),
             closed_at: attempt.closed_at.map(time),
             outcome: attempt.outcome,
             http_status: attempt.http_status,
-            code: attempt.error.clone(),
-            provider: attempt.provider.clone(),
+            code: attempt.error,
+            provider: attempt.provider,
         })
         .collect();
     let events = story
         .events
-        .iter()
+        .into_iter()
         .map(|event| StateChange {
             from: event.from_status,
             to: event.to_status,
-            cause: event.cause.clone(),
+            cause: event.cause,
             at: time(event.at),
-            replay_batch: event.replay_batch.clone(),
+            replay_batch: event.replay_batch,
         })
         .collect();
     let provider_events = story
         .provider_events
-        .iter()
+        .into_iter()
         .map(|provider_event| ProviderEvent {
-            event_type: provider_event.event_type.clone(),
-            detail: provider_event.detail.clone(),
+            event_type: provider_event.event_type,
+            detail: provider_event.detail,
             at: time(provider_event.at),
             received_at: time(provider_event.received_at),
             recipient_unclear: provider_event.recipient_unclear,

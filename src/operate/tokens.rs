@@ -41,16 +41,15 @@ fn listing(app_tokens: &TokenList, apps: &[App], endpoints: &[&str], operators: 
             .map(|(name, _)| *name)
             .collect(),
     };
+    let app_named = |name: &str| apps.iter().find(|app| app.name == name);
+    let rules_of = |name: &str| app_named(name).map(|app| app.rules.clone()).unwrap_or_default();
     // These apps call the Worker through a Cloudflare service binding, and need no token.
-    let bound = app_tokens.bound.iter().map(|name| {
-        let app = apps.iter().find(|app| app.name == *name);
-        BoundApp {
-            name: name.clone(),
-            rules: app.map(|app| app.rules.clone()).unwrap_or_default(),
-        }
+    let bound = app_tokens.bound.iter().map(|name| BoundApp {
+        name: name.clone(),
+        rules: rules_of(name),
     });
-    let apps = app_tokens.all().iter().map(|token| {
-        let app = apps.iter().find(|app| app.name == token.name);
+    let app_entries = app_tokens.all().iter().map(|token| {
+        let app = app_named(&token.name);
         let has_endpoint = endpoints.contains(&token.name.as_str());
         let settings = [
             ("PRODUCER_RULES", app.is_some_and(|app| app.is_in_settings)),
@@ -60,7 +59,7 @@ fn listing(app_tokens: &TokenList, apps: &[App], endpoints: &[&str], operators: 
         token_entry(
             "app",
             token,
-            app.map(|app| app.rules.clone()).unwrap_or_default(),
+            rules_of(&token.name),
             app.map(|app| token.dropped_by(app)).unwrap_or_default(),
             &settings,
         )
@@ -71,7 +70,7 @@ fn listing(app_tokens: &TokenList, apps: &[App], endpoints: &[&str], operators: 
         token_entry("operator", token, rules, Vec::new(), &[("OPERATOR_RULES", is_named)])
     });
     Tokens {
-        items: apps.chain(operator_entries).collect(),
+        items: app_entries.chain(operator_entries).collect(),
         bound: bound.collect(),
         broken: [&app_tokens.broken[..], &operators.tokens.broken].concat(),
     }

@@ -238,6 +238,5 @@ pub async fn record_post(
         is_taken = posted == Posted::Taken,
         now = now
     ));
-    transaction.run(database).await?;
-    Ok(())
+    transaction.run(database).await.map(drop)
 }

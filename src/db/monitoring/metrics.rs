@@ -43,15 +43,22 @@ struct Claim {
     ms: Option<i64>,
 }
 
-/// Returns the overall metrics, the counters, the all-time delivery counts, and the sorted durations of the newest
-/// claims in ms.
+/// Everything that `/metrics` shows.
+pub struct Metrics {
+    /// The overall numbers.
+    pub figures: Figures,
+    /// The stored counts of each family.
+    pub counters: Vec<Counter>,
+    /// The all-time delivery counts of each family.
+    pub rates: Vec<RateRow>,
+    /// How long the newest claims took until their result was stored, in ms, the shortest first.
+    pub claims_ms: Vec<i64>,
+}
+
+/// Reads the metrics.
 ///
 /// `held` is a JSON object of the known families, with the value 1 for a family whose mails are on hold.
-pub async fn metrics(
-    database: &impl Database,
-    now: Millis,
-    held: &str,
-) -> Result<(Figures, Vec<Counter>, Vec<RateRow>, Vec<i64>), DatabaseError> {
+pub async fn metrics(database: &impl Database, now: Millis, held: &str) -> Result<Metrics, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let figures = transaction.fetch(query!(
         "monitoring/metrics",
@@ -69,12 +76,12 @@ pub async fn metrics(
         .filter_map(|claim: &Claim| claim.ms)
         .collect();
     claims_ms.sort_unstable();
-    Ok((
-        results.one(&figures)?,
-        results.all(&counters)?,
-        results.all(&rates)?,
+    Ok(Metrics {
+        figures: results.one(&figures)?,
+        counters: results.all(&counters)?,
+        rates: results.all(&rates)?,
         claims_ms,
-    ))
+    })
 }
 
 /// Counts, by error code, a large request that was refused because the Worker's memory was occupied or its body arrived

@@ -3,6 +3,7 @@
 pub mod alarms;
 pub mod causes;
 pub mod figures;
+pub mod health;
 pub mod metrics;
 pub mod rates;
 pub mod refusals;

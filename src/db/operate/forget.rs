@@ -126,7 +126,7 @@ pub struct Stopped {
 }
 
 /// The result of forgetting a person.
-pub struct Forgotten {
+pub struct Erasure {
     /// What was removed.
     pub removed: Removed,
     /// The waiting mails that were stopped.
@@ -150,7 +150,7 @@ pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
     by: &Attribution<'_>,
-) -> Result<Forgotten, DatabaseError> {
+) -> Result<Erasure, DatabaseError> {
     let mut found = search(database, person).await?;
     let has_searched_all = search_contents(database, person, &mut found).await?;
     let (recipient_hash, naming_mails) = (person.recipient_hash, json(&found.naming_mails));
@@ -241,7 +241,7 @@ pub async fn forget(
     let in_letterbox = found
         .waiting
         .saturating_add(found.refused.len().saturating_sub(letterbox));
-    Ok(Forgotten {
+    Ok(Erasure {
         removed: Removed {
             contents: results.count(&contents)?,
             attachments: attachments.len(),

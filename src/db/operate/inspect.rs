@@ -1,20 +1,10 @@
-//! Two read-only queries: the history of one mail (attempts, state changes and provider events), and the data for the
-//! endpoint `/health`.
+//! Reads the history of one mail: its row, attempts, state changes and provider events.
 
-use super::pauses::Pause;
-use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_first};
 use crate::mail::attempt::Outcome;
-use crate::mail::codes::Cause;
 use crate::mail::status::Status;
-use crate::mail::time::Millis;
-use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError, Statement};
-
-/// How long an urgent mail may be held back before `/health` reports it, in ms. Switching to the fallback provider
-/// takes less.
-const URGENT_HELD_MS_MAX: i64 = 30_000;
 
 /// A history includes at most this many of the newest attempts, and as many events.
 pub(super) const HISTORY_ROWS_MAX: i64 = 200;
@@ -209,61 +199,6 @@ pub(super) fn intent_of(id: &str) -> Statement {
 }
 
 /// The attempts of a row, oldest first.
-pub(in crate::db) fn attempts_of(id: &str) -> Statement {
+pub(super) fn attempts_of(id: &str) -> Statement {
     query!("operate/attempts", id = id, rows_max = HISTORY_ROWS_MAX)
-}
-
-/// The stored data from which `/health` is computed.
-#[derive_with(row)]
-pub struct Health {
-    /// The schema's version.
-    pub schema_version: Option<i64>,
-    /// The lowest schema version that a Worker may be built for and still use this database.
-    pub schema_serves_from: Option<i64>,
-    /// When the relay, the job that queues due mails every minute, last ran (Unix ms).
-    pub last_tick_at: Option<i64>,
-    /// The code of the queue's last error, if a due mail is still waiting to be queued.
-    pub broker_error: Option<String>,
-    /// When the longest-waiting mail became due (Unix ms).
-    pub oldest_due_at: Option<i64>,
-    /// Whether an urgent mail is held back, for example by a pause or a limit. Quiet hours do not count.
-    pub holds_urgent_mail: bool,
-    /// When the oldest bulk mail that is not yet queued became due (Unix ms). Bulk mails are queued gradually.
-    pub bulk_due_at: Option<i64>,
-    /// Bulk mails that wait to be queued, counted up to 1000.
-    pub bulk_waiting: i64,
-    /// The reason code, if all sending is paused.
-    pub pause_reason: Option<String>,
-    /// When that pause ends (Unix ms).
-    pub pause_until: Option<i64>,
-    /// The number of alarms whose post to `ALARM_URL` failed.
-    pub alarms_unheard: i64,
-    /// When the oldest unprocessed row of the letterbox, where apps insert mail requests, was written (Unix ms, by the
-    /// app's clock).
-    pub letterbox_at: Option<i64>,
-    /// Unreadable inputs that wait for an operator, counted up to 1000.
-    pub quarantined: i64,
-    /// Unresolved mails with an unknown outcome, counted up to 1000.
-    pub unknown: i64,
-}
-
-/// Reads the health data and all pauses, from indexes and single rows only. `urgent` names the urgent mail families.
-pub async fn health(
-    database: &impl Database,
-    urgent: &[&str],
-    now: Millis,
-) -> Result<(Health, Vec<Pause>), DatabaseError> {
-    let mut transaction = TransactionBuilder::read();
-    // The reasons for waiting that count for `holds_urgent_mail`: all except quiet hours.
-    let causes = Wait::causes(|entry| entry.cause != Cause::OutsideHours);
-    let health = transaction.fetch(query!(
-        "operate/health",
-        causes = json(&causes),
-        urgent = json(&urgent),
-        held_ms_max = URGENT_HELD_MS_MAX,
-        now = now
-    ));
-    let pauses = transaction.fetch(super::pauses::all());
-    let results = transaction.run(database).await?;
-    Ok((results.one(&health)?, results.all(&pauses)?))
 }

@@ -50,8 +50,7 @@ pub async fn run_once(
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/end_once", id = id, now = now));
-    transaction.run(database).await?;
-    Ok(())
+    transaction.run(database).await.map(drop)
 }
 
 /// Whether this id has been marked as used.

@@ -4,7 +4,7 @@
 //! every minute (one *tick*), then *links* each new line by storing the hash of that line and the previous hash.
 
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, row};
+use crate::db::row::{derive_with, parts, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
@@ -22,6 +22,9 @@ row!(Line {
     selection,
     note
 });
+
+// Lets a `Line` be nested in the struct of another row.
+parts!(Line);
 
 /// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
@@ -68,20 +71,12 @@ const LINKS_MAX: i64 = 1_000;
 
 /// A line with its link.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct Linked {
     /// The line.
     pub line: Line,
     /// The line's hash in the chain; `None` until the relay has linked it.
     pub chain: Option<String>,
-}
-
-impl FromRow for Linked {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok(Self {
-            line: Line::from_row(row)?,
-            chain: row.get("chain")?,
-        })
-    }
 }
 
 /// The statement that reads the last linked line and the unlinked ones after it.
@@ -111,8 +106,7 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     }
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/link_lines", links = json(&links)));
-    transaction.run(database).await?;
-    Ok(())
+    transaction.run(database).await.map(drop)
 }
 
 /// Where a list of lines begins, by their sequence number.

@@ -42,8 +42,7 @@ pub async fn quarantine(
     let list = Value::Text(serde_json::json!(quarantined).to_string());
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/quarantine", quarantined = list, now = now));
-    transaction.run(database).await?;
-    Ok(())
+    transaction.run(database).await.map(drop)
 }
 
 /// The state of a quarantined input.
@@ -197,8 +196,7 @@ pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'
     let line = entry_line(hash, "parking_replayed", "read_again", by);
     let mut transaction = TransactionBuilder::write();
     transaction.add(line);
-    transaction.run(database).await?;
-    Ok(())
+    transaction.run(database).await.map(drop)
 }
 
 /// Replays an entry that has turned out to be a valid queue message for the mail `outbox_id`.

@@ -27,7 +27,8 @@ pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Orig
     let original = transaction.fetch(query!("operate/original", id = id));
     let copies = transaction.fetch(query!("operate/copies", id = id));
     let results = transaction.run(database).await?;
-    Ok(results.first(&original)?.zip(Some(results.all(&copies)?)))
+    let copies = results.all(&copies)?;
+    Ok(results.first(&original)?.map(|original| (original, copies)))
 }
 
 /// Records `new` as a copy of the mail `id`, with the same attachments, and writes `result` to the operator log.
@@ -66,27 +67,19 @@ pub async fn record_copy(
     );
     recording.insert(&mut transaction);
     // Give the copy its `recorded` event, and point it to the original.
-    transaction.add(query!("operate/store_first_event", new_id = new.id.as_str()));
-    transaction.add(query!("operate/link_copy", id = id, new_id = new.id.as_str()));
+    transaction.add(query!("operate/store_first_event", new_id = &new.id));
+    transaction.add(query!("operate/link_copy", id = id, new_id = &new.id));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
     }
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
-    transaction.add(query!(
-        "provider_events/copy_secrets",
-        id = id,
-        new_id = new.id.as_str()
-    ));
+    transaction.add(query!("provider_events/copy_secrets", id = id, new_id = &new.id));
     transaction.guard(
         ONE_COPY_EACH,
-        query!("operate/one_copy_each", id = id, new_id = new.id.as_str()),
+        query!("operate/one_copy_each", id = id, new_id = &new.id),
     );
-    transaction.add(query!(
-        "provider_events/copy_attachments",
-        id = id,
-        new_id = new.id.as_str()
-    ));
+    transaction.add(query!("provider_events/copy_attachments", id = id, new_id = &new.id));
     transaction.add(line(by, "mail_sent_again", id, result));
     Ok(recording.commit(transaction, database).await?.0)
 }

@@ -194,22 +194,19 @@ impl Operation {
         let mut body = Map::new();
         for argument in self.arguments {
             let given = arguments.get(argument.name).filter(|value| !value.is_null());
+            let as_text = |value| scalar_text(value).ok_or(ArgumentError::NotPlain(argument.name));
             if argument.is_in(self.path) {
                 let text = match (given, argument.need) {
-                    (Some(value), _) => scalar_text(value).ok_or(ArgumentError::NotPlain(argument.name))?,
+                    (Some(value), _) => as_text(value)?,
                     (None, Need::Default(text)) => text.to_owned(),
                     (None, Need::Required | Need::Optional) => return Err(ArgumentError::Missing(argument.name)),
                 };
                 path = path.replace(&argument.placeholder(), &escape_segment(&text));
             } else if let Some(value) = given {
-                match self.method {
-                    Method::Get => {
-                        let text = scalar_text(value).ok_or(ArgumentError::NotPlain(argument.name))?;
-                        query.append_pair(argument.name, &text);
-                    }
-                    Method::Post | Method::Patch => {
-                        body.insert(argument.name.to_owned(), value.clone());
-                    }
+                if self.method == Method::Get {
+                    query.append_pair(argument.name, &as_text(value)?);
+                } else {
+                    body.insert(argument.name.to_owned(), value.clone());
                 }
             }
         }
@@ -294,8 +291,7 @@ pub(crate) fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
 fn scalar_text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
-        Value::Number(number) => Some(number.to_string()),
-        Value::Bool(flag) => Some(flag.to_string()),
+        Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
         Value::Null | Value::Array(_) | Value::Object(_) => None,
     }
 }

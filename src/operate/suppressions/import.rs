@@ -48,18 +48,14 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         ));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
-    let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
-    let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
-    let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
-    // Returns the indexes of the addresses whose hash meets a condition. An invalid address has no hash.
-    let positions = |condition: &dyn Fn(Option<&str>) -> bool| {
-        Vec::from_iter(
-            (0..)
-                .zip(&hashes)
-                .filter_map(|(index, hash)| condition(hash.as_deref()).then_some(index)),
-        )
-    };
-    let invalid = positions(&|hash| hash.is_none());
+    let (mut hashes, mut invalid) = (Vec::new(), Vec::new());
+    for (position, text) in (0..).zip(&arguments.addresses) {
+        match address::parse(text) {
+            Ok(address) => hashes.push((position, recipient_hash(&config.recipient_secret, &address))),
+            Err(_) => invalid.push(position),
+        }
+    }
+    let valid = Vec::from_iter(hashes.iter().map(|(_, hash)| hash.as_str()));
     if is_undo && let Some(id) = id {
         let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &attribution).await?;
         return Ok(ImportedSuppressions {
@@ -87,7 +83,10 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         families: families.into_iter().map(str::to_owned).collect(),
         suppressed: counts.suppressed,
         unchanged: counts.unchanged,
-        lifted: positions(&|hash| hash.is_some_and(|hash| lifted.contains(&hash))),
+        lifted: hashes
+            .iter()
+            .filter_map(|(position, hash)| lifted.contains(&hash.as_str()).then_some(*position))
+            .collect(),
         invalid,
         undone: None,
     })

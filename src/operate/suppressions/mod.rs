@@ -229,8 +229,8 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
     Ok(Recipient {
         recipient_hash: hash.clone(),
         entries: entries.iter().map(|entry| describe_suppression(entry, now)).collect(),
-        history: history.iter().map(change).collect(),
-        mails: mails.iter().map(|row| mail(row, &hash)).collect(),
+        history: history.into_iter().map(describe_change).collect(),
+        mails: mails.into_iter().map(|row| describe_mail(row, &hash)).collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
     })
 }
@@ -248,24 +248,23 @@ fn describe_suppression(entry: &Entry, now: Millis) -> Suppression {
     }
 }
 
-fn change(change: &Change) -> SuppressionChange {
+fn describe_change(change: Change) -> SuppressionChange {
     SuppressionChange {
-        change: change.change.clone(),
-        family: change.family.clone(),
-        reason: change.reason.clone(),
+        change: change.change,
+        family: change.family,
+        reason: change.reason,
         until: change.until.map(time),
-        outbox_id: change.outbox_id.clone(),
+        outbox_id: change.outbox_id,
         at: time(change.at),
     }
 }
 
 /// Describes a mail with its result for the recipient `hash`, which can differ from that of its other recipients.
-fn mail(mail: &RecentMail, hash: &str) -> RecipientMail {
-    // `reach` works out what became of the mail for one recipient.
+fn describe_mail(mail: RecentMail, hash: &str) -> RecipientMail {
     let outcome = mail.reach.of(Some(hash));
     RecipientMail {
-        id: mail.id.clone(),
-        family: mail.family.clone(),
+        id: mail.id,
+        family: mail.family,
         status: outcome.status,
         cause: outcome.cause(&mail.cause).to_owned(),
         delivery: outcome.delivery.map(EventKind::as_str),
