@@ -174,8 +174,8 @@ pub(super) async fn exact_matches<W: World>(
     };
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
-    // (`reach.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
-    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
+    // (`outcomes.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
+    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
     Ok(Matches {
         rows,
         recipient_hash: if is_message_id { None } else { hash },
@@ -204,7 +204,7 @@ pub(super) fn search_result(
     recipient_hash: Option<&str>,
     wanted_state: Option<&str>,
 ) -> Option<FoundMail> {
-    let outcome = row.reach.of(recipient_hash);
+    let outcome = row.outcomes.of(recipient_hash);
     if wanted_state.is_some_and(|state| state != outcome.state()) {
         return None;
     }

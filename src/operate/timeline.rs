@@ -49,7 +49,7 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
         step(at, "second_copy", &copy.text, None)
     }));
     steps.extend(state_steps(story));
-    for (position, recipient) in history.reach.each().enumerate() {
+    for (position, recipient) in history.outcomes.each().enumerate() {
         if row.status == Status::Sent && recipient.status == Status::Suppressed {
             let text = if recipient.is_limited {
                 "It was not sent to them, because they had reached the limit for this kind of mail."
@@ -59,7 +59,7 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
             steps.push(step(ended_at, "left_out", &about_recipient(position, text), None));
         }
     }
-    steps.extend(delivery_steps(story, &history.reach.left_out));
+    steps.extend(delivery_steps(story, &history.outcomes.left_out));
     let unsubscribed = "The recipient used its link to unsubscribe.";
     steps.extend(
         row.unsubscribed_at
@@ -84,17 +84,17 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
         state: row.state.clone(),
         resend_of: row.resend_of.clone(),
         sent_again_as: history.copies.iter().map(|copy| copy.id.clone()).collect(),
-        recipients: recipients(&history.reach),
+        recipients: recipients(&history.outcomes),
         timeline: steps,
     }
 }
 
 /// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
-fn recipients(reach: &RecipientResults) -> Vec<RecipientState> {
-    if !reach.differs_by_recipient() {
+fn recipients(outcomes: &RecipientResults) -> Vec<RecipientState> {
+    if !outcomes.differs_by_recipient() {
         return Vec::new();
     }
-    let entries = reach.each().map(|recipient| RecipientState {
+    let entries = outcomes.each().map(|recipient| RecipientState {
         recipient_hash: recipient.hash.to_owned(),
         address: None,
         state: recipient.state(),

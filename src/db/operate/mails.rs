@@ -49,7 +49,7 @@ pub struct RecentMail {
     pub cause: String,
     pub created_at: i64,
     /// The mail's outcome for each of its recipients.
-    pub reach: RecipientResults,
+    pub outcomes: RecipientResults,
 }
 
 /// The cursor before the first mail of this list, as (`place`, `seq`). Waiting mails are sorted in ascending order, and

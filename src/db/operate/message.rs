@@ -109,7 +109,7 @@ pub struct TimelineData {
     /// The copies created by sending it again.
     pub copies: Vec<CopyRow>,
     /// The outcome for each recipient.
-    pub reach: RecipientResults,
+    pub outcomes: RecipientResults,
 }
 
 /// The statements of a transaction that read [`TimelineData`].
@@ -117,7 +117,7 @@ struct TimelineRead {
     story: HistoryRead,
     app_events: Handle<AppEventRow>,
     copies: Handle<CopyRow>,
-    reach: Handle<RecipientResults>,
+    outcomes: Handle<RecipientResults>,
 }
 
 impl TimelineRead {
@@ -126,18 +126,18 @@ impl TimelineRead {
             story: HistoryRead::add(transaction, id),
             app_events: transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
             copies: transaction.fetch(query!("operate/copies", id = id)),
-            reach: transaction.fetch(query!("operate/reach", id = id)),
+            outcomes: transaction.fetch(query!("operate/reach", id = id)),
         }
     }
 
     fn read(&self, results: &Results) -> Result<Option<TimelineData>, DatabaseError> {
         let (app_events, copies) = (results.all(&self.app_events)?, results.all(&self.copies)?);
-        let mail = self.story.read(results)?.zip(results.first(&self.reach)?);
-        Ok(mail.map(|(story, reach)| TimelineData {
+        let mail = self.story.read(results)?.zip(results.first(&self.outcomes)?);
+        Ok(mail.map(|(story, outcomes)| TimelineData {
             story,
             app_events,
             copies,
-            reach,
+            outcomes,
         }))
     }
 }

@@ -29,7 +29,7 @@ pub struct FoundRow {
     /// The id of the original, if an operator sent this mail in its place.
     pub resend_of: Option<String>,
     /// The outcome for each recipient. `newest` fills in only the overall status and delivery.
-    pub reach: RecipientResults,
+    pub outcomes: RecipientResults,
 }
 
 /// The filters and the position of one page.

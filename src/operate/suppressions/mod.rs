@@ -261,7 +261,7 @@ fn describe_change(change: Change) -> SuppressionChange {
 
 /// Describes a mail with its result for the recipient `hash`, which can differ from that of its other recipients.
 fn describe_mail(mail: RecentMail, hash: &str) -> RecipientMail {
-    let outcome = mail.reach.of(Some(hash));
+    let outcome = mail.outcomes.of(Some(hash));
     RecipientMail {
         id: mail.id,
         family: mail.family,
