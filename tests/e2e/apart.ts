@@ -12,9 +12,9 @@ interface Reply {
 
 /** Returns a function that calls an export, by name, of the module at this URL. The first call starts the child. */
 export function apart(module: string): <Result>(name: string, ...args: unknown[]) => Promise<Result> {
-  const waiting = new Map<number, (reply: Reply) => void>();
+  const pendingCalls = new Map<number, (reply: Reply) => void>();
   let child: ChildProcess | undefined;
-  let calls = 0;
+  let nextCallId = 0;
 
   function start(): ChildProcess {
     const started = fork(import.meta.filename, [module], {
@@ -24,23 +24,23 @@ export function apart(module: string): <Result>(name: string, ...args: unknown[]
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
     started.channel?.unref();
-    started.on('message', (reply: Reply) => waiting.get(reply.id)?.(reply));
+    started.on('message', (reply: Reply) => pendingCalls.get(reply.id)?.(reply));
     return started.on('exit', (code, signal) => {
       child = undefined;
-      for (const [id, settle] of waiting)
-        settle({ id, error: new Error(`the process of ${module} ended with ${signal ?? code}`) });
+      for (const [id, resolve] of pendingCalls)
+        resolve({ id, error: new Error(`the process of ${module} ended with ${signal ?? code}`) });
     });
   }
 
   return async <Result>(name: string, ...args: unknown[]) => {
-    const id = calls++;
+    const id = nextCallId++;
     child ??= start();
     // The child keeps this process alive only while a call is pending.
     child.ref();
     child.send({ id, name, args });
-    const { value, error } = await new Promise<Reply>((settle) => waiting.set(id, settle));
-    waiting.delete(id);
-    if (waiting.size === 0) child?.unref();
+    const { value, error } = await new Promise<Reply>((resolve) => pendingCalls.set(id, resolve));
+    pendingCalls.delete(id);
+    if (pendingCalls.size === 0) child?.unref();
     if (error) throw error;
     return value as Result;
   };

@@ -45,27 +45,27 @@ test("the Vite plugin is inserted before Cloudflare's plugin, outside any condit
 });
 
 test('a Vite configuration that is not understood stays as it is', () => {
-  for (const rest of [
+  for (const source of [
     '[wrap(cloudflare())]',
     'const a = cloudflare();',
     'const sealpost = [cloudflare()];',
     '// [cloudflare()]',
     '[cloudflare()',
   ])
-    assert.equal(withPlugin(`${IMPORT}\n${rest}`, 'sealpost()'), undefined, rest);
+    assert.equal(withPlugin(`${IMPORT}\n${source}`, 'sealpost()'), undefined, source);
   assert.equal(hasPlugin("import { sealpost } from 'sealpost/vite';\n[/* sealpost() */]"), false);
 });
 
 test('the path of the wrangler file is detected only if it is a literal or the default', () => {
-  const pathOf = (options, more = '') =>
-    configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
+  const pathOf = (options, viteOptions = '') =>
+    configPathIn(`${IMPORT} export default { ${viteOptions} plugins: [cloudflare(${options})] }`);
   // An empty path means the default file.
   assert.deepEqual(
     [pathOf(''), pathOf("{ auxiliaryWorkers: [{ configPath: 'b' }] }"), pathOf("{ 'configPath': 'a' }")],
     ['', '', 'a'],
   );
-  for (const given of [['options'], ['{ ...options }'], ['{ configPath }'], ['', "root: 'src',"]])
-    assert.equal(pathOf(...given), undefined, given.join());
+  for (const args of [['options'], ['{ ...options }'], ['{ configPath }'], ['', "root: 'src',"]])
+    assert.equal(pathOf(...args), undefined, args.join());
 });
 
 test("the event handler's export follows the code style of the main module", () => {
@@ -155,9 +155,9 @@ test('a binding is added, and comments stay where they are', () => {
 test('any spaces and comments between the tokens of JSON are kept', () => {
   let seed = 1;
   // A Lehmer random number generator with a fixed seed, so every run tests the same cases.
-  const pick = (...all) => {
+  const pick = (...choices) => {
     seed = (seed * 48_271) % 2_147_483_647;
-    return all[seed % all.length];
+    return choices[seed % choices.length];
   };
   for (let round = 0; round < 2_000; round += 1) {
     const tokens = `{ "a" : "}//" ${pick('', ', "list" : [ ]', ', "list" : [ 1 ]', ', "list" : [ 1 , ]')} ${pick('', ',')} }`;
@@ -166,7 +166,7 @@ test('any spaces and comments between the tokens of JSON are kept', () => {
     assert.equal(parseConfig('a.jsonc', changed).list.at(-1), 'new');
     // The original text must be a subsequence of the result, which means that the edit only inserted.
     assert.equal(
-      [...changed].reduce((at, character) => at + Number(character === text[at]), 0),
+      [...changed].reduce((matchedLength, character) => matchedLength + Number(character === text[matchedLength]), 0),
       text.length,
     );
   }

@@ -19,7 +19,7 @@ const SENT_PATH = '/cdn-cgi/local/explorer/api/local/email/sending';
 const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
 
 /** A Worker without a `send` method, used as a wrong target for the `EMAIL` binding. */
-const OTHER = {
+const UNRELATED_WORKER = {
   name: 'other',
   modules: true,
   script: 'export default { fetch: () => new Response() };',
@@ -31,9 +31,9 @@ after(() => stack.stop());
 
 /**
  * Defines a test with an empty database and a new Worker. `bind` returns Miniflare options to override, and `run`
- * receives the folder where Miniflare saves sent files. `listsSent` enables the endpoint at `SENT_PATH`.
+ * receives the folder where Miniflare saves sent files. `hasSentEndpoint` enables the endpoint at `SENT_PATH`.
  */
-function bindingTest(title, bind, run, { listsSent = true } = {}) {
+function bindingTest(title, bind, run, { hasSentEndpoint = true } = {}) {
   test(title, async (context) => {
     await stack.database.reset({ data: true });
     await migrate(stack.settings.databaseUrl);
@@ -53,33 +53,33 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
       PROVIDER: 'cloudflare',
     };
     const worker = { ...options, name: 'sealpost', modules, modulesRoot: buildDir, bindings };
-    const files = mkdtempSync(join(stack.home, 'sent-'));
+    const sentFolder = mkdtempSync(join(stack.home, 'sent-'));
     const runtime = new Miniflare(
       convertV4MiniflareOptions({
         host: '127.0.0.1',
         port: stack.settings.workerPort,
         cf: false,
-        unsafeLocalExplorer: listsSent,
-        resourceTmpPath: files,
+        unsafeLocalExplorer: hasSentEndpoint,
+        resourceTmpPath: sentFolder,
         handleStructuredLogs: () => {},
-        workers: [{ ...worker, ...bind(worker) }, OTHER],
+        workers: [{ ...worker, ...bind(worker) }, UNRELATED_WORKER],
       }),
     );
     context.after(() => runtime.dispose());
     await runtime.ready;
-    await run(files);
+    await run(sentFolder);
   });
 }
 
-/** Returns a `bind` function that adds the mail binding `EMAIL`, with `more` as its restrictions. */
-const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...more }] } });
-/** Builds an app's request for a mail (an intent) of the kind `report`. */
-const report = (content, more) => ({
+/** Returns a `bind` function that adds the mail binding `EMAIL`, with `overrides` as its restrictions. */
+const withEmailBinding = (restrictions) => () => ({ email: { send_email: [{ name: 'EMAIL', ...restrictions }] } });
+/** Builds an app's request for a mail (an intent) of the kind `reportMail`. */
+const reportMail = (content, overrides) => ({
   family: 'report',
   idempotencyKey: randomUUID(),
   to: 'ada@example.org',
   content,
-  ...more,
+  ...overrides,
 });
 
 /** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
@@ -100,50 +100,58 @@ async function sendAndRead(intent) {
 }
 
 suite("Miniflare's own binding", () => {
-  bindingTest('the binding receives every field of a mail as the app submitted it', sendEmail(), async (files) => {
-    const bytes = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(100_000)]);
-    const content = {
-      subject: 'Grüße, 你好 🎉',
-      html: '<p>Größe</p>',
-      text: 'Größe',
-      from: { email: 'zoe@example.com', name: 'Müller, Zoë "Z"' },
-      replyTo: 'Hilfe für alle <help@example.com>',
-      headers: { 'X-Topic': 'café', 'In-Reply-To': '<1@example.org>' },
-    };
-    const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
-    const mail = await sendAndRead(report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
-    assert.deepEqual(
-      [mail.from, mail.replyTo, mail.to],
-      ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']],
-    );
-    assert.deepEqual([mail.html, mail.text], [content.html, content.text]);
-    assert.deepEqual(mail.headers, { ...content.headers, 'X-Sealpost-Id': `${mail.id}.local` });
-    assert.deepEqual(mail.attachments, [
-      { filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length },
-    ]);
-    // Miniflare writes the file only after it has responded.
-    const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
-    await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
+  bindingTest(
+    'the binding receives every field of a mail as the app submitted it',
+    withEmailBinding(),
+    async (sentFolder) => {
+      const bytes = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(100_000)]);
+      const content = {
+        subject: 'Grüße, 你好 🎉',
+        html: '<p>Größe</p>',
+        text: 'Größe',
+        from: { email: 'zoe@example.com', name: 'Müller, Zoë "Z"' },
+        replyTo: 'Hilfe für alle <help@example.com>',
+        headers: { 'X-Topic': 'café', 'In-Reply-To': '<1@example.org>' },
+      };
+      const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
+      const mail = await sendAndRead(
+        reportMail(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }),
+      );
+      assert.deepEqual(
+        [mail.from, mail.replyTo, mail.to],
+        ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']],
+      );
+      assert.deepEqual([mail.html, mail.text], [content.html, content.text]);
+      assert.deepEqual(mail.headers, { ...content.headers, 'X-Sealpost-Id': `${mail.id}.local` });
+      assert.deepEqual(mail.attachments, [
+        { filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length },
+      ]);
+      // Miniflare writes the file only after it has responded.
+      const pdfName = () => readdirSync(sentFolder, { recursive: true }).find((name) => name.endsWith('.pdf'));
+      await until(() => readFileSync(join(sentFolder, pdfName())).equals(bytes), {
+        what: 'the file has its own bytes',
+      });
 
-    const plain = await sendAndRead(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
-    assert.deepEqual(
-      [plain.from, plain.text, plain.html, plain.attachments],
-      ['post@example.com', 'Hi', undefined, []],
-    );
-    const rich = await sendAndRead(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
-    assert.deepEqual([rich.text, rich.html], ['Hi', '<p>Hi</p>']);
-  });
+      const textOnly = await sendAndRead(reportMail({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
+      assert.deepEqual(
+        [textOnly.from, textOnly.text, textOnly.html, textOnly.attachments],
+        ['post@example.com', 'Hi', undefined, []],
+      );
+      const htmlOnly = await sendAndRead(reportMail({ subject: 'HTML alone', html: '<p>Hi</p>' }));
+      assert.deepEqual([htmlOnly.text, htmlOnly.html], ['Hi', '<p>Hi</p>']);
+    },
+  );
 
   // Columns: the misconfiguration, the Miniflare options that cause it, and the attempt's expected error code.
   for (const [mistake, bind, code] of [
     [
       'a binding that excludes the recipient',
-      sendEmail({ allowed_destination_addresses: ['bob@example.org'] }),
+      withEmailBinding({ allowed_destination_addresses: ['bob@example.org'] }),
       'testing_recipient',
     ],
     [
       'a binding that excludes our sender',
-      sendEmail({ allowed_sender_addresses: ['other@example.net'] }),
+      withEmailBinding({ allowed_sender_addresses: ['other@example.net'] }),
       'domain_not_verified',
     ],
     [
@@ -156,13 +164,13 @@ suite("Miniflare's own binding", () => {
       ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }),
       'endpoint_wrong',
     ],
-    ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
+    ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: UNRELATED_WORKER.name } }), 'endpoint_wrong'],
   ]) {
     bindingTest(
       `${mistake} leaves the mail waiting for a retry`,
       bind,
       async () => {
-        const { status, cause, attempts } = await attemptMail(report({ subject: 'Hello', text: 'Hi' }));
+        const { status, cause, attempts } = await attemptMail(reportMail({ subject: 'Hello', text: 'Hi' }));
         // An excluded recipient affects only this mail. The other mistakes would affect every mail, so they pause
         // sending.
         assert.deepEqual(
@@ -170,7 +178,7 @@ suite("Miniflare's own binding", () => {
           ['retry', code === 'testing_recipient' ? code : 'paused', code],
         );
       },
-      { listsSent: false },
+      { hasSentEndpoint: false },
     );
   }
 });

@@ -9,7 +9,7 @@ import { startStack, until } from './harness.mjs';
 await buildClient();
 const { createClient } = await import(clientModule);
 
-/** The app forwards a request to the binding named in its `through` header, or else returns the events received. */
+/** The app forwards a request to the binding named in its `bindingName` header, or else returns the events received. */
 const APP = `import { WorkerEntrypoint } from 'cloudflare:workers';
 const heard = [];
 export class MailEvents extends WorkerEntrypoint {
@@ -54,15 +54,16 @@ const stack = await startStack({
 after(() => stack.stop());
 
 const app = await stack.worker.other('app');
-const binding = (through) => ({
-  fetch: (url, { method, headers, body }) => app.fetch(url, { method, body, headers: { ...headers, through } }),
+const fetcherFor = (bindingName) => ({
+  fetch: (url, { method, headers, body }) =>
+    app.fetch(url, { method, body, headers: { ...headers, through: bindingName } }),
 });
-const client = (through) => createClient({ fetcher: binding(through) });
-const send = (through, subject = through) =>
-  client(through).recordIntents([
+const clientFor = (bindingName) => createClient({ fetcher: fetcherFor(bindingName) });
+const send = (bindingName, subject = bindingName) =>
+  clientFor(bindingName).recordIntents([
     { family: 'notice', idempotencyKey: subject, to: 'ada@example.org', content: { subject, text: 'Hello.' } },
   ]);
-const admin = { authorization: `Bearer ${stack.secrets.operatorToken}` };
+const adminHeaders = { authorization: `Bearer ${stack.secrets.operatorToken}` };
 
 test('a bound app sends through both APIs, and onEvent receives the same events as the feed', async () => {
   await send('shop');
@@ -72,7 +73,7 @@ test('a bound app sends through both APIs, and onEvent receives the same events 
     subject: 'With a UUID',
     text: 'Hello.',
   });
-  const response = await binding('shop').fetch('https://sealpost/emails', {
+  const response = await fetcherFor('shop').fetch('https://sealpost/emails', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body,
@@ -82,7 +83,7 @@ test('a bound app sends through both APIs, and onEvent receives the same events 
     const events = await (await app.fetch('https://app/')).json();
     return events.length === 2 && events;
   });
-  assert.deepEqual(new Set(received), new Set(await Array.fromAsync(client('shop').events())));
+  assert.deepEqual(new Set(received), new Set(await Array.fromAsync(clientFor('shop').events())));
 });
 
 test('each misconfigured binding gets an error that names the fix, while the correct one works', async () => {
@@ -90,25 +91,26 @@ test('each misconfigured binding gets an error that names the fix, while the cor
     send('shop'),
     assert.rejects(send('public'), /401 token_required\n.*"entrypoint": "SealpostBinding"/),
     assert.rejects(send('unlisted'), /403 door_closed.* to BINDING_APPS.*$/),
-    ...['list', 'none'].map((through) => assert.rejects(send(through), /403 door_closed.*"props".*$/)),
+    ...['list', 'none'].map((bindingName) => assert.rejects(send(bindingName), /403 door_closed.*"props".*$/)),
   ]);
 });
 
 test('the binding cannot reach event delivery or backups, which bypass the router', async () => {
-  const statusOf = async (through, url) =>
-    (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
-  const both = (url) => Promise.all(['public', 'shop'].map((through) => statusOf(through, url)));
+  const statusOf = async (bindingName, url) =>
+    (await fetcherFor(bindingName).fetch(url, { method: 'HEAD', headers: adminHeaders })).status;
+  const publicAndBoundStatuses = (url) =>
+    Promise.all(['public', 'shop'].map((bindingName) => statusOf(bindingName, url)));
   // The Worker calls this internal URL itself to deliver events. Only the public handler may accept it.
-  assert.deepEqual(await both('https://sealpost.internal/deliver-events/0'), [202, 404]);
+  assert.deepEqual(await publicAndBoundStatuses('https://sealpost.internal/deliver-events/0'), [202, 404]);
   assert.equal(await statusOf('shop', 'https://sealpost/v1/backup/file'), 401);
 });
 
 test('an event stays undelivered if the handler throws or is missing', async () => {
   await Promise.all([send('shop', 'throws'), send('empty'), send('text')]);
   const errors = await until(async () => {
-    const { items } = (await stack.fetch('/v1/webhook/undelivered', { headers: admin })).body;
-    const found = items.flatMap(({ lastError }) => lastError ?? []);
-    return found.length === 3 && found;
+    const { items } = (await stack.fetch('/v1/webhook/undelivered', { headers: adminHeaders })).body;
+    const lastErrors = items.flatMap(({ lastError }) => lastError ?? []);
+    return lastErrors.length === 3 && lastErrors;
   });
   assert.deepEqual(errors.sort(), ['handler_failed', 'handler_missing', 'handler_missing']);
 });

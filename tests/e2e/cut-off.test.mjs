@@ -12,14 +12,14 @@ import { buildDir } from '../../npm/lib/paths.mjs';
 
 const ENTRYPOINT =
   'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
-const PLATFORM = { 'cloudflare:workers': ENTRYPOINT, 'cloudflare:sockets': 'export function connect() {}' };
+const PLATFORM_MODULES = { 'cloudflare:workers': ENTRYPOINT, 'cloudflare:sockets': 'export function connect() {}' };
 
 // Let Node import what workerd would provide: the `cloudflare:` modules, and a .wasm file as a compiled module.
 registerHooks({
   resolve: (specifier, context, next) =>
-    specifier in PLATFORM ? { url: specifier, shortCircuit: true } : next(specifier, context),
+    specifier in PLATFORM_MODULES ? { url: specifier, shortCircuit: true } : next(specifier, context),
   load(url, context, next) {
-    if (url in PLATFORM) return { format: 'module', source: PLATFORM[url], shortCircuit: true };
+    if (url in PLATFORM_MODULES) return { format: 'module', source: PLATFORM_MODULES[url], shortCircuit: true };
     if (!url.endsWith('.wasm')) return next(url, context);
     globalThis.compiled = new WebAssembly.Module(readFileSync(new URL(url)));
     return { format: 'module', source: 'export default globalThis.compiled;', shortCircuit: true };
@@ -27,11 +27,11 @@ registerHooks({
 });
 
 /** The exports of the newest Wasm instance. */
-let exported;
+let wasmExports;
 WebAssembly.Instance = class extends WebAssembly.Instance {
   constructor(...args) {
     super(...args);
-    exported = this.exports;
+    wasmExports = this.exports;
   }
 };
 const { default: Worker } = await import(pathToFileURL(join(buildDir, 'index.js')).href);
@@ -39,7 +39,7 @@ const { default: Worker } = await import(pathToFileURL(join(buildDir, 'index.js'
 const log = mock.method(console, 'log', () => {});
 mock.method(console, 'error', () => {});
 /** Counts how often the Worker has replaced its Wasm instance. */
-const replacements = () => log.mock.calls.filter((call) => /Reinitializing/.test(call.arguments[0])).length;
+const countReplacements = () => log.mock.calls.filter((call) => /Reinitializing/.test(call.arguments[0])).length;
 
 /** Runs `work` so that `terminate` can interrupt it, and returns whether it was interrupted. */
 function isTerminated(work) {
@@ -75,27 +75,29 @@ const HANDLERS = {
  * Starts an invocation that will never finish, with `queueMicrotask` replaced by `queue`. `queue` receives the task,
  * the real `queueMicrotask`, and a callback to call once it has interrupted the invocation.
  */
-async function cutOff(event, env, queue) {
+async function startAndInterrupt(invoke, env, queue) {
   const { promise, resolve } = Promise.withResolvers();
-  const real = queueMicrotask;
-  globalThis.queueMicrotask = (task) => queue(task, real, resolve);
-  event(env);
+  const realQueueMicrotask = queueMicrotask;
+  globalThis.queueMicrotask = (task) => queue(task, realQueueMicrotask, resolve);
+  invoke(env);
   await promise;
-  globalThis.queueMicrotask = real;
+  globalThis.queueMicrotask = realQueueMicrotask;
 }
 
-/** The ways to interrupt an invocation. `event` is one of `HANDLERS`. */
+/** The ways to interrupt an invocation. `invoke` is one of `HANDLERS`. */
 const INTERRUPTIONS = {
   // The `env` is a proxy that terminates the invocation as soon as Rust reads a setting.
-  'while Rust runs': (event) =>
-    cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
-  'while its next step waits among the microtasks, which are dropped': (event) =>
-    cutOff(event, {}, (_task, _real, done) => done()),
-  async 'by a trap, which is what a panic ends in'(event) {
+  'while Rust runs': (invoke) =>
+    startAndInterrupt(invoke, new Proxy({}, { get: terminate }), (task, realQueueMicrotask, done) =>
+      realQueueMicrotask(() => isTerminated(task) && done()),
+    ),
+  'while its next step waits among the microtasks, which are dropped': (invoke) =>
+    startAndInterrupt(invoke, {}, (_task, _realQueueMicrotask, done) => done()),
+  async 'by a trap, which is what a panic ends in'(invoke) {
     // Rust's heap and statics become garbage, so the next call into this instance traps.
-    const memory = new Uint8Array(exported.memory.buffer);
-    for (let at = 0; at < memory.length; at += 1) if (memory[at] !== 0) memory[at] = 255;
-    await assert.rejects(event({}), WebAssembly.RuntimeError);
+    const memory = new Uint8Array(wasmExports.memory.buffer);
+    for (let offset = 0; offset < memory.length; offset += 1) if (memory[offset] !== 0) memory[offset] = 255;
+    await assert.rejects(invoke({}), WebAssembly.RuntimeError);
   },
   async 'while a promise wakes Rust'() {
     // Rust awaits the first chunk of the request body. Capture the callback that it registers on that promise, and
@@ -120,44 +122,44 @@ const INTERRUPTIONS = {
       new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }),
     );
     const wake = await promise;
-    const real = queueMicrotask;
+    const realQueueMicrotask = queueMicrotask;
     globalThis.queueMicrotask = terminate;
     assert.ok(isTerminated(() => wake({ done: true })));
-    globalThis.queueMicrotask = real;
+    globalThis.queueMicrotask = realQueueMicrotask;
   },
 };
 
-for (const [way, cut] of Object.entries(INTERRUPTIONS)) {
-  for (const [name, event] of Object.entries(HANDLERS)) {
-    test(`${name} works after an invocation was ended ${way}`, async () => {
-      const before = replacements();
-      await cut(event);
+for (const [interruption, interrupt] of Object.entries(INTERRUPTIONS)) {
+  for (const [name, invoke] of Object.entries(HANDLERS)) {
+    test(`${name} works after an invocation was ended ${interruption}`, async () => {
+      const before = countReplacements();
+      await interrupt(invoke);
       // Concurrent and later invocations must all share one replacement.
-      await Promise.all([event({}), event({})]);
-      await event({});
-      assert.equal(replacements(), before + 1);
+      await Promise.all([invoke({}), invoke({})]);
+      await invoke({});
+      assert.equal(countReplacements(), before + 1);
     });
   }
 }
 
 test('a replacement instance does not repeat the warm-up', async () => {
-  const before = replacements();
+  const before = countReplacements();
   await Object.values(INTERRUPTIONS)[0](HANDLERS.fetch);
   // The warm-up is sample work that the Worker runs at start-up. It calls `Date.now`, whereas a request without
   // settings does not.
   const now = mock.method(Date, 'now');
   await HANDLERS.fetch({});
-  assert.deepEqual([replacements(), now.mock.callCount()], [before + 1, 0]);
+  assert.deepEqual([countReplacements(), now.mock.callCount()], [before + 1, 0]);
   now.mock.restore();
 });
 
 test('overlapping invocations do not cause the instance to be replaced', async () => {
-  const before = replacements();
+  const before = countReplacements();
   const started = [];
   for (let turn = 0; turn < 30; turn += 1) {
-    started.push(...Object.values(HANDLERS).map((event) => event({})));
+    started.push(...Object.values(HANDLERS).map((invoke) => invoke({})));
     await Promise.resolve();
   }
   await Promise.all(started);
-  assert.equal(replacements(), before);
+  assert.equal(countReplacements(), before);
 });

@@ -17,9 +17,9 @@ after(() => stack.stop());
 async function signIn() {
   const cookies = [];
   // The dashboard's CSRF token, which is sent with every form.
-  let formWord = '';
+  let csrfToken = '';
   async function request(path, fields) {
-    const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord })) };
+    const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord: csrfToken })) };
     const headers = {
       cookie: cookies.join('; '),
       ...(fields && { 'content-type': 'application/x-www-form-urlencoded' }),
@@ -29,12 +29,12 @@ async function signIn() {
     return response;
   }
   await request('/dashboard/sign-in', { token: stack.secrets.operatorToken });
-  [, formWord] = (await request('/dashboard')).text.match(/name="formWord" value="([^"]*)"/);
+  [, csrfToken] = (await request('/dashboard')).text.match(/name="formWord" value="([^"]*)"/);
   return request;
 }
 
 /** Runs `sealpost file`, and returns its exit code and its output. */
-async function fileCommand(id, position, ...more) {
+async function runFileCommand(id, position, ...extraArgs) {
   const variables = {
     HOME: stack.home,
     SEALPOST_URL: stack.settings.workerUrl,
@@ -46,7 +46,7 @@ async function fileCommand(id, position, ...more) {
     variable: (name) => variables[name],
     write: (_, text) => output.push(text) > 0,
   });
-  return [await sealpost(machine, ['file', id, '--position', String(position), ...more]), output.join('')];
+  return [await sealpost(machine, ['file', id, '--position', String(position), ...extraArgs]), output.join('')];
 }
 
 test('attachments download byte for byte from R2 and the database, with headers that prevent rendering', async () => {
@@ -79,28 +79,29 @@ test('attachments download byte for byte from R2 and the database, with headers 
     const download = await request(links[position]);
     assert.equal(download.status, 200, name);
     assert.ok(download.bytes.equals(bytes), `${name} has ${download.bytes.length} of ${bytes.length} bytes, or others`);
-    const wanted = {
+    const expectedHeaders = {
       'content-type': 'application/octet-stream',
       'content-disposition': `attachment; filename*=UTF-8''${name.replace('.', '%2E')}`,
       'x-content-type-options': 'nosniff',
       'content-security-policy': "default-src 'none'; sandbox",
       'cache-control': 'no-store',
     };
-    for (const [header, value] of Object.entries(wanted)) assert.equal(download.headers.get(header), value, name);
+    for (const [header, value] of Object.entries(expectedHeaders))
+      assert.equal(download.headers.get(header), value, name);
 
     const path = join(stack.home, name);
     // The second run must fail, because the output file already exists.
     for (const code of [0, 1])
-      assert.equal((await fileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
+      assert.equal((await runFileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
     assert.ok(readFileSync(path).equals(bytes), name);
   }
-  for (const more of [[], ['--json']])
-    assert.ok((await fileCommand(id, 0, ...more))[1].includes(attachments[0].content));
+  for (const extraArgs of [[], ['--json']])
+    assert.ok((await runFileCommand(id, 0, ...extraArgs))[1].includes(attachments[0].content));
 
   // Simulate that R2 has lost its two files.
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
-  assert.equal((await fileCommand(id, 0))[0], 1);
+  assert.equal((await runFileCommand(id, 0))[0], 1);
   for (const link of links.slice(0, 2)) {
     const { status, headers } = await request(link);
     assert.deepEqual(
@@ -115,12 +116,12 @@ test('a search that also asks for personal data sets both cookies', async () => 
   // Submit a mail to lovelace-0@example.org, for the search to find.
   await record(stack, notices('lovelace', 1, { notBefore: '2099-01-01T00:00:00Z' }));
   // Columns: the form's checkbox, the expected cookies, and whether the result shows the address.
-  for (const [ticked, cookies, isShown] of [
+  for (const [checkbox, cookies, isShown] of [
     [{}, ['sealpost_words'], false],
     [{ reveal: 'on' }, ['sealpost_reveal', 'sealpost_words'], true],
   ]) {
     const request = await signIn();
-    const { status, headers } = await request('/dashboard/search', { q: 'lovel', ...ticked });
+    const { status, headers } = await request('/dashboard/search', { q: 'lovel', ...checkbox });
     assert.deepEqual(
       [
         status,

@@ -7,15 +7,20 @@ import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
 /** Sealpost's binding to the app's event handler. */
-const EVENTS = { binding: 'APP_EVENTS', service: 'shop', entrypoint: 'MailEvents' };
+const EVENTS_BINDING = { binding: 'APP_EVENTS', service: 'shop', entrypoint: 'MailEvents' };
 /** The app's binding to Sealpost. */
-const SENDS = { binding: 'SEALPOST', service: 'sealpost', entrypoint: 'SealpostBinding', props: { app: 'shop' } };
+const SEALPOST_BINDING = {
+  binding: 'SEALPOST',
+  service: 'sealpost',
+  entrypoint: 'SealpostBinding',
+  props: { app: 'shop' },
+};
 const SCRIPTS = { build: 'react-router build', deploy: 'npm run build && wrangler deploy' };
 /** The app at Cloudflare, once it is fully deployed. */
-const LIVE = { bindings: [SENDS], entrypoints: ['MailEvents'] };
+const DEPLOYED_APP = { bindings: [SEALPOST_BINDING], entrypoints: ['MailEvents'] };
 
 /** The app's production environment, which a deployment of staging must leave alone. */
-const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service: 'live-sealpost' }] };
+const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SEALPOST_BINDING, service: 'live-sealpost' }] };
 const STAGING = { env: 'staging', others: [PRODUCTION] };
 
 /**
@@ -25,7 +30,7 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
  * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
  * - `local`: undefined if there is no app folder, or the error if it is unreadable.
  * - `events` and `vars`: Sealpost's service bindings and variables.
- * - `deployed` and `former`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
+ * - `deployed` and `deployedVars`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
  * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
  * - `hasCloudflarePlugin`: whether the app builds with Cloudflare's Vite plugin.
  * - `productionWorkers`: the Workers that receive production's events.
@@ -36,17 +41,17 @@ function plan({
   others = [],
   scripts,
   shop = null,
-  events = [EVENTS],
+  events = [EVENTS_BINDING],
   vars,
   shell,
   deployed,
-  former,
+  deployedVars,
   hasCloudflarePlugin = true,
   ...app
 } = {}) {
   const [world, machine] = [
     new World(),
-    { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...former } },
+    { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...deployedVars } },
   ];
   if (deployed) {
     world.deploy(machine);
@@ -59,7 +64,7 @@ function plan({
     config: { services: events },
   });
   facts.environment.name = env;
-  const configs = [...others, { env, name: 'shop', services: [SENDS], ...config }];
+  const configs = [...others, { env, name: 'shop', services: [SEALPOST_BINDING], ...config }];
   const local = {
     folder: '',
     file: 'wrangler.jsonc',
@@ -71,7 +76,7 @@ function plan({
 }
 
 // The two forms of a deployed `APP_EVENTS`: a placeholder while the app does not exist, and the real binding.
-const [WAITS, BOUND] = [
+const [PLACEHOLDER_BINDING, REAL_BINDING] = [
   { type: 'plain_text', text: 'waits for shop' },
   { type: 'service', service: 'shop' },
 ];
@@ -80,39 +85,42 @@ const [WAITS, BOUND] = [
  * Summarises a plan. `bound` and `unbound` are uploads of Sealpost with and without its binding to the app. `run`,
  * `ask` and `say` mean that the app's deploy script is run, offered, or left to the user. `retry` resends events.
  */
-function order(given) {
-  const { steps, deferred, pendingApp } = plan(given);
-  const shown = {
+function stepSummary(options) {
+  const { steps, deferred, pendingApp } = plan(options);
+  const labels = {
     upload: deferred.length > 0 ? 'unbound' : 'bound',
     app: pendingApp?.how,
     bind: 'bound',
     retry: 'retry',
   };
-  return steps.flatMap(([step]) => shown[step] ?? []).join(' ');
+  return steps.flatMap(([step]) => labels[step] ?? []).join(' ');
 }
 
 test('a first deployment goes on from wherever it was stopped, and a later one keeps the binding', () => {
-  assert.equal(order(), 'unbound run bound');
-  assert.equal(order({ deployed: WAITS }), 'unbound run bound retry');
-  assert.equal(order({ deployed: WAITS, shop: LIVE }), 'bound retry');
-  assert.equal(order({ deployed: BOUND, shop: LIVE }), 'bound');
-  assert.equal(order({ events: [] }), 'bound run');
-  assert.equal(order({ local: undefined }), 'unbound bound');
-  assert.equal(order(STAGING), 'unbound run bound');
+  assert.equal(stepSummary(), 'unbound run bound');
+  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING }), 'unbound run bound retry');
+  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING, shop: DEPLOYED_APP }), 'bound retry');
+  assert.equal(stepSummary({ deployed: REAL_BINDING, shop: DEPLOYED_APP }), 'bound');
+  assert.equal(stepSummary({ events: [] }), 'bound run');
+  assert.equal(stepSummary({ local: undefined }), 'unbound bound');
+  assert.equal(stepSummary(STAGING), 'unbound run bound');
   assert.equal(plan(STAGING).pendingApp.env, 'staging');
 });
 
 test('an app that may be live is never replaced without asking', () => {
-  assert.equal(order({ shop: { ...LIVE, entrypoints: [] } }), 'bound ask');
-  assert.equal(order({ shop: { ...LIVE, bindings: [{ ...SENDS, props: { app: 'former' } }] } }), 'bound ask');
+  assert.equal(stepSummary({ shop: { ...DEPLOYED_APP, entrypoints: [] } }), 'bound ask');
+  assert.equal(
+    stepSummary({ shop: { ...DEPLOYED_APP, bindings: [{ ...SEALPOST_BINDING, props: { app: 'former' } }] } }),
+    'bound ask',
+  );
   assert.equal(
     plan({ shop: { bindings: [], entrypoints: [] } }).pendingApp.why,
     'is deployed without this binding SEALPOST and MailEvents',
   );
-  assert.equal(order({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
-  assert.equal(order({ env: 'staging', config: { env: '' } }), 'unbound say bound');
-  assert.equal(order({ deployed: WAITS, shell: { WORKERS_CI: '1' } }), 'unbound say bound retry');
-  assert.equal(order({ ...STAGING, hasCloudflarePlugin: false }), 'unbound say bound');
+  assert.equal(stepSummary({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
+  assert.equal(stepSummary({ env: 'staging', config: { env: '' } }), 'unbound say bound');
+  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING, shell: { WORKERS_CI: '1' } }), 'unbound say bound retry');
+  assert.equal(stepSummary({ ...STAGING, hasCloudflarePlugin: false }), 'unbound say bound');
 });
 
 test('a script is neither run nor offered unless it builds, deploys and does nothing else', () => {
@@ -142,24 +150,24 @@ test('an app without a handler is found by its binding, and a Pages project is n
     'live',
   );
   const config = { pages_build_output_dir: 'dist' };
-  assert.equal(order({ config, events: [] }), 'bound');
+  assert.equal(stepSummary({ config, events: [] }), 'bound');
   assert.match(plan({ config, events: [] }).warnings.join(), /Pages project.*deploy it after Sealpost/);
   assert.throws(() => plan({ config }), /Pages project, which no Worker can bind/);
 });
 
 test('bindings that do not agree are refused', () => {
-  const sends = (change) => ({ config: { services: [{ ...SENDS, ...change }] } });
-  for (const [given, refusal] of [
-    [sends({ service: 'other' }), /sends through other/],
-    [sends({ props: undefined }), /needs "props": \{ "app": "shop" \}/],
-    [sends({ props: { app: 'Shop' } }), /sends as "Shop", which BINDING_APPS/],
+  const withChangedBinding = (change) => ({ config: { services: [{ ...SEALPOST_BINDING, ...change }] } });
+  for (const [options, refusal] of [
+    [withChangedBinding({ service: 'other' }), /sends through other/],
+    [withChangedBinding({ props: undefined }), /needs "props": \{ "app": "shop" \}/],
+    [withChangedBinding({ props: { app: 'Shop' } }), /sends as "Shop", which BINDING_APPS/],
     [{ vars: {}, events: [] }, /sends as "shop", which BINDING_APPS/],
     [{ config: { account_id: 'other' } }, /another account_id/],
-    [{ deployed: BOUND }, /the deployed binding to shop would be lost/],
-    [{ ...STAGING, events: [{ ...EVENTS, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
+    [{ deployed: REAL_BINDING }, /the deployed binding to shop would be lost/],
+    [{ ...STAGING, events: [{ ...EVENTS_BINDING, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
     [{ ...STAGING, local: undefined, productionWorkers: ['shop'] }, /gets the events of production/],
   ])
-    assert.throws(() => plan(given), refusal);
+    assert.throws(() => plan(options), refusal);
 });
 
 /**
@@ -170,27 +178,38 @@ const LOSES_HANDLER =
   /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
 
 test('a second app is refused while the first would lose its handler, and accepted with a copy of the binding', () => {
-  const both = { deployed: BOUND, shop: LIVE, vars: { BINDING_APPS: 'shop, blog' } };
-  assert.throws(() => plan(both), LOSES_HANDLER);
-  assert.equal(order({ ...both, events: [EVENTS, { ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
+  const twoApps = { deployed: REAL_BINDING, shop: DEPLOYED_APP, vars: { BINDING_APPS: 'shop, blog' } };
+  assert.throws(() => plan(twoApps), LOSES_HANDLER);
+  assert.equal(
+    stepSummary({ ...twoApps, events: [EVENTS_BINDING, { ...EVENTS_BINDING, binding: 'APP_EVENTS_SHOP' }] }),
+    'bound',
+  );
 });
 
 test('an isolated app gets the same refusal, and is accepted with the binding renamed; a removed app must lose its binding', () => {
-  const apart = { deployed: BOUND, shop: LIVE, local: undefined, former: { PRODUCER_RULES: 'shop: mails=own' } };
-  const vars = { ...apart.former, BINDING_APPS: 'shop, blog' };
-  assert.throws(() => plan({ ...apart, vars }), LOSES_HANDLER);
-  assert.equal(order({ ...apart, vars, events: [{ ...EVENTS, binding: 'APP_EVENTS_SHOP' }] }), 'bound');
-  assert.throws(() => plan({ ...apart, vars: {} }), /remove that binding too/);
+  const isolatedApp = {
+    deployed: REAL_BINDING,
+    shop: DEPLOYED_APP,
+    local: undefined,
+    deployedVars: { PRODUCER_RULES: 'shop: mails=own' },
+  };
+  const vars = { ...isolatedApp.deployedVars, BINDING_APPS: 'shop, blog' };
+  assert.throws(() => plan({ ...isolatedApp, vars }), LOSES_HANDLER);
+  assert.equal(
+    stepSummary({ ...isolatedApp, vars, events: [{ ...EVENTS_BINDING, binding: 'APP_EVENTS_SHOP' }] }),
+    'bound',
+  );
+  assert.throws(() => plan({ ...isolatedApp, vars: {} }), /remove that binding too/);
 });
 
 test('lost bindings and an unreadable app cause warnings, unless the app uses a token', () => {
   const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
   assert.match(
-    plan({ ...withToken, deployed: BOUND }).warnings.join(),
+    plan({ ...withToken, deployed: REAL_BINDING }).warnings.join(),
     /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/,
   );
   assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);
-  assert.deepEqual([order(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
+  assert.deepEqual([stepSummary(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
 });
 
 test('an API error is not mistaken for a missing app', async (context) => {

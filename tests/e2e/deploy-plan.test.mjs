@@ -17,7 +17,7 @@ import { serve } from '../../npm/local/serve.ts';
 import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
-const [SEEDS, EVENTS] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
+const [SEEDS, EVENTS_PER_SEED] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
 const DATABASES = [
   {},
   { DATABASE_JURISDICTION: 'eu' },
@@ -28,51 +28,61 @@ const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:
 /** The secrets that the user passes to a first deployment. */
 const PASSED_SECRETS = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
-/** Simulates two laptops and CI acting in random order. `seen` collects the outcomes, to prove that each is reached. */
-function play(seed, seen, trace) {
+/** Simulates two laptops and CI acting in random order. `outcomes` collects the outcomes, to prove that each is reached. */
+function simulate(seed, outcomes, trace) {
   let draws = 0;
-  // Picks a seeded random element, so `one([0, 0, 1])` is true one time in three.
-  const one = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
-  const [world, files] = [new World(), []];
+  // Picks a seeded random element, so `pick([0, 0, 1])` is true one time in three.
+  const pick = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
+  const [world, backups] = [new World(), []];
   const machines = [
     newMachine({ ...PASSED_SECRETS }),
     newMachine({ DATABASE_TOKEN: 'token' }),
     newMachine({ CI: 'true', DATABASE_TOKEN: 'token' }),
   ];
-  const note = (what) => trace.push(what) && seen.add(what);
+  const recordOutcome = (outcome) => trace.push(outcome) && outcomes.add(outcome);
   /** The mails that must survive: all since the last `--leave-mails` or restore of an outdated backup. */
-  let accepted = [];
-  const openOnes = () => [
-    ...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each))),
+  let acceptedMails = [];
+  const openDatabases = () => [
+    ...new Set(
+      world.versions.filter((version) => !world.state(version).isClosed).map((version) => world.databaseOf(version)),
+    ),
   ];
   /** Picks the version that handles a request. At Cloudflare, an earlier one may still respond after a deployment. */
-  const responding = () => one([world.deployed, world.deployed, one(world.versions)]);
+  const pickRespondingVersion = () => pick([world.deployed, world.deployed, pick(world.versions)]);
 
   function deploy(machine) {
-    // `late` is the version that responds, `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
+    // `respondingVersion` is the version that responds, `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
     const options = {
-      late: responding(),
-      isDown: one([0, 0, 0, 0, 0, 0, 0, 1]),
-      crashesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']),
+      respondingVersion: pickRespondingVersion(),
+      isDown: pick([0, 0, 0, 0, 0, 0, 0, 1]),
+      crashesAt: pick([0, 0, 0, 0, 0, 'queues', 'upload']),
     };
     const { running } = world.facts(machine, options);
     // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
-    if (running?.state && one([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
-    const before = world.versions.at(-1)?.secrets;
+    if (running?.state && pick([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
+    const secretsBefore = world.versions.at(-1)?.secrets;
     // `branch` is a version that was uploaded but not deployed. `hasMoved` means a rollback to before a move.
-    const [last, { branch }] = [world.versions.at(-1), world];
+    const [newestVersion, { branch }] = [world.versions.at(-1), world];
     const hasMoved = running && world.state(world.deployed).move;
     try {
-      const { databasePlan, running: from } = world.deploy(machine, options);
+      const { databasePlan, running: startingVersion } = world.deploy(machine, options);
       trace.push(
-        JSON.stringify([{ ...options, late: world.versions.indexOf(options.late) }, machine.vars, databasePlan]),
+        JSON.stringify([
+          { ...options, respondingVersion: world.versions.indexOf(options.respondingVersion) },
+          machine.vars,
+          databasePlan,
+        ]),
       );
-      if (from?.isRolledBack) note('forward to the newest version');
+      if (startingVersion?.isRolledBack) recordOutcome('forward to the newest version');
       if (hasMoved && !branch)
-        assert.equal(from.database, last.running.database, 'the plan starts from a former database');
-      if (branch) assert.ok(!from.isRolledBack, 'the plan starts from a branch');
+        assert.equal(
+          startingVersion.database,
+          newestVersion.running.database,
+          'the plan starts from a former database',
+        );
+      if (branch) assert.ok(!startingVersion.isRolledBack, 'the plan starts from a branch');
       // Name the outcome. 'forward' is a deployment over a version whose database has already been moved elsewhere.
-      note(
+      recordOutcome(
         options.flag ??
           (databasePlan.loss
             ? 'loss'
@@ -82,78 +92,84 @@ function play(seed, seen, trace) {
                 ? 'forward'
                 : 'deployed'),
       );
-      if (options.flag) accepted = [];
+      if (options.flag) acceptedMails = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      note(running?.state?.move ? 'refused after a rollback' : 'refused');
-      if (error.message.includes('versions upload')) followAdvice(machine, last);
+      recordOutcome(running?.state?.move ? 'refused after a rollback' : 'refused');
+      if (error.message.includes('versions upload')) followAdvice(machine, newestVersion);
     }
     // CI keeps no files between runs.
     if (machine.shell.CI) machine.saved = {};
-    const after = world.versions.at(-1)?.secrets;
+    const secretsAfter = world.versions.at(-1)?.secrets;
     // A secret may change only if the user passed the new value, or if a webhook secret was appended to the list.
-    for (const name of before ? Object.keys({ ...before, ...after }) : []) {
-      if (after[name] === before[name] || (name in PASSED_SECRETS && after[name] === machine.shell[name])) continue;
-      const keepsAll = (before[name]?.split(',') ?? []).every((entry) => after[name].split(',').includes(entry));
+    for (const name of secretsBefore ? Object.keys({ ...secretsBefore, ...secretsAfter }) : []) {
+      if (
+        secretsAfter[name] === secretsBefore[name] ||
+        (name in PASSED_SECRETS && secretsAfter[name] === machine.shell[name])
+      )
+        continue;
+      const keepsAll = (secretsBefore[name]?.split(',') ?? []).every((entry) =>
+        secretsAfter[name].split(',').includes(entry),
+      );
       assert.ok(name === 'APP_WEBHOOK_SECRETS' && keepsAll, `${name} has changed unasked`);
-      note('a further endpoint');
+      recordOutcome('a further endpoint');
     }
   }
 
   /** Follows the refusal's advice, which must unblock `deploy` even while the Worker does not respond. */
-  function followAdvice(machine, last) {
-    note(world.branch ? 'unsure after a branch' : 'unsure after a rollback');
-    world.deployed = last;
-    if (world.branch) world.uploadBranch({ ...last.running.vars, DEPLOYMENT_ID: '', AWAITED_BACKUP: '' });
-    assert.equal(versionWithMails(world.facts(machine, { isDown: true })).database, last.running.database);
+  function followAdvice(machine, newestVersion) {
+    recordOutcome(world.branch ? 'unsure after a branch' : 'unsure after a rollback');
+    world.deployed = newestVersion;
+    if (world.branch) world.uploadBranch({ ...newestVersion.running.vars, DEPLOYMENT_ID: '', AWAITED_BACKUP: '' });
+    assert.equal(versionWithMails(world.facts(machine, { isDown: true })).database, newestVersion.running.database);
   }
 
   // The possible events. Repeating one makes it more likely.
-  const always = [
+  const alwaysPossible = [
     ...Array(5).fill(deploy),
     function editProject(machine) {
-      machine.vars = { ...one(DATABASES), APP_WEBHOOK_URL: ENDPOINTS.slice(0, one([0, 1, 2, 3])).join() };
+      machine.vars = { ...pick(DATABASES), APP_WEBHOOK_URL: ENDPOINTS.slice(0, pick([0, 1, 2, 3])).join() };
     },
     function pull(machine) {
-      machine.vars = one(machines).vars;
+      machine.vars = pick(machines).vars;
     },
     function copyFile() {
       machines[1].saved = { ...machines[0].saved };
     },
   ];
   function restore() {
-    const version = responding();
-    const result = world.open(version, one([undefined, files.at(-1), files.at(-1), one(files)]));
-    note(`restore ${result ?? (world.state(version).move ? 'into a moved database' : 'refused')}`);
+    const version = pickRespondingVersion();
+    const result = world.open(version, pick([undefined, backups.at(-1), backups.at(-1), pick(backups)]));
+    recordOutcome(`restore ${result ?? (world.state(version).move ? 'into a moved database' : 'refused')}`);
     // 'paused' means that the backup was outdated, so the user has accepted the loss of later mails.
-    if (result === 'paused') accepted = [];
+    if (result === 'paused') acceptedMails = [];
   }
   // The further events that are possible while a Worker is deployed.
-  const onceDeployed = [
+  const possibleOnceDeployed = [
     restore,
     restore,
     function mail() {
       // The count of random draws serves as a unique mail id.
-      for (const { mails } of openOnes()) accepted.push(mails[mails.push(draws) - 1]);
+      for (const { mails } of openDatabases()) acceptedMails.push(mails[mails.push(draws) - 1]);
     },
     function backup() {
-      files.push(...[world.close(responding()) ?? []].flat());
+      backups.push(...[world.close(pickRespondingVersion()) ?? []].flat());
     },
     function rollback() {
-      world.deployed = one(world.versions);
+      world.deployed = pick(world.versions);
     },
     function uploadBranch() {
-      if (one([0, 1])) world.uploadBranch(one(DATABASES));
+      if (pick([0, 1])) world.uploadBranch(pick(DATABASES));
     },
     // A clone with new Worker and queue names, but the same URL, must not pass for a first deployment.
     function renameAllInClone() {
-      const isDown = one([0, 1]);
+      const isDown = pick([0, 1]);
       const { health } = world.facts(newMachine(), { isDown });
       const plan = () =>
-        planOf({ ...new World().facts({ ...newMachine(PASSED_SECRETS), vars: one(DATABASES) }), health });
+        planOf({ ...new World().facts({ ...newMachine(PASSED_SECRETS), vars: pick(DATABASES) }), health });
       if (isDown) assert.match(String(plan().warnings), /did not tell whether another Sealpost/);
       else assert.throws(plan, /Another Sealpost responds/);
-      note('address taken');
+      recordOutcome('address taken');
     },
     function changeSecret({ shell }) {
       // Cloudflare refuses to change a secret unless the newest version is deployed.
@@ -167,19 +183,22 @@ function play(seed, seen, trace) {
       ];
       world.publish(world.deployed.bindings, {
         [`OPERATOR_TOKEN_A_${draws}`]: sha256(shell.SEALPOST_OPERATOR_TOKEN),
-        ...one(changes),
+        ...pick(changes),
       });
     },
     function perhapsDelete() {
-      if (one([0, 0, 0, 0, 1])) world.deleteWorker();
+      if (pick([0, 0, 0, 0, 1])) world.deleteWorker();
     },
   ];
 
-  for (let at = 0; at < EVENTS; at += 1) {
-    const [event, machine] = [one(world.deployed ? [...always, ...onceDeployed] : always), one([0, 0, 1, 2])];
+  for (let turn = 0; turn < EVENTS_PER_SEED; turn += 1) {
+    const [event, machine] = [
+      pick(world.deployed ? [...alwaysPossible, ...possibleOnceDeployed] : alwaysPossible),
+      pick([0, 0, 1, 2]),
+    ];
     trace.push(`\n${machine} ${event.name}`);
     event(machines[machine]);
-    const open = openOnes();
+    const open = openDatabases();
     // Nothing can close a deleted Worker's database at Turso, so the manual has the user destroy it.
     for (const [name, { isClosed }] of open.length > 0 ? Object.entries(world.databases) : []) {
       if (!isClosed && world.versions.every(({ running }) => running.database !== name)) delete world.databases[name];
@@ -187,23 +206,23 @@ function play(seed, seen, trace) {
     assert.ok(open.length <= 1, 'two databases are open');
     for (const { mails } of open)
       assert.ok(
-        accepted.every((mail) => mails.includes(mail)),
+        acceptedMails.every((mail) => mails.includes(mail)),
         'an open database lacks a mail',
       );
   }
 }
 
 test('no secret changes and no mail is dropped without consent, and at most one database is open', () => {
-  const seen = new Set();
+  const outcomes = new Set();
   for (let seed = 0; seed < SEEDS; seed += 1) {
     const trace = [];
     try {
-      play(seed, seen, trace);
+      simulate(seed, outcomes, trace);
     } catch (cause) {
       throw new Error(`seed ${seed}: ${cause.message}${trace.join(' ')}`, { cause });
     }
   }
-  const wanted = [
+  const expectedOutcomes = [
     'move',
     'forward',
     'loss',
@@ -213,9 +232,14 @@ test('no secret changes and no mail is dropped without consent, and at most one 
     'restore open',
     'restore into a moved database',
   ];
-  wanted.push('forward to the newest version', 'unsure after a branch', 'unsure after a rollback', 'address taken');
+  expectedOutcomes.push(
+    'forward to the newest version',
+    'unsure after a branch',
+    'unsure after a rollback',
+    'address taken',
+  );
   assert.deepEqual(
-    wanted.filter((what) => !seen.has(what)),
+    expectedOutcomes.filter((outcome) => !outcomes.has(outcome)),
     [],
   );
 });
@@ -296,14 +320,14 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
 
 test('mails at Turso need all key secrets of their last Worker, and unverifiable secrets cause a warning', () => {
   const turso = { hasMails: true, isOpen: true, createdAt: '1', keyIds: ['k1', 'k2'] };
-  const planWith = (KEY_SECRETS, more) =>
+  const planWith = (KEY_SECRETS, overrides) =>
     planOf({
       ...new World().facts({
         ...newMachine({ ...PASSED_SECRETS, KEY_SECRETS, RECIPIENT_SECRET: 'b' }),
         vars: DATABASES[2],
       }),
       turso,
-      ...more,
+      ...overrides,
     });
   for (const keys of ['k1:a', 'k2:a', 'k1:a,k22:b'])
     assert.throws(() => planWith(keys), /with k[12], which this KEY_SECRETS lacks/);

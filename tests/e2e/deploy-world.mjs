@@ -59,12 +59,12 @@ export class World {
 
   /** A version's response to `/v1/backup/state`. It has no `phase`, like that of release 0.5.0. */
   state(version) {
-    const [database, { AWAITED_BACKUP: mark, DATABASE_EPOCH: epoch }] = [
+    const [database, { AWAITED_BACKUP: awaitedSetting, DATABASE_EPOCH: epoch }] = [
       this.databaseOf(version),
       version.running.vars,
     ];
     // `pending` is the version's `AWAITED_BACKUP`, unless it is empty or used up.
-    const pending = (!database.restored.includes(mark) && mark) || undefined;
+    const pending = (!database.restored.includes(awaitedSetting) && awaitedSetting) || undefined;
     const awaits = awaitsBackup(pending) ? pending : undefined;
     return {
       awaits,
@@ -140,22 +140,22 @@ export class World {
   }
 
   /**
-   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given. `late`
+   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given. `respondingVersion`
    * is a version that responds instead of the deployed one, and with `isDown` no version responds.
    */
-  facts({ shell, saved, vars, config }, { flag, late = this.deployed, isDown } = {}) {
-    const bound = {
+  facts({ shell, saved, vars, config }, { flag, respondingVersion = this.deployed, isDown } = {}) {
+    const resources = {
       queues: { consumers: [{ queue: 'outbox' }] },
       r2_buckets: [],
       send_email: [],
       durable_objects: { bindings: [{ name: 'DATABASE' }] },
     };
-    const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...bound, ...config };
+    const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...resources, ...config };
     // Skip the constructor, which would read a real wrangler.toml.
     const environment = Object.assign(Object.create(Environment.prototype), {
       name: '',
       config: project,
-      wrangler: (words) => `wrangler ${words}`,
+      wrangler: (args) => `wrangler ${args}`,
     });
     const { deployed, queues } = this;
     const isAdmin =
@@ -167,18 +167,18 @@ export class World {
       ...deployed.running,
       isNewest: !this.branch && deployed === this.versions.at(-1),
       // The database's state is available only with an admin token, and only if the deployed version responds.
-      ...(isAdmin && late === deployed && !isDown && { state: this.state(deployed) }),
+      ...(isAdmin && respondingVersion === deployed && !isDown && { state: this.state(deployed) }),
     };
-    const found = this.databases[environment.database];
+    const targetDatabase = this.databases[environment.database];
     const turso = vars.DATABASE_URL && {
-      hasMails: found?.mails.length > 0,
-      isOpen: Boolean(found) && !found.isClosed,
-      createdAt: found?.createdAt,
+      hasMails: targetDatabase?.mails.length > 0,
+      isOpen: Boolean(targetDatabase) && !targetDatabase.isClosed,
+      createdAt: targetDatabase?.createdAt,
     };
     const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
     const [newest, health] = [
       this.branch ?? this.versions.at(-1)?.running,
-      isDown ? { status: 502, body: {} } : this.health(late),
+      isDown ? { status: 502, body: {} } : this.health(respondingVersion),
     ];
     this.now += STEP_MS;
     return {

@@ -50,14 +50,14 @@ async function startApp({ home, secrets, parts }) {
 }
 
 suite('an app receives events about its mails', { concurrency: 2 }, () => {
-  for (const [way, connect] of Object.entries(TRANSPORTS)) {
-    test(`${way}, and the feed has the same events`, async (context) => {
+  for (const [transport, connect] of Object.entries(TRANSPORTS)) {
+    test(`${transport}, and the feed has the same events`, async (context) => {
       const calls = [];
       const options = await connect((path, headers, payload) => calls.push({ path, headers, payload }), context);
       const stack = await startStack({ vars: STEADY, ...options });
       context.after(() => stack.stop());
       const sealpost = createClient({ url: stack.settings.workerUrl, token: stack.secrets.producerToken });
-      const toApp = await startApp(stack);
+      const postToApp = await startApp(stack);
       const waitForEvent = async (type) => {
         const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), {
           what: `the app hears ${type}`,
@@ -73,8 +73,8 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
         assert.deepEqual([call.path, headers.id], ['/', event.id]);
         assert.match(call.headers.get('user-agent'), /^sealpost\//);
         const signature = [...call.headers].filter(([name]) => name.startsWith('svix-'));
-        assert.deepEqual(await toApp('/webhook', call.payload, signature), event);
-        assert.match(await toApp('/webhook', call.payload), /lacks svix-id/);
+        assert.deepEqual(await postToApp('/webhook', call.payload, signature), event);
+        assert.match(await postToApp('/webhook', call.payload), /lacks svix-id/);
         return event;
       };
 
@@ -90,7 +90,7 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
         { ...notice, idempotencyKey: 'now' },
         { ...notice, idempotencyKey: 'later', delay: 3_600_000 },
       ];
-      const [mail, later] = await toApp('/send', JSON.stringify(intents));
+      const [mail, scheduled] = await postToApp('/send', JSON.stringify(intents));
       const sent = await waitForEvent('email.sent');
       assert.deepEqual(
         [sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags],
@@ -107,7 +107,7 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
       // The feed is `GET /v1/events`. A page size of 1 makes the client follow its cursor.
       const feed = sealpost.events({ limit: 1 });
       assert.deepEqual(await Array.fromAsync(feed), [sent, bounced]);
-      await sealpost.cancel(later.id);
+      await sealpost.cancel(scheduled.id);
       const canceled = await waitForEvent('sealpost.canceled');
       assert.deepEqual(await Array.fromAsync(sealpost.events({ after: feed.cursor })), [canceled]);
     });

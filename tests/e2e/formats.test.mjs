@@ -9,7 +9,7 @@ import { root } from '../../npm/lib/paths.mjs';
 import { compileProject } from '../../npm/lib/project.mjs';
 import { convertV4MiniflareOptions, Miniflare } from './miniflare.ts';
 
-const AT = '2027-01-08T09:30:00Z';
+const SAMPLE_TIME = '2027-01-08T09:30:00Z';
 
 /** Compiles a project with one template made of `files`. `rules` is appended to its entry in families.toml. */
 function build(files, rules = '') {
@@ -17,8 +17,12 @@ function build(files, rules = '') {
   try {
     mkdirSync(join(home, 'templates/tea'), { recursive: true });
     writeFileSync(join(home, 'families.toml'), `[family.tea]\nkey = ["id"]\ntemplate = "tea"\n${rules}`);
-    const all = { 'subject.txt': 'Tea', 'sample.json': JSON.stringify({ data: { at: AT, count: 2 } }), ...files };
-    for (const [name, text] of Object.entries(all)) writeFileSync(join(home, 'templates/tea', name), text);
+    const templateFiles = {
+      'subject.txt': 'Tea',
+      'sample.json': JSON.stringify({ data: { at: SAMPLE_TIME, count: 2 } }),
+      ...files,
+    };
+    for (const [name, text] of Object.entries(templateFiles)) writeFileSync(join(home, 'templates/tea', name), text);
     return compileProject(home);
   } finally {
     rmSync(home, { recursive: true });
@@ -28,7 +32,7 @@ function build(files, rules = '') {
 /**
  * Renders each template expression. No-break spaces become plain spaces, because platforms differ in which they use.
  */
-function printed(expressions, locale = 'en') {
+function render(expressions, locale = 'en') {
   const { previews } = build(
     { 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') },
     `locale = "${locale}"`,
@@ -36,9 +40,12 @@ function printed(expressions, locale = 'en') {
   return previews[0].text.replaceAll(/[\u00a0\u202f]/g, ' ').split('\n');
 }
 
-function assertPrints(cases, locale) {
+function assertRenders(cases, locale) {
   const expressions = Object.keys(cases);
-  assert.deepEqual(Object.fromEntries(printed(expressions, locale).map((text, at) => [expressions[at], text])), cases);
+  assert.deepEqual(
+    Object.fromEntries(render(expressions, locale).map((text, index) => [expressions[index], text])),
+    cases,
+  );
 }
 
 /** Runs a function in workerd. */
@@ -55,7 +62,7 @@ async function inWorkerd(work, ...values) {
 }
 
 test('money uses the minor unit of ISO 4217, and by default does not round it away', () => {
-  assertPrints({
+  assertRenders({
     '499000|money("HUF", minor=true)': 'HUF 4,990',
     '499050|money("huf", minor=true)': 'HUF 4,990.50',
     '499050|money("HUF", minor=1, minimumFractionDigits=0)': 'HUF 4,990.5',
@@ -78,7 +85,7 @@ test('money uses the minor unit of ISO 4217, and by default does not round it aw
 test('date and time options adjust the default format, or replace it if they list the parts to show', () => {
   // Also test the examples in the manual's table, whose rows hold a filter and its output.
   const manual = readFileSync(join(root, 'docs/templates.md'), 'utf8').matchAll(/^\| `(date[^`]*)` \| `(.*)` \|$/gm);
-  assertPrints({
+  assertRenders({
     ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
     'at|datetime(timeZoneName="short", timeZone="America/New_York", hour12=false)': 'January 8, 2027 at 04:30 EST',
     'at|datetime("short", timeZoneName="short")': '1/8/27, 9:30 AM UTC',
@@ -95,7 +102,7 @@ test('date and time options adjust the default format, or replace it if they lis
     'at|date(era="short")': 'January 8, 2027 AD',
     'at|date(month="long", year="numeric")': 'January 2027',
   });
-  assertPrints(
+  assertRenders(
     {
       'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC',
       'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC',
@@ -107,27 +114,32 @@ test('date and time options adjust the default format, or replace it if they lis
 test('the build formats dates and whole amounts as workerd does, and warns of locales that workerd lacks', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
   // Every two-letter language code that Node supports.
-  const pairs = Intl.DateTimeFormat.supportedLocalesOf(
+  const languages = Intl.DateTimeFormat.supportedLocalesOf(
     letters.flatMap((first) => letters.map((second) => first + second)),
   );
   const scripts = 'az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab pa-PK sd-Deva sr-Latn uz-Arab uz-Cyrl uz-Latn zh-TW';
-  const tags = [...new Set([...pairs, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
+  const tags = [...new Set([...languages, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
   const currencies = Intl.supportedValuesOf('currency');
   // Runs in workerd. Returns `[tag, formatted date, whether the locale is missing]` for each tag, and the amounts.
-  const measure = (tags, currencies, at) => {
-    const date = (tag) =>
-      new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
-    const substitute = (tag) => (tag.startsWith('nn') ? 'nb' : 'en');
+  const measure = (tags, currencies, time) => {
+    const formatDate = (tag) =>
+      new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(time));
+    const fallbackLocale = (tag) => (tag.startsWith('nn') ? 'nb' : 'en');
     // A locale that is listed as supported but has no month names prints January as "M01".
-    const has = (tag) => Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !date(tag).includes('M01');
-    const amount = (currency) =>
+    const isSupported = (tag) =>
+      Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !formatDate(tag).includes('M01');
+    const formatAmount = (currency) =>
       new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
     return [
-      tags.map((tag) => [tag.toLowerCase(), date(has(tag) ? tag : substitute(tag)), !has(tag)]),
-      currencies.map(amount),
+      tags.map((tag) => [
+        tag.toLowerCase(),
+        formatDate(isSupported(tag) ? tag : fallbackLocale(tag)),
+        !isSupported(tag),
+      ]),
+      currencies.map(formatAmount),
     ];
   };
-  const [dates, amounts] = await inWorkerd(measure, tags, currencies, AT);
+  const [dates, amounts] = await inWorkerd(measure, tags, currencies, SAMPLE_TIME);
 
   const { previews, warnings } = build({
     'body.txt': '{{ at|date }}',
@@ -140,9 +152,9 @@ test('the build formats dates and whole amounts as workerd does, and warns of lo
   ]);
   assert.deepEqual(built, dates);
 
-  const written = printed(currencies.map((currency) => `7|money("${currency}", currencyDisplay="code")`));
+  const renderedAmounts = render(currencies.map((currency) => `7|money("${currency}", currencyDisplay="code")`));
   assert.deepEqual(
-    written,
+    renderedAmounts,
     amounts.map((amount) => amount.replace('\u00a0', ' ')),
   );
 });

@@ -11,9 +11,9 @@ const CALLERS = 20;
 const HOLD_MS = 250;
 
 for (const isObject of [false, true]) {
-  test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each goes on in its own context`, async (t) => {
+  test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each goes on in its own context`, async (context) => {
     const stack = await startStack({ vars: STEADY, isObject });
-    t.after(() => stack.stop());
+    context.after(() => stack.stop());
     // `notices` builds test mails, and `record` submits them and returns their ids. Their contents go into `letters`.
     const [first, ...others] = notices('together', 1 + CALLERS);
     const hold = { kind: 'hold_after', match: 'INSERT INTO letters' };
@@ -38,7 +38,7 @@ for (const isObject of [false, true]) {
 
     // Repeat all requests, one with a different recipient. Only that one may get a conflict.
     const responses = await Promise.all(
-      others.map((intent, place) => stack.intents([place === 10 ? { ...intent, to: 'other@example.org' } : intent])),
+      others.map((intent, index) => stack.intents([index === 10 ? { ...intent, to: 'other@example.org' } : intent])),
     );
     assert.deepEqual(
       responses.map(({ status, body }) => body.intents?.[0].id ?? status),

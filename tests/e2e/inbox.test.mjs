@@ -19,9 +19,9 @@ let provider = await start();
 const request = (path, options) => fetch(provider.url + path, { redirect: 'manual', ...options });
 const post = (path, body) =>
   request(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
-const read = async (path, options) => (await request(path, options)).json();
-const pageAt = async (path) => (await request(path)).text();
-const subjects = async (query = '') => (await read(`/_/mails?${query}`)).map(({ subject }) => subject);
+const fetchJson = async (path, options) => (await request(path, options)).json();
+const fetchPage = async (path) => (await request(path)).text();
+const subjects = async (query = '') => (await fetchJson(`/_/mails?${query}`)).map(({ subject }) => subject);
 const mail = (fields) => ({
   from: 'Shop <shop@acme.test>',
   to: 'ada@example.com',
@@ -56,8 +56,8 @@ inboxTest("a mail's bodies, links, files and last event survive a kill of the se
   await send({ subject: 'Deleted' });
   const id = await send({ html, text: 'Or https://app.example/help.', cc: 'bob@example.com', attachments });
   await post('/_/deliver', { id, type: 'email.bounced' });
-  assert.deepEqual(await read('/_/mails?subject=deleted', { method: 'DELETE' }), { deleted: 1 });
-  const accepted = (await read('/_/accepted'))[1];
+  assert.deepEqual(await fetchJson('/_/mails?subject=deleted', { method: 'DELETE' }), { deleted: 1 });
+  const accepted = (await fetchJson('/_/accepted'))[1];
   await send({ subject: 'Last' });
 
   await provider.kill();
@@ -65,7 +65,7 @@ inboxTest("a mail's bodies, links, files and last event survive a kill of the se
   await send({ subject: 'New' });
   assert.deepEqual(await subjects(), ['New', 'Last', 'Hello']);
   const url = `${provider.url}/inbox/${id}`;
-  assert.deepEqual(await read(`/_/mails/${id}`), {
+  assert.deepEqual(await fetchJson(`/_/mails/${id}`), {
     ...accepted,
     lastEvent: 'bounced',
     url,
@@ -113,11 +113,11 @@ inboxTest('search matches visible text, and the `to` filter matches only whole a
     'file:.pdf is:sent': ['Files'],
     "_ ' \\ \0": [],
   };
-  for (const [search, found] of Object.entries(searches))
-    assert.deepEqual(await subjects(new URLSearchParams({ search })), found, search);
+  for (const [search, expectedSubjects] of Object.entries(searches))
+    assert.deepEqual(await subjects(new URLSearchParams({ search })), expectedSubjects, search);
   assert.deepEqual(await subjects('to=ADA@example.com'), ['Grüße']);
   assert.deepEqual(await subjects('to=ada+shop@example.com'), ['Order']);
-  const [newest] = await read('/_/mails?limit=1');
+  const [newest] = await fetchJson('/_/mails?limit=1');
   assert.deepEqual(await subjects(`before=${newest.id}&limit=1`), ['Order']);
   await post('/_/clock', { nowMs: Date.parse('2100-01-01') });
   await send({ subject: 'Later' });
@@ -139,44 +139,51 @@ inboxTest('nothing is deleted by a wrong query, or by a page of another origin',
   const headers = { origin: 'http://127.0.0.1:1' };
   assert.equal((await request('/inbox/delete', { method: 'POST', headers })).status, 403);
   assert.equal((await request('/_/mails', { method: 'DELETE', headers })).status, 403);
-  const underAnotherName = await new Promise((resolve) =>
+  const wrongHostResponse = await new Promise((resolve) =>
     get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, resolve),
   );
-  assert.equal(underAnotherName.resume().statusCode, 403);
+  assert.equal(wrongHostResponse.resume().statusCode, 403);
   // A GET must not delete either.
   await request(`/inbox/${id}/delete`);
   assert.deepEqual(await subjects(), ['Hello']);
 });
 
 inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", async () => {
-  assert.match(await pageAt('/'), /No mail yet/);
-  const [mark, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
+  assert.match(await fetchPage('/'), /No mail yet/);
+  const [markup, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
   const attachments = [
     { filename: 'ä\r\n.html', content: 'PGI+', content_id: '<logo>' },
-    { filename: mark, content: 'QUJD', content_type: mark, content_id: mark },
-    { filename: mark, path: mark },
+    { filename: markup, content: 'QUJD', content_type: markup, content_id: markup },
+    { filename: markup, path: markup },
     { filename: 'a.PDF', content: 'QUJD' },
   ];
-  const html = `${mark}<img src="cid:logo"><img src=cid:logo2> Write cid:logo there. <a href='https://a.example/${mark}'>`;
+  const html = `${markup}<img src="cid:logo"><img src=cid:logo2> Write cid:logo there. <a href='https://a.example/${markup}'>`;
   const id = await send({
-    subject: mark,
+    subject: markup,
     from: person,
     cc: person,
     bcc: person,
     reply_to: person,
     html,
-    text: mark,
-    headers: { [mark]: mark },
+    text: markup,
+    headers: { [markup]: markup },
     attachments,
   });
-  for (const query of ['', 'part=text', 'part=source', 'part=links', 'part=details', `search=${mark}&scheme=${mark}`]) {
+  for (const query of [
+    '',
+    'part=text',
+    'part=source',
+    'part=links',
+    'part=details',
+    `search=${markup}&scheme=${markup}`,
+  ]) {
     const response = await request(`/inbox/${id}?${query}`);
     assert.match(response.headers.get('content-security-policy'), /^default-src 'none';.* script-src 'self';/);
     const page = await response.text();
     assert.deepEqual([page.includes('<x-mark'), page.includes('&#60;x-mark')], [false, true], query);
   }
   assert.match(
-    await pageAt(`/inbox/${id}`),
+    await fetchPage(`/inbox/${id}`),
     /no file for cid:logo2\..*sandbox="allow-popups allow-popups-to-escape-sandbox"/s,
   );
   const frame = await request(`/inbox/${id}/html`);
@@ -187,15 +194,15 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
   assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
 
   /** Returns an attachment's content type, its disposition, and whether it is sandboxed. */
-  const file = async (rest) => {
-    const { headers } = await request(`/inbox/${id}/files/${rest}`);
+  const servedAs = async (suffix) => {
+    const { headers } = await request(`/inbox/${id}/files/${suffix}`);
     return [
       headers.get('content-type'),
       headers.get('content-disposition').split(';')[0],
       /sandbox$/.test(headers.get('content-security-policy')),
     ];
   };
-  assert.deepEqual(await Promise.all(['0', '1', '3', '3?download'].map(file)), [
+  assert.deepEqual(await Promise.all(['0', '1', '3', '3?download'].map(servedAs)), [
     ['text/html; charset=utf-8', 'inline', true],
     ['application/octet-stream', 'attachment', true],
     ['application/pdf', 'inline', false],
@@ -210,13 +217,13 @@ inboxTest('the list has pages, and names the fault rules that are active', async
   // One mail more than fits on a page.
   const { data } = await (await post('/emails/batch', Array(51).fill(mail()))).json();
   await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
-  const first = await pageAt('/');
+  const first = await fetchPage('/');
   const next = `/?before=${data[1].id}`;
   assert.deepEqual(
     [first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)],
     [true, true, false],
   );
-  assert.ok((await pageAt(next)).includes(data[0].id));
+  assert.ok((await fetchPage(next)).includes(data[0].id));
 });
 
 inboxTest('the list shows automatic events, and reports when their delivery was given up', async (context) => {
@@ -224,11 +231,11 @@ inboxTest('the list shows automatic events, and reports when their delivery was 
   context.after(() => receiver.close());
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
   await send({ to: 'bounced@resend.dev' });
-  assert.doesNotMatch(await pageAt('/'), /gave up/);
+  assert.doesNotMatch(await fetchPage('/'), /gave up/);
   // Advance the clock until the retries of both events, sent and bounced, are used up.
-  const anHourLater = () => post('/_/clock', { advanceMs: 3_600_000 }).then(() => pageAt('/'));
+  const anHourLater = () => post('/_/clock', { advanceMs: 3_600_000 }).then(() => fetchPage('/'));
   await until(async () => (await anHourLater()).includes('gave up on 2 events'), { what: 'the page says so' });
-  assert.match(await pageAt('/'), />bounced<\/span>/);
+  assert.match(await fetchPage('/'), />bounced<\/span>/);
 });
 
 inboxTest('over its count or size limit the inbox deletes the oldest mails, but never the newest', () => {
@@ -267,23 +274,23 @@ inboxTest(
     };
     const server = await startProvider({ home, more: ['--project', project] });
     context.after(() => server.stop());
-    const shown = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
-    assert.match(await shown(''), /families\.toml cannot be read/);
+    const fetchPreview = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
+    assert.match(await fetchPreview(''), /families\.toml cannot be read/);
 
     write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
     write('templates/tea/subject.txt', 'Tea for {{ name }}');
     write('templates/tea/body.txt', 'Only text');
-    const bare = await shown('/tea');
-    assert.match(bare, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
-    assert.doesNotMatch(bare, /<iframe/);
+    const withoutSample = await fetchPreview('/tea');
+    assert.match(withoutSample, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
+    assert.doesNotMatch(withoutSample, /<iframe/);
 
     write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
-    assert.match(await shown('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
-    assert.match(await shown('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
+    assert.match(await fetchPreview('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
+    assert.match(await fetchPreview('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
 
     write('templates/page.html', '{% block content %}Tea{% endblock %}');
     write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
-    assert.match(await shown('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
+    assert.match(await fetchPreview('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
     assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
   },
 );

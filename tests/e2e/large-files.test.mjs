@@ -52,7 +52,7 @@ const mailWith = (file) => {
 const post = (body) => stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body });
 
 /** Sends the files at once, and fails unless each arrives whole and once. */
-async function deliver(files) {
+async function assertDelivered(files) {
   await stack.provider.reset();
   const responses = await Promise.all(files.map(mailWith).map(post));
   for (const { status, body } of responses) assert.equal(status, 200, JSON.stringify(body));
@@ -91,7 +91,7 @@ test('an aborted upload frees its memory and does not block the next upload', as
     what: 'the Worker holds most of the file',
   });
   upload.destroy();
-  await deliver([randomBytes(FILE_BYTES_MAX)]);
+  await assertDelivered([randomBytes(FILE_BYTES_MAX)]);
   await assertWasmIsSmall();
 });
 
@@ -107,7 +107,7 @@ test('a stalled upload gets a 503 when another upload needs its memory', async (
   const memory = async () => (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.memory;
   // The upload has no Content-Length, so the Worker reserves memory for the largest possible one.
   await until(async () => (await memory()).reservedBytes === FILE_BYTES_MAX, { what: 'the upload has its share' });
-  await deliver([file]);
+  await assertDelivered([file]);
   const [response] = await refused;
   assert.deepEqual(
     [response.statusCode, (await json(response)).code, (await memory()).stalledUploads],
@@ -118,22 +118,22 @@ test('a stalled upload gets a 503 when another upload needs its memory', async (
 
 test('three mails of 20 MiB at once arrive whole, and take the memory of one', async (context) => {
   const files = Array.from({ length: 3 }, () => randomBytes(FILE_BYTES_MAX));
-  const heap = await heapBytesMax(`http://127.0.0.1:${inspectorPort}`, 'sealpost', () => deliver(files));
+  const heap = await heapBytesMax(`http://127.0.0.1:${inspectorPort}`, 'sealpost', () => assertDelivered(files));
   const wasm = await assertWasmIsSmall();
   // The heap is mostly garbage and its peak depends on when V8 collects, so it is only reported.
   context.diagnostic(`${Math.round(wasm / 1e6)} MB in Wasm, up to ${Math.round(heap / 1e6)} MB in JavaScript`);
 });
 
 test('a file one byte too large gets an error that names the limit, and the R2 binding if that is missing', async () => {
-  const refusal = async (bytes) => {
+  const errorForSize = async (bytes) => {
     const { status, body } = await post(mailWith(Buffer.alloc(bytes)));
     return `${status} ${body.name} ${body.message}`;
   };
-  assert.match(await refusal(FILE_BYTES_MAX + 1), /^422 invalid_attachment .*20 MiB/);
+  assert.match(await errorForSize(FILE_BYTES_MAX + 1), /^422 invalid_attachment .*20 MiB/);
   await assertWasmIsSmall();
   // Restart without R2. Files must then fit into the database, which allows 2 MiB.
   await stack.killWorker();
   await stack.startWorker(STEADY, { files: false });
-  assert.match(await refusal(2 * MIB + 1), /^422 invalid_attachment .*2 MiB.*binding FILES/);
-  await deliver([randomBytes(2 * MIB)]);
+  assert.match(await errorForSize(2 * MIB + 1), /^422 invalid_attachment .*2 MiB.*binding FILES/);
+  await assertDelivered([randomBytes(2 * MIB)]);
 });

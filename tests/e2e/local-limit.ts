@@ -30,33 +30,33 @@ export async function reachAndResetLimit(
     };
     return intents.map(({ cause }) => cause);
   };
-  const inbox = async (path = '', method = 'GET') => {
+  const requestInbox = async (path = '', method = 'GET') => {
     const response = await fetch(inboxUrl + path, { method });
     const text = await response.text();
     assert.equal(response.status, 200, text);
     return text;
   };
-  const note = `Not sent: 1 mail to ${ADA}, who has reached max_per_recipient of sign_in_code.`;
-  const line = `${note} To reset the count, choose "Delete all" at ${inboxUrl}`;
+  const inboxNotice = `Not sent: 1 mail to ${ADA}, who has reached max_per_recipient of sign_in_code.`;
+  const terminalLine = `${inboxNotice} To reset the count, choose "Delete all" at ${inboxUrl}`;
 
   for (const to of [ADA, BO]) assert.deepEqual(await requestCodes(...Array(11).fill(to)), [...Array(10), STOPPED]);
-  if (ticks) await until(() => output().includes(line));
+  if (ticks) await until(() => output().includes(terminalLine));
   // Only the last query resets a count, which is Bo's. Ada must stay at her limit.
   for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
-    await inbox(`_/mails?${query}`, 'DELETE');
-  await until(() => output().includes(line));
-  const page = await inbox();
+    await requestInbox(`_/mails?${query}`, 'DELETE');
+  await until(() => output().includes(terminalLine));
+  const page = await requestInbox();
   assert.deepEqual(
-    [note, '<button>Delete all', BO].map((text) => page.includes(text)),
+    [inboxNotice, '<button>Delete all', BO].map((text) => page.includes(text)),
     [true, true, false],
   );
   assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
   // Both the page's "Delete all" button and the API must reset the count, so that ten more codes are allowed.
   for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
-    assert.equal(output().split(line).length, 2, 'it is said once');
-    await inbox(path, method);
-    assert.doesNotMatch(await inbox(), /Not sent/);
+    assert.equal(output().split(terminalLine).length, 2, 'it is said once');
+    await requestInbox(path, method);
+    assert.doesNotMatch(await requestInbox(), /Not sent/);
     assert.deepEqual(await requestCodes(...Array(10).fill(ADA)), [...Array(10)]);
   }
 }

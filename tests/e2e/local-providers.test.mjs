@@ -36,12 +36,12 @@ async function resetProject(vars) {
   });
 }
 
-const report = (more) => ({
+const reportMail = (overrides) => ({
   family: 'report',
   idempotencyKey: randomUUID(),
   to: 'ada@example.org',
   content: { subject: 'Hello', text: 'Hi' },
-  ...more,
+  ...overrides,
 });
 const inbox = async (query = '') => (await request(`${provider.url}/_/mails?${query}`)).body;
 const providerOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
@@ -54,7 +54,7 @@ async function attemptMail(intent) {
 }
 
 /** Waits until the model has no event left to post, and fails if one was refused. */
-async function untilEventsAreOut() {
+async function waitForPostedEvents() {
   // `news` counts the events that the model posts to the Worker's webhook.
   const eventCounts = async () => (await request(`${provider.url}/_/state`)).body.news;
   await until(async () => (await eventCounts()).sent > 0 && (await eventCounts()).waiting === 0, {
@@ -101,7 +101,7 @@ suite('SMTP and SES on the local stack', () => {
       ];
       const to = { email: 'ada@example.org', name: 'Müller, Ada' };
       const { status, providerMessageId } = await attemptMail(
-        report({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }),
+        reportMail({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }),
       );
       const [mail, ...others] = await inbox();
       assert.deepEqual(
@@ -120,7 +120,7 @@ suite('SMTP and SES on the local stack', () => {
       assert.deepEqual(await bytesAt(mail.attachments.find(({ filename }) => filename === 'Übersicht.pdf').url), pdf);
       const [, image] = /<img src="([^"]+)"/.exec(await bytesAt(`${mail.url}/html`));
       assert.deepEqual(await bytesAt(image), logo);
-      await untilEventsAreOut();
+      await waitForPostedEvents();
       await stack.tick();
       assert.deepEqual((await stack.fetch('/health')).body.troubles, []);
     });
@@ -128,7 +128,7 @@ suite('SMTP and SES on the local stack', () => {
     test(`injected provider faults also apply to ${PROVIDER}`, async () => {
       // Columns: the fault, the mail's expected status, and the number of mails in the inbox. The last fault loses the
       // response, so the Worker cannot tell whether the mail went out (`unknown`).
-      for (const [kind, status, mails] of [
+      for (const [kind, status, inboxCount] of [
         ['refuse', 'failed', 0],
         ['invalid_key', 'retry', 0],
         ['accept_then_drop', 'unknown', 1],
@@ -138,7 +138,10 @@ suite('SMTP and SES on the local stack', () => {
         await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret });
         // `count: -1` makes the fault permanent.
         await model.faults({ kind, count: -1 });
-        assert.deepEqual([kind, (await attemptMail(report())).status, (await inbox()).length], [kind, status, mails]);
+        assert.deepEqual(
+          [kind, (await attemptMail(reportMail())).status, (await inbox()).length],
+          [kind, status, inboxCount],
+        );
       }
     });
   }
@@ -146,10 +149,10 @@ suite('SMTP and SES on the local stack', () => {
   test('the Worker gets no events for an SMTP mail, but does for a Resend mail of the same project', async () => {
     await resetProject({ PROVIDER: 'smtp, notice:resend' });
     const mails = [
-      await attemptMail(report({ to: 'bounced+smtp@resend.dev' })),
-      await attemptMail(report({ family: 'notice' })),
+      await attemptMail(reportMail({ to: 'bounced+smtp@resend.dev' })),
+      await attemptMail(reportMail({ family: 'notice' })),
     ];
-    await untilEventsAreOut();
+    await waitForPostedEvents();
     const [bySmtp, byResend] = await Promise.all(mails.map(({ id }) => stack.intent(id)));
     assert.deepEqual([bySmtp.status, bySmtp.delivery ?? null, byResend.delivery], ['sent', null, 'delivered']);
     // Sign with a wrong secret, so that a 401 shows which event reached the Worker. The Resend mail is listed first.
@@ -165,10 +168,10 @@ suite('SMTP and SES on the local stack', () => {
   test("SES's events come signed, and name each recipient", async () => {
     await resetProject({ PROVIDER: 'ses' });
     const bounced = 'bounced+ses@resend.dev';
-    await attemptMail(report({ cc: bounced }));
-    await untilEventsAreOut();
-    assert.equal((await attemptMail(report())).status, 'sent');
-    const [id] = await record(stack, [report({ to: bounced })]);
+    await attemptMail(reportMail({ cc: bounced }));
+    await waitForPostedEvents();
+    assert.equal((await attemptMail(reportMail())).status, 'sent');
+    const [id] = await record(stack, [reportMail({ to: bounced })]);
     await until(async () => (await stack.intent(id)).status === 'suppressed', {
       what: 'the one who bounced is suppressed',
     });
@@ -184,7 +187,7 @@ suite('SMTP and SES on the local stack', () => {
     test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends until a health check passes`, async () => {
       await resetProject({ PROVIDER, FALLBACK_PROVIDER });
       await model.faults({ kind, count: -1, match: { key } });
-      const [id] = await record(stack, [report()]);
+      const [id] = await record(stack, [reportMail()]);
       await until(async () => (await stack.intent(id)).status === 'sent', { what: 'the mail is sent' });
       // Makes the provider's pause expire, so that the scheduled job runs a health check. Returns how many pauses
       // remain.
@@ -216,7 +219,7 @@ test('in memory, urgent and other mails arrive in one form whichever providers a
     };
     // A single mail to `/emails` is sent without the queue, like an urgent one. The second mail needs `core.deliver`.
     await post('/emails', { from: 'mail@sealpost.example', to: 'ada@example.org', subject: 'At once', text: 'Hi' });
-    await post('/v1/intents', { intents: [report()] });
+    await post('/v1/intents', { intents: [reportMail()] });
     await core.deliver();
     // Only a mail that arrived in Resend's format has `tags`.
     const subjects = host.accepted.filter(({ tags }) => tags).map(({ subject }) => subject);

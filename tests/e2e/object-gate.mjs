@@ -17,11 +17,11 @@ export async function startGate(workerUrl) {
     const steps =
       first.batch?.steps ??
       [{ sql: 'BEGIN' }, first.stmt, { sql: 'COMMIT' }, { sql: 'ROLLBACK' }].map((stmt) => ({ stmt }));
-    const refused = {
+    const busyResult = {
       step_results: steps.map(() => null),
       step_errors: steps.map((_, step) => (step === 0 ? BUSY : null)),
     };
-    if (isBusy) return { results: [{ type: 'ok', response: { type: 'batch', result: refused } }] };
+    if (isBusy) return { results: [{ type: 'ok', response: { type: 'batch', result: busyResult } }] };
     const requests = [first.type === 'execute' ? { type: 'batch', batch: { steps } } : first];
     const { status, body } = await request(`${workerUrl}/__test/transact`, {
       method: 'POST',

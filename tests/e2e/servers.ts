@@ -6,22 +6,23 @@ import { startProvider } from '../../npm/local/provider.ts';
 import type { Running } from '../../npm/local/serve.ts';
 
 /** Port 0 selects any free port. */
-const ANYWHERE = { listen: '127.0.0.1:0', latencyMs: 0 };
+const ON_FREE_PORT = { listen: '127.0.0.1:0', latencyMs: 0 };
 
 const running = new Map<string, Running>();
 
-function keep(server: Running): string {
+function register(server: Running): string {
   running.set(server.url, server);
   return server.url;
 }
 
-export const database = async (file: string): Promise<string> => keep(await startDatabase({ ...ANYWHERE, file }));
+export const database = async (file: string): Promise<string> =>
+  register(await startDatabase({ ...ON_FREE_PORT, file }));
 
 export async function provider(): Promise<string> {
   // The model has no rate limit, and accepts recipients at domains such as example.org.
-  const { url, close } = await startProvider({ ...ANYWHERE, ratePerSecond: 0, exampleDomains: true });
+  const { url, close } = await startProvider({ ...ON_FREE_PORT, ratePerSecond: 0, exampleDomains: true });
   // Reset the model before closing its port. Otherwise it would keep its mails in memory and go on posting events.
-  return keep({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close, close) });
+  return register({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close, close) });
 }
 
 export async function stop(url: string): Promise<void> {

@@ -13,29 +13,35 @@ import { localRules } from '../../npm/lib/settings.mjs';
 import { endpointsOf, handlersOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
 
 test('the local stack redirects webhook URLs to this machine, and never uses a real host', () => {
-  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S". `given` is a URL that the
+  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S". `chosenUrl` is a URL that the
   // developer has chosen instead.
-  const local = (APP_WEBHOOK_URL, { given, services } = {}) =>
-    Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, given), 'S'));
-  assert.deepEqual(local(undefined), ['', '']);
-  assert.deepEqual(local('https://real.example/hook/?a=1'), ['http://localhost:3000/hook/?a=1', 'S']);
-  assert.deepEqual(local('https://localhost@real.example//real.example'), ['http://localhost:3000//real.example', 'S']);
-  assert.deepEqual(local('http://127.0.0.1:9/hook\nshop:https://real.example/, app: https://real.example/own'), [
-    'http://127.0.0.1:9/hook,app:http://localhost:3000/own',
-    'S,app:S',
+  const localWebhooks = (APP_WEBHOOK_URL, { chosenUrl, services } = {}) =>
+    Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, chosenUrl), 'S'));
+  assert.deepEqual(localWebhooks(undefined), ['', '']);
+  assert.deepEqual(localWebhooks('https://real.example/hook/?a=1'), ['http://localhost:3000/hook/?a=1', 'S']);
+  assert.deepEqual(localWebhooks('https://localhost@real.example//real.example'), [
+    'http://localhost:3000//real.example',
+    'S',
   ]);
-  assert.deepEqual(local(undefined, { services: [{ binding: 'APP_WEBHOOK' }] }), ['http://localhost:3000/', 'S']);
-  const given = 'http://localhost:9/in';
   assert.deepEqual(
-    [local(undefined, { given }), local('app:https://real.example/', { given })],
+    localWebhooks('http://127.0.0.1:9/hook\nshop:https://real.example/, app: https://real.example/own'),
+    ['http://127.0.0.1:9/hook,app:http://localhost:3000/own', 'S,app:S'],
+  );
+  assert.deepEqual(localWebhooks(undefined, { services: [{ binding: 'APP_WEBHOOK' }] }), [
+    'http://localhost:3000/',
+    'S',
+  ]);
+  const chosenUrl = 'http://localhost:9/in';
+  assert.deepEqual(
+    [localWebhooks(undefined, { chosenUrl }), localWebhooks('app:https://real.example/', { chosenUrl })],
     [
-      [given, 'S'],
-      [`app:${given}`, 'app:S'],
+      [chosenUrl, 'S'],
+      [`app:${chosenUrl}`, 'app:S'],
     ],
   );
-  for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/'])
-    assert.throws(() => local('', { given }), /one address on this machine/);
-  assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
+  for (const chosenUrl of ['https://real.example/', 'http://localhost/,app:https://real.example/'])
+    assert.throws(() => localWebhooks('', { chosenUrl }), /one address on this machine/);
+  assert.throws(() => localWebhooks('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
   // Only `shop` exists locally, so the webhook of `blog` is dropped.
   assert.deepEqual(
     localEndpoints({ vars: { APP_WEBHOOK_URL: 'shop:https://real.example/a,blog:https://real.example/b' } }, 3000, '', [
@@ -60,34 +66,36 @@ test('missing webhook secrets are appended, and existing ones are kept', () => {
 });
 
 test('the local stack drops the rules of apps without a local token, but does not hide invalid rules', () => {
-  const local = (PRODUCER_RULES) => localRules({ PRODUCER_RULES }, { app: ['app'], operator: [] }, ['notice']);
-  assert.deepEqual(local('far: families=notice\napp: mails=own'), { PRODUCER_RULES: 'app: mails=own' });
+  const rulesFor = (PRODUCER_RULES) => localRules({ PRODUCER_RULES }, { app: ['app'], operator: [] }, ['notice']);
+  assert.deepEqual(rulesFor('far: families=notice\napp: mails=own'), { PRODUCER_RULES: 'app: mails=own' });
   // An unknown family or a misspelled rule yields no override, so that the Worker reports the mistake.
-  assert.deepEqual([local('far: families=none'), local('far: mail=own')], [{}, {}]);
+  assert.deepEqual([rulesFor('far: families=none'), rulesFor('far: mail=own')], [{}, {}]);
 });
 
 /** Returns a Worker secret that holds one named token with its own rules. */
-const token = (kind, name, rules) => ({ [`${secretStem(kind, name)}0123ABCD`]: `${name}:${sha256(name)} ${rules}` });
+const tokenSecret = (kind, name, rules) => ({
+  [`${secretStem(kind, name)}0123ABCD`]: `${name}:${sha256(name)} ${rules}`,
+});
 const SECRETS = {
   PRODUCER_TOKENS: `app:${sha256('app')},legacy:${sha256('legacy')}`,
   OPERATOR_TOKENS: `${sha256('first')},monitor:${sha256('monitor')}`,
-  ...token('app', 'shop', 'mails=own families=a'),
-  ...token('operator', 'help-desk', 'role=admin'),
+  ...tokenSecret('app', 'shop', 'mails=own families=a'),
+  ...tokenSecret('operator', 'help-desk', 'role=admin'),
 };
 
 /**
  * Returns the refusals and warnings of a deployment that changes `setting` from `before` to `after`. The table rows
- * below hold the expected output, followed by these four arguments. `how` is the situation:
+ * below hold the expected output, followed by these four arguments. `situation` is the situation:
  *
  * - `admin`: `deploy` can list the running Worker's tokens.
  * - `ci`: it cannot, and sees only the names of the secrets.
  * - `0.4.0`: it gets the less detailed list of that release.
  * - `first`: no Worker is deployed yet.
  */
-function findings(how, setting, before, after) {
-  const runningVars = how === 'first' ? undefined : { [setting]: before };
-  const listing = ['admin', '0.4.0'].includes(how) ? listingFrom(runningVars, SECRETS) : undefined;
-  if (how === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
+function findings(situation, setting, before, after) {
+  const runningVars = situation === 'first' ? undefined : { [setting]: before };
+  const listing = ['admin', '0.4.0'].includes(situation) ? listingFrom(runningVars, SECRETS) : undefined;
+  if (situation === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
   // A first deployment has only the two token lists.
   const secretNames = Object.keys(SECRETS).slice(0, runningVars ? undefined : 2);
   const { refusals, warnings } = tokenFindings(
@@ -121,10 +129,13 @@ test('a bound app needs no token, and deploy warns of a new app name that may be
     refusals: [],
     warnings: [],
   });
-  for (const how of ['admin', 'ci']) {
-    assert.match(findings(how, 'BINDING_APPS', '', 'blog'), /^BINDING_APPS names blog, which is a new app.*\(app/);
-    assert.match(findings(how, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
-    assert.equal(findings(how, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
+  for (const situation of ['admin', 'ci']) {
+    assert.match(
+      findings(situation, 'BINDING_APPS', '', 'blog'),
+      /^BINDING_APPS names blog, which is a new app.*\(app/,
+    );
+    assert.match(findings(situation, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
+    assert.equal(findings(situation, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
   }
 });
 
@@ -174,7 +185,10 @@ test('deploy reports each restriction that the new settings would remove', () =>
 });
 
 test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
-  const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
+  const withWebhook = {
+    vars: { APP_WEBHOOK_URL: 'app:https://real.example/' },
+    services: [{ binding: 'APP_WEBHOOK' }],
+  };
   // Returns the bound apps, the numbers of webhooks and of event handlers, and whether a service binding was added. The
   // second argument of `withExample` says whether the example app gets the events.
   const summary = (config) => [
@@ -184,14 +198,14 @@ test('in this repository the stack binds the example app, optionally with events
     Boolean(config.added.tables),
   ];
   // A count of 2 is one receiver for the events of `app`, and one without an app's name, which all apps share.
-  assert.deepEqual(summary(withExample(hooked, true)), ['app', 0, 2, true]);
-  assert.deepEqual(summary(withExample(hooked, false)), ['app', 2, 0, false]);
+  assert.deepEqual(summary(withExample(withWebhook, true)), ['app', 0, 2, true]);
+  assert.deepEqual(summary(withExample(withWebhook, false)), ['app', 2, 0, false]);
   assert.deepEqual(summary(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), [
     'app',
     0,
     2,
     false,
   ]);
-  const own = { vars: { BINDING_APPS: 'shop' } };
-  assert.equal(withExample(own, true), own);
+  const withOtherApp = { vars: { BINDING_APPS: 'shop' } };
+  assert.equal(withExample(withOtherApp, true), withOtherApp);
 });

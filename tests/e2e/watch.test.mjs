@@ -18,46 +18,46 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { watchProject } from '../../npm/lib/project.mjs';
 
-/** Returns a families.toml with one family (kind of mail), which uses the folder templates/`template`. */
-const family = (template, prefix = 'tea') =>
+/** Returns a families.toml with one family (kind of mail), which uses the folder templates/`writeTemplate`. */
+const familiesToml = (template, prefix = 'tea') =>
   `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
-/** Creates a project and watches it. `shows` waits until the compiled module or the last message contains a text. */
+/** Creates a project and watches it. `waitForText` waits until the compiled module or the last message contains a text. */
 async function startWatching(context) {
   const folder = mkdtempSync(join(tmpdir(), 'sealpost-watch-'));
-  const at = (path) => join(folder, path);
+  const pathOf = (path) => join(folder, path);
   const write = (path, text) => {
-    mkdirSync(dirname(at(path)), { recursive: true });
-    writeFileSync(at(path), text);
+    mkdirSync(dirname(pathOf(path)), { recursive: true });
+    writeFileSync(pathOf(path), text);
   };
-  const template = (path, text) => {
+  const writeTemplate = (path, text) => {
     for (const file of ['subject.txt', 'body.html']) write(`${path}/${file}`, text);
     write(`${path}/body.txt`, '{% extends "layout.txt" %}');
   };
-  const templates = (path, text) => {
+  const writeAllTemplates = (path, text) => {
     for (const layout of ['layout.html', 'layout.txt']) write(`${path}/${layout}`, 'Layout');
-    template(`${path}/tea`, text);
+    writeTemplate(`${path}/tea`, text);
   };
-  write('families.toml', family('tea'));
-  templates('templates', 'first');
+  write('families.toml', familiesToml('tea'));
+  writeAllTemplates('templates', 'first');
   const lines = new EventEmitter();
   let lastMessage = '';
-  const tell = (line) => {
+  const onMessage = (line) => {
     lastMessage = line;
     lines.emit('line', line);
   };
-  const stop = await watchProject({ folder, out: at('build'), tell });
+  const stop = await watchProject({ folder, out: pathOf('build'), tell: onMessage });
   context.after(async () => {
     await stop();
     rmSync(folder, { recursive: true });
   });
-  const shows = async (text) => {
-    while (!(lastMessage + readFileSync(at('build/project.js'), 'utf8')).includes(text))
+  const waitForText = async (text) => {
+    while (!(lastMessage + readFileSync(pathOf('build/project.js'), 'utf8')).includes(text))
       await once(lines, 'line', { signal: context.signal });
   };
-  const move = (from, to) => renameSync(at(from), at(to));
-  const remove = (path) => rmSync(at(path), { recursive: true });
-  return { at, write, template, templates, move, remove, shows };
+  const move = (from, to) => renameSync(pathOf(from), pathOf(to));
+  const remove = (path) => rmSync(pathOf(path), { recursive: true });
+  return { pathOf, write, writeTemplate, writeAllTemplates, move, remove, waitForText };
 }
 
 const SUBJECT = 'templates/tea/subject.txt';
@@ -69,37 +69,37 @@ const WAYS_TO_SAVE = {
     write('templates/tea/sed4Xk2', text);
     move('templates/tea/sed4Xk2', SUBJECT);
   },
-  'replaced by a file of the same age': ({ at, write, move }, text) => {
-    const { atime, mtime } = statSync(at(SUBJECT));
+  'replaced by a file of the same age': ({ pathOf, write, move }, text) => {
+    const { atime, mtime } = statSync(pathOf(SUBJECT));
     write('other.txt', text);
-    utimesSync(at('other.txt'), atime, mtime);
+    utimesSync(pathOf('other.txt'), atime, mtime);
     move('other.txt', SUBJECT);
   },
-  'its folder replaced': ({ template, move }, text) => {
-    template('new', text);
+  'its folder replaced': ({ writeTemplate, move }, text) => {
+    writeTemplate('new', text);
     move('templates/tea', `old-${text}`);
     move('new', 'templates/tea');
   },
-  'templates/ replaced': ({ templates, move }, text) => {
-    templates('new', text);
+  'templates/ replaced': ({ writeAllTemplates, move }, text) => {
+    writeAllTemplates('new', text);
     move('templates', `old-${text}`);
     move('new', 'templates');
   },
-  'templates/ removed and made again at once': ({ at, templates, remove }, text) => {
-    templates('new', text);
+  'templates/ removed and made again at once': ({ pathOf, writeAllTemplates, remove }, text) => {
+    writeAllTemplates('new', text);
     remove('templates');
-    cpSync(at('new'), at('templates'), { recursive: true });
+    cpSync(pathOf('new'), pathOf('templates'), { recursive: true });
   },
-  'templates/ removed and made again later': async ({ templates, remove, shows }, text) => {
+  'templates/ removed and made again later': async ({ writeAllTemplates, remove, waitForText }, text) => {
     remove('templates');
-    await shows('there is no such file');
-    templates('templates', text);
+    await waitForText('there is no such file');
+    writeAllTemplates('templates', text);
   },
-  'families.toml saved by renaming, with a new template': async ({ write, template, move, shows }, text) => {
-    write('families.new', family(text));
+  'families.toml saved by renaming, with a new template': async ({ write, writeTemplate, move, waitForText }, text) => {
+    write('families.new', familiesToml(text));
     move('families.new', 'families.toml');
-    await shows(`templates/${text}/subject.txt cannot be read`);
-    template(`templates/${text}`, text);
+    await waitForText(`templates/${text}/subject.txt cannot be read`);
+    writeTemplate(`templates/${text}`, text);
   },
 };
 
@@ -108,12 +108,12 @@ for (const [way, save] of Object.entries(WAYS_TO_SAVE)) {
     const project = await startWatching(context);
     for (const text of ['one', 'two']) {
       await save(project, text);
-      await project.shows(`subject.txt":"${text}"`);
+      await project.waitForText(`subject.txt":"${text}"`);
     }
     project.write('templates/layout.txt', '{% wrong %}');
-    await project.shows('templates/layout.txt: line 1');
+    await project.waitForText('templates/layout.txt: line 1');
     assert.match(
-      readFileSync(project.at('build/project.js'), 'utf8'),
+      readFileSync(project.pathOf('build/project.js'), 'utf8'),
       /subject\.txt":"two"/,
       'a mistake leaves the Worker as it is',
     );
@@ -123,15 +123,15 @@ for (const [way, save] of Object.entries(WAYS_TO_SAVE)) {
 test('a file in an unsupported encoding is reported, and UTF-16 files are read', {
   timeout: 60_000,
 }, async (context) => {
-  const { at, write, remove, shows } = await startWatching(context);
+  const { pathOf, write, remove, waitForText } = await startWatching(context);
   write(SUBJECT, Buffer.from('Grüße', 'latin1'));
-  await shows('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');
+  await waitForText('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');
   write(SUBJECT, Buffer.from('\ufeffGrüße\r\n', 'utf16le'));
-  await shows('subject.txt":"Grüße');
+  await waitForText('subject.txt":"Grüße');
   remove('families.toml');
-  await shows('families.toml cannot be read');
+  await waitForText('families.toml cannot be read');
   // `swap16` turns the text into big-endian UTF-16.
-  write('families.toml', Buffer.from(`\ufeff${family('tea', 'chai')}`, 'utf16le').swap16());
-  await shows('"prefix":"chai"');
-  assert.doesNotMatch(readFileSync(at('build/project.js'), 'utf8'), /\ufffd/);
+  write('families.toml', Buffer.from(`\ufeff${familiesToml('tea', 'chai')}`, 'utf16le').swap16());
+  await waitForText('"prefix":"chai"');
+  assert.doesNotMatch(readFileSync(pathOf('build/project.js'), 'utf8'), /\ufffd/);
 });

@@ -28,7 +28,7 @@ const repository = mkdtempSync(join(tmpdir(), 'sealpost-clone-'));
 after(() => rmSync(repository, { recursive: true }));
 // The brackets would be a pattern in .gitignore unless they are escaped.
 const clone = join(repository, 'mail [1]');
-const git = (...words) => execFileSync('git', words, { cwd: repository, encoding: 'utf8' });
+const git = (...args) => execFileSync('git', args, { cwd: repository, encoding: 'utf8' });
 const { operatorToken, keySecret, recipientSecret } = stack.secrets;
 const keySecrets = `k1:${keySecret}`;
 mkdirSync(join(clone, '.sealpost'), { recursive: true });
@@ -39,38 +39,40 @@ writeFileSync(
 git('init', '--quiet');
 git('add', '.');
 
-const operator = (path, body) => stack.fetch(path, { method: 'POST', token: operatorToken, body });
+const asOperator = (path, body) => stack.fetch(path, { method: 'POST', token: operatorToken, body });
 /** Finds the command in a message that is recommended as `npx sealpost …` and contains `word`. */
-const advised = (text, word) =>
+const suggestedCommand = (text, word) =>
   [...text.matchAll(/`npx sealpost ([^`]+)`/g)]
     .map(([, line]) => line.replaceAll("'", ''))
     .find((line) => line.includes(word));
 /** Splits a command line into words, and selects production unless the line names an environment or a URL. */
-const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
+const argsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
 // Runs commands in one reused child process, which is faster than starting one for each.
-const command = apart(import.meta.resolve('./command.ts'));
+const callInChild = apart(import.meta.resolve('./command.ts'));
 
 /** Runs a command line, asserts its exit code, and returns its output. */
-async function sealpost(ending, line) {
-  const { code, output } = await command('run', clone, wordsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
-  assert.equal(code, ending, output);
+async function assertCommand(expectedExit, line) {
+  const { code, output } = await callInChild('run', clone, argsOf(line), { SEALPOST_OPERATOR_TOKEN: operatorToken });
+  assert.equal(code, expectedExit, output);
   return output;
 }
 
 let child;
 
-/** Like `sealpost`, but in a new process. The expected ending may also be the name of a signal. */
-async function asProcess(ending, line, variables = {}) {
+/** Like `assertCommand`, but in a new process. The expected ending may also be the name of a signal. */
+async function assertInNewProcess(expectedExit, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
   const [error, ...output] = await new Promise((resolve) => {
-    child = execFile(pinnedNode, [sealpostCommand, ...wordsOf(line)], { cwd: clone, env }, (...all) => resolve(all));
+    child = execFile(pinnedNode, [sealpostCommand, ...argsOf(line)], { cwd: clone, env }, (...results) =>
+      resolve(results),
+    );
   });
-  assert.equal(error?.signal ?? error?.code ?? 0, ending, output.join(''));
+  assert.equal(error?.signal ?? error?.code ?? 0, expectedExit, output.join(''));
   return output.join('');
 }
 
 /** Returns the URL of a proxy to the Worker, which sends `signal` to the command when it requests `step`. */
-async function killingAt(context, step, signal) {
+async function startKillingProxy(context, step, signal) {
   const proxy = await serve('127.0.0.1:0', async (call, response) => {
     if (call.url.endsWith(step)) return child.kill(signal);
     const { method, headers } = call;
@@ -92,71 +94,75 @@ test('a killed backup or restore leaves no file, and warns of a closed database 
   // The partial file of an earlier, killed backup must be removed too.
   writeFileSync(join(folder, `mail.db.bkp_${'0'.repeat(24)}.part`), 'of an earlier run');
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGKILL']) {
-    const output = await asProcess(
+    const output = await assertInNewProcess(
       signal === 'SIGKILL' ? signal : 130,
-      `backup --close --file killed/mail.db --url ${await killingAt(context, 'close', signal)}`,
+      `backup --close --file killed/mail.db --url ${await startKillingProxy(context, 'close', signal)}`,
     );
     if (signal !== 'SIGKILL')
       assert.match(output, /The database is closed, and takes no mail.*restore --reopen --url http/);
     assert.deepEqual(readdirSync(folder), []);
   }
   // A file with an old schema is migrated in a temporary copy, which must not be left in TMPDIR.
-  const old = join(stack.home, 'old.db');
-  new Database(old).exec(readFileSync(join(root, 'tests', 'stored', 'schema-11.sql'), 'utf8'));
-  await asProcess('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, {
-    TMPDIR: folder,
-  });
+  const oldBackup = join(stack.home, 'old.db');
+  new Database(oldBackup).exec(readFileSync(join(root, 'tests', 'stored', 'schema-11.sql'), 'utf8'));
+  await assertInNewProcess(
+    'SIGKILL',
+    `restore --file ${oldBackup} --url ${await startKillingProxy(context, 'begin-restore', 'SIGKILL')}`,
+    {
+      TMPDIR: folder,
+    },
+  );
   assert.deepEqual(readdirSync(folder), []);
 });
 
 test('Git ignores a backup of any name, and nothing else', async () => {
   const untracked = () => git('ls-files', '--others', '--exclude-standard').trim().split('\n');
-  const write = (path) => {
+  const writeIgnored = (path) => {
     ignore(path);
     writeFileSync(path, '');
   };
-  await asProcess(0, 'backup --file nightly');
+  await assertInNewProcess(0, 'backup --file nightly');
   for (const name of ['../above.sqlite', '#1', '!x', '-a', ':(a)', '*', 'a\\b', 'ends ', 'a\nb', 'ü[1]'])
-    write(join(clone, name));
+    writeIgnored(join(clone, name));
   writeFileSync(join(repository, '.gitignore'), '!*.keep');
-  write(join(clone, 'mail.keep'));
+  writeIgnored(join(clone, 'mail.keep'));
   assert.deepEqual(untracked(), ['.gitignore', 'mail [1]/.gitignore']);
   assert.throws(() => ignore(join(clone, 'wrangler.toml')), /Git would commit/);
 
   rmSync(join(repository, '.git'), { recursive: true });
-  write(join(clone, 'before-git'));
+  writeIgnored(join(clone, 'before-git'));
   git('init', '--quiet');
   assert.equal(untracked().includes('mail [1]/before-git'), false);
 });
 
 test('an outdated deployed.json overrides neither URL nor token, and a missing secret is still reported', async (context) => {
   // `deploy` saves the Worker's URL, tokens and secrets in this file.
-  const kept = join(clone, '.sealpost', 'deployed.json');
-  const former = await serve('127.0.0.1:0', async (_call, response) => response.writeHead(404).end());
-  context.after(former.close);
-  assert.match(await asProcess(1, 'stats --env staging'), /no address of staging/);
+  const savedFile = join(clone, '.sealpost', 'deployed.json');
+  const formerWorker = await serve('127.0.0.1:0', async (_call, response) => response.writeHead(404).end());
+  context.after(formerWorker.close);
+  assert.match(await assertInNewProcess(1, 'stats --env staging'), /no address of staging/);
   writeFileSync(
-    kept,
+    savedFile,
     JSON.stringify({
-      workerUrl: former.url,
+      workerUrl: formerWorker.url,
       operatorToken: 'removed',
       keySecrets: `k1:${recipientSecret}`,
       recipientSecret,
     }),
   );
-  assert.match(await asProcess(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
+  assert.match(await assertInNewProcess(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
   assert.match(
-    await asProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }),
+    await assertInNewProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }),
     /restore needs, in the environment and \.sealpost\/deployed\.json/,
   );
-  writeFileSync(kept, JSON.stringify({ operatorToken, keySecrets, recipientSecret }));
-  await asProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
+  writeFileSync(savedFile, JSON.stringify({ operatorToken, keySecrets, recipientSecret }));
+  await assertInNewProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
 });
 
 test('a dry run predicts the restore, and the mails that become unknown can be resolved in bulk', async () => {
   // Pause sending, so that the backup has 103 due mails and a scheduled one. A restore marks due mails as `unknown`,
   // because they may have been sent since the backup.
-  await operator('/v1/pauses', {
+  await asOperator('/v1/pauses', {
     scope: '*',
     until: new Date(Date.now() + 86_400_000).toISOString(),
     reason: 'manual',
@@ -167,15 +173,15 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
     stack,
     notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
-  await sealpost(0, 'forget --address earlier@example.org --yes');
-  await sealpost(0, 'backup --file mail.db');
+  await assertCommand(0, 'forget --address earlier@example.org --yes');
+  await assertCommand(0, 'backup --file mail.db');
   // Make changes that the backup lacks. `forget` erases a person's data, and `purge` cancels mails in bulk.
-  await sealpost(0, `cancel ${ids[0]} --yes`);
-  await sealpost(0, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
-  await sealpost(0, 'purge --family report --note wrong --yes');
-  await sealpost(0, 'suppress --address left@example.org --yes');
+  await assertCommand(0, `cancel ${ids[0]} --yes`);
+  await assertCommand(0, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
+  await assertCommand(0, 'purge --family report --note wrong --yes');
+  await assertCommand(0, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
-  const plan = await sealpost(0, 'restore --file mail.db --dry-run');
+  const plan = await assertCommand(0, 'restore --file mail.db --dry-run');
   assert.match(
     plan,
     /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/,
@@ -187,21 +193,25 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   await record(stack, notices('still-open', 1));
 
   // The recommended command closes the database, and saves its current state as present.db.
-  await sealpost(0, advised(plan, '--close'));
+  await assertCommand(0, suggestedCommand(plan, '--close'));
   assert.match(
-    await sealpost(0, 'restore --file present.db --dry-run'),
+    await assertCommand(0, 'restore --file present.db --dry-run'),
     /0 accepted mails would be dropped, and 0 would/,
   );
-  const output = await sealpost(0, 'restore --file mail.db');
-  assert.match(await sealpost(0, advised(output, 'resolve')), /mails\s+103/i);
+  const output = await assertCommand(0, 'restore --file mail.db');
+  assert.match(await assertCommand(0, suggestedCommand(output, 'resolve')), /mails\s+103/i);
   // Without --yes, the command must change nothing.
-  await sealpost(4, 'resolve --restored --verdict send_again --note asked');
-  const resolved = async (words) =>
+  await assertCommand(4, 'resolve --restored --verdict send_again --note asked');
+  const resolveAndCount = async (args) =>
     /"resolved": ?(\d+)/.exec(
-      await sealpost(0, `resolve --restored --note decided --yes --json --verdict ${words}`),
+      await assertCommand(0, `resolve --restored --note decided --yes --json --verdict ${args}`),
     )[1];
   assert.deepEqual(
-    [await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')],
+    [
+      await resolveAndCount('not_sent --family report'),
+      await resolveAndCount('send_again'),
+      await resolveAndCount('send_again'),
+    ],
     ['100', '3', '0'],
   );
   // The restore lists what it has undone, on indented lines: the canceled mails' ids, then the erased address's hash.
@@ -210,38 +220,41 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   // Canceling an unknown mail exits with 6 and leaves it unknown, but cancels the mail that was to be sent in its
   // place.
   for (const id of canceled)
-    await sealpost(id === scheduled ? 0 : 6, `${advised(output, 'cancel').replace('ID', id)} --yes`);
+    await assertCommand(id === scheduled ? 0 : 6, `${suggestedCommand(output, 'cancel').replace('ID', id)} --yes`);
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
     { status: 'canceled' },
   ]);
-  await sealpost(0, `${advised(output, 'forget').replace('HASH', hash)} --yes`);
+  await assertCommand(0, `${suggestedCommand(output, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
-  await sealpost(0, `${advised(output, 'lift-pause')} --yes`);
+  await assertCommand(0, `${suggestedCommand(output, 'lift-pause')} --yes`);
   // Of the three mails to send again, one was canceled.
   await until(async () => (await stack.accepted()).length === ids.length - 1);
 });
 
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.doesNotMatch(await asProcess(3, 'restore --file mail.db'), /secret put|--close/);
-  await sealpost(0, 'backup --close --file early.db');
-  await sealpost(0, advised(await sealpost(3, 'restore --file mail.db'), 'restore'));
+  assert.doesNotMatch(await assertInNewProcess(3, 'restore --file mail.db'), /secret put|--close/);
+  await assertCommand(0, 'backup --close --file early.db');
+  await assertCommand(0, suggestedCommand(await assertCommand(3, 'restore --file mail.db'), 'restore'));
   await record(stack, notices('reopened', 1));
 });
 
 test('after a rollback past a move, backup and restore recommend deploying again', async () => {
   await stack.configure({});
   // Mark the database as replaced by a later deployment. The running Worker then looks like a rolled-back one.
-  await operator('/v1/backup/retire', { move: { epoch: 1, to: 'the newer one' }, force: true });
+  await asOperator('/v1/backup/retire', { move: { epoch: 1, to: 'the newer one' }, force: true });
   for (const line of [
     'restore --reopen',
     'restore --file mail.db',
     'backup --close --file moved.db',
     'backup --file moved.db',
   ]) {
-    const output = await sealpost(3, line);
-    assert.deepEqual([advised(output, 'deploy'), advised(output, 'restore')], ['deploy production', undefined]);
+    const output = await assertCommand(3, line);
+    assert.deepEqual(
+      [suggestedCommand(output, 'deploy'), suggestedCommand(output, 'restore')],
+      ['deploy production', undefined],
+    );
   }
 });
 
@@ -250,13 +263,13 @@ test('after a database is lost, any backup with matching secrets can be restored
   const settings = { DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: 'any_0a' };
   await stack.configure({ ...settings, RECIPIENT_SECRET: randomBytes(32).toString('base64') });
   assert.match(
-    await sealpost(3, 'restore --file present.db'),
+    await assertCommand(3, 'restore --file present.db'),
     /secret put RECIPIENT_SECRET --config wrangler\.toml --env="" .*in \.sealpost/,
   );
   await stack.configure(settings);
   assert.equal((await stack.intents(notices('later', 1))).status, 503);
-  const restore = advised(await sealpost(3, 'restore --reopen'), 'restore');
-  assert.match(await sealpost(0, restore.replace('FILE', 'present.db')), /so sending is paused/);
+  const restore = suggestedCommand(await assertCommand(3, 'restore --reopen'), 'restore');
+  assert.match(await assertCommand(0, restore.replace('FILE', 'present.db')), /so sending is paused/);
   assert.equal((await stack.intents(notices('later', 1))).body.intents[0].duplicate, true);
 });
 

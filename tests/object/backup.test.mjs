@@ -19,7 +19,7 @@ import { apart } from '../e2e/apart.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
-const MAILS = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
+const MAIL_COUNT = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
 
 // `STEADY` sets long timeouts and retry delays. The database is the Durable Object, without the fault-injecting gate.
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
@@ -32,27 +32,28 @@ const sqld = await startSqld().catch((error) => {
 after(() => sqld.stop());
 await migrate(sqld.url);
 
-const operator = (path, body) =>
+const asOperator = (path, body) =>
   stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
 const statusOf = async (id) => (await stack.intent(id)).status;
-const reaches = (id, status) => until(async () => (await statusOf(id)) === status, { what: `${id} is ${status}` });
-const received = async (to) => (await stack.accepted()).filter((mail) => mail.to[0] === to);
+const waitForStatus = (id, status) =>
+  until(async () => (await statusOf(id)) === status, { what: `${id} is ${status}` });
+const mailsTo = async (to) => (await stack.accepted()).filter((mail) => mail.to[0] === to);
 const pause = (scope = '*') =>
-  operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
-const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
+  asOperator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
+const liftPause = (scope = '*') => asOperator(`/v1/pauses/${scope}/lift`, {});
 
 // Runs commands in one reused child process, which is faster than starting one for each.
-const command = apart(import.meta.resolve('./command.ts'));
+const callInChild = apart(import.meta.resolve('./command.ts'));
 
 /** Runs a command line, asserts its exit code, and returns its output. */
-async function sealpost(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
-  const result = await command('run', stack.home, [...line.split(' '), '--url', url, '--token', token]);
+async function assertCommand(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
+  const result = await callInChild('run', stack.home, [...line.split(' '), '--url', url, '--token', token]);
   assert.equal(result.code, code, result.output);
   return result.output;
 }
 
 /** Queries a backup file, and returns the rows as arrays. */
-function inFile(name, sql) {
+function queryBackup(name, sql) {
   const file = new Database(join(stack.home, name));
   const rows = file.prepare(sql).raw().all([]);
   file.close();
@@ -61,12 +62,12 @@ function inFile(name, sql) {
 
 /** Hashes the rows of each table in a backup file, except for the tables that a move itself changes. */
 function digests(name) {
-  const tables = inFile(
+  const tables = queryBackup(
     name,
     "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('operator_log', 'backup_info', 'schema_migrations', 'sqlite_sequence')",
   );
   const digest = (table) =>
-    inFile(name, `SELECT * FROM ${table} ORDER BY 1`).reduce(
+    queryBackup(name, `SELECT * FROM ${table} ORDER BY 1`).reduce(
       (hash, row) =>
         hash.update(
           JSON.stringify(row.map((cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell))),
@@ -75,7 +76,7 @@ function digests(name) {
     );
   return {
     ...Object.fromEntries(tables.map(([table]) => [table, digest(table).digest('hex')])),
-    sequences: inFile(name, "SELECT * FROM sqlite_sequence WHERE name <> 'operator_log' ORDER BY 1"),
+    sequences: queryBackup(name, "SELECT * FROM sqlite_sequence WHERE name <> 'operator_log' ORDER BY 1"),
   };
 }
 
@@ -83,10 +84,10 @@ function digests(name) {
 const deploy = (url, file) =>
   stack.configure({
     DATABASE_URL: url,
-    AWAITED_BACKUP: JSON.parse(inFile(file, 'SELECT info FROM backup_info')[0][0]).id,
+    AWAITED_BACKUP: JSON.parse(queryBackup(file, 'SELECT info FROM backup_info')[0][0]).id,
   });
 
-const old = notices('old', MAILS);
+const initialMails = notices('old', MAIL_COUNT);
 const ids = [];
 
 test('a closing backup waits for a running provider call, and new mail is refused until reopening', async () => {
@@ -94,14 +95,14 @@ test('a closing backup waits for a running provider call, and new mail is refuse
   await stack.provider.faults({ kind: 'hold' });
   const [inFlight] = await record(stack, notices('flight', 1));
   await until(async () => (await stack.provider.faultsNow()).held === 1);
-  const closing = sealpost(0, 'backup --close --file unused.db');
+  const closing = assertCommand(0, 'backup --close --file unused.db');
   await until(async () => (await stack.fetch('/health')).body.troubles.includes('database_closed'));
   await stack.provider.release();
   await closing;
-  assert.deepEqual(inFile('unused.db', 'SELECT id, status FROM outbox'), [[inFlight, 'sent']]);
+  assert.deepEqual(queryBackup('unused.db', 'SELECT id, status FROM outbox'), [[inFlight, 'sent']]);
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
-  await sealpost(0, 'restore --reopen');
-  await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
+  await assertCommand(0, 'restore --reopen');
+  await waitForStatus((await record(stack, notices('closed', 1)))[0], 'sent');
 });
 
 test('if the Worker is too old for backups, the command recommends upgrading it first', async (context) => {
@@ -110,38 +111,39 @@ test('if the Worker is too old for backups, the command recommends upgrading it 
   );
   context.after(worker.close);
   assert.match(
-    await sealpost(3, 'backup --file early.db', { url: worker.url }),
+    await assertCommand(3, 'backup --file early.db', { url: worker.url }),
     /deploy ENVIRONMENT` first, with the present database/,
   );
 });
 
 test('a backup that is taken while mails flow is a consistent snapshot, and is logged', async (context) => {
-  for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
+  for (let offset = 0; offset < MAIL_COUNT; offset += 100)
+    ids.push(...(await record(stack, initialMails.slice(offset, offset + 100))));
   // Wait until all are sent. Only a mail that still needs work has a `relay_at`.
   await until(
     async () =>
       (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,
     {
-      timeoutMs: 30_000 + MAILS * 10,
+      timeoutMs: 30_000 + MAIL_COUNT * 10,
     },
   );
   assert.match(
-    await sealpost(3, 'backup --file flowing.db', { token: stack.secrets.producerToken }),
+    await assertCommand(3, 'backup --file flowing.db', { token: stack.secrets.producerToken }),
     /refuses the operator token/,
   );
-  let isOver = false;
-  const flow = (async () => {
-    for (let round = 0; !isOver; round += 1)
-      await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
+  let isBackupDone = false;
+  const traffic = (async () => {
+    for (let round = 0; !isBackupDone; round += 1)
+      await waitForStatus((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
   })();
   // The backup requests `/changes` after copying every table. At that moment, mark a copied row with the arbitrary
   // value 77 and send a new mail. The file must contain both changes.
-  let late;
+  let lateId;
   const proxy = await serve('127.0.0.1:0', async (call, response) => {
-    if (call.url.endsWith('/changes') && !late) {
+    if (call.url.endsWith('/changes') && !lateId) {
       await stack.sql('UPDATE outbox SET claim_count = 77 WHERE id = ?', [ids[0]]);
-      [late] = await record(stack, notices('late', 1));
-      await reaches(late, 'sent');
+      [lateId] = await record(stack, notices('late', 1));
+      await waitForStatus(lateId, 'sent');
     }
     const { method, headers } = call;
     const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
@@ -153,42 +155,42 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     response.writeHead(status).end(bytes);
   });
   context.after(proxy.close);
-  await sealpost(0, 'backup --file flowing.db', { url: proxy.url }).finally(() => {
-    isOver = true;
+  await assertCommand(0, 'backup --file flowing.db', { url: proxy.url }).finally(() => {
+    isBackupDone = true;
   });
-  await flow;
+  await traffic;
   assert.deepEqual(
-    inFile(
+    queryBackup(
       'flowing.db',
-      `SELECT claim_count, (SELECT status FROM outbox WHERE id = '${late}') FROM outbox WHERE id = '${ids[0]}'`,
+      `SELECT claim_count, (SELECT status FROM outbox WHERE id = '${lateId}') FROM outbox WHERE id = '${ids[0]}'`,
     ),
     [[77, 'sent']],
   );
 
-  // No mail may be missing, and each needs its key and its content (`letters`). `stale` counts the mails whose status
+  // No mail may be missing, and each needs its key and its content (`contents`). `stale` counts the mails whose status
   // differs from the last step of their history.
-  const [[mails, recorded, keys, letters, stale]] = inFile(
+  const [[mails, recorded, keys, contents, stale]] = queryBackup(
     'flowing.db',
     `SELECT count(*), (SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), (SELECT count(DISTINCT outbox_id) FROM intent_keys), (SELECT count(*) FROM letters),
       sum(status IS NOT coalesce((SELECT to_status FROM events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1),
         (SELECT to_status FROM outbox_first_events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1))) FROM outbox o`,
   );
-  assert.ok(mails > MAILS);
-  assert.deepEqual([recorded, keys, letters, stale], [mails, mails, mails, 0]);
+  assert.ok(mails > MAIL_COUNT);
+  assert.deepEqual([recorded, keys, contents, stale], [mails, mails, mails, 0]);
   assert.deepEqual(
-    [inFile('flowing.db', 'PRAGMA integrity_check'), inFile('flowing.db', 'PRAGMA foreign_key_check')],
+    [queryBackup('flowing.db', 'PRAGMA integrity_check'), queryBackup('flowing.db', 'PRAGMA foreign_key_check')],
     [[['ok']], []],
   );
   assert.equal(statSync(join(stack.home, 'flowing.db')).mode & 0o777, 0o600);
-  assert.equal((await operator('/v1/audit')).body.items[0].action, 'backed_up');
+  assert.equal((await asOperator('/v1/audit')).body.items[0].action, 'backed_up');
   // The triggers that tracked changes during the backup must be gone.
   assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
-  assert.match(await sealpost(2, 'backup --file flowing.db'), /is there already/);
-  assert.match(await sealpost(3, 'restore --file flowing.db'), /holds mails.*backup --close/);
+  assert.match(await assertCommand(2, 'backup --file flowing.db'), /is there already/);
+  assert.match(await assertCommand(3, 'restore --file flowing.db'), /holds mails.*backup --close/);
 });
 
 test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
-  await operator('/v1/suppressions', { address: 'gone@example.org' });
+  await asOperator('/v1/suppressions', { address: 'gone@example.org' });
   // Add data that is hard to copy: a text with a NUL byte, a file in R2, and HTML over the object's 2 MB per row.
   await stack.sql(
     "INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)",
@@ -209,116 +211,116 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     ])),
     ...(await record(stack, [{ ...notices('long', 1)[0], family: 'report', content: { subject: 'a', html } }])),
   ];
-  for (const id of waiting) await reaches(id, 'retry');
-  let began = Date.now();
-  await sealpost(0, 'backup --close --file there.db');
-  context.diagnostic(`backup of the object: ${Date.now() - began} ms`);
+  for (const id of waiting) await waitForStatus(id, 'retry');
+  let startedAt = Date.now();
+  await assertCommand(0, 'backup --close --file there.db');
+  context.diagnostic(`backup of the object: ${Date.now() - startedAt} ms`);
 
   // Empty R2, so that the file can only come from the backup.
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   await deploy(sqld.url, 'there.db');
   assert.deepEqual(
-    [(await stack.intents([old[0]])).status, (await operator(`/v1/intents/${ids[0]}`)).status],
+    [(await stack.intents([initialMails[0]])).status, (await asOperator(`/v1/intents/${ids[0]}`)).status],
     [503, 503],
   );
-  assert.match(await sealpost(3, 'restore --reopen'), /until the move ends/);
+  assert.match(await assertCommand(3, 'restore --reopen'), /until the move ends/);
   assert.match(
-    await sealpost(3, 'restore --file unused.db'),
+    await assertCommand(3, 'restore --file unused.db'),
     /is not the backup that closed.*restore --reopen --url http/s,
   );
-  began = Date.now();
-  assert.match(await sealpost(0, 'restore --file there.db'), /waiting mails go on/);
-  context.diagnostic(`restore into sqld: ${Date.now() - began} ms`);
-  const areDuplicates = async () => {
-    for (let at = 0; at < MAILS; at += Math.max(100, MAILS / 10)) {
-      const { body } = await stack.intents(old.slice(at, at + 100));
+  startedAt = Date.now();
+  assert.match(await assertCommand(0, 'restore --file there.db'), /waiting mails go on/);
+  context.diagnostic(`restore into sqld: ${Date.now() - startedAt} ms`);
+  const assertRepeatsAreDuplicates = async () => {
+    for (let offset = 0; offset < MAIL_COUNT; offset += Math.max(100, MAIL_COUNT / 10)) {
+      const { body } = await stack.intents(initialMails.slice(offset, offset + 100));
       assert.deepEqual(
         body.intents.map(({ id, duplicate, status }) => [id, duplicate, status]),
-        ids.slice(at, at + 100).map((id) => [id, true, 'sent']),
+        ids.slice(offset, offset + 100).map((id) => [id, true, 'sent']),
       );
     }
   };
-  began = Date.now();
-  await sealpost(0, 'backup --file check.db');
-  context.diagnostic(`backup of sqld: ${Date.now() - began} ms`);
+  startedAt = Date.now();
+  await assertCommand(0, 'backup --file check.db');
+  context.diagnostic(`backup of sqld: ${Date.now() - startedAt} ms`);
   assert.deepEqual(digests('check.db'), digests('there.db'));
-  await areDuplicates();
+  await assertRepeatsAreDuplicates();
 
-  await sealpost(0, 'backup --close --file back.db');
+  await assertCommand(0, 'backup --close --file back.db');
   // An empty URL selects the Durable Object.
   await deploy('', 'back.db');
-  began = Date.now();
-  assert.match(await sealpost(0, 'restore --file back.db'), /waiting mails go on/);
-  context.diagnostic(`restore into the object: ${Date.now() - began} ms`);
-  await areDuplicates();
+  startedAt = Date.now();
+  assert.match(await assertCommand(0, 'restore --file back.db'), /waiting mails go on/);
+  context.diagnostic(`restore into the object: ${Date.now() - startedAt} ms`);
+  await assertRepeatsAreDuplicates();
   assert.deepEqual(await stack.sql("SELECT hex(body) AS body FROM parking WHERE hash = 'nul'"), [
     { body: '6162006364' },
   ]);
-  await lift('report');
-  for (const id of waiting) await reaches(id, 'sent');
+  await liftPause('report');
+  for (const id of waiting) await waitForStatus(id, 'sent');
   assert.deepEqual(
-    (await received('file@example.org')).map((mail) => mail.attachments[0].sha256),
+    (await mailsTo('file@example.org')).map((mail) => mail.attachments[0].sha256),
     [createHash('sha256').update(file).digest('hex')],
   );
-  assert.ok((await stack.content((await received('long-0@example.org'))[0])).html === html);
-  await reaches((await record(stack, notices('suppressed', 1, { to: 'gone@example.org' })))[0], 'suppressed');
+  assert.ok((await stack.content((await mailsTo('long-0@example.org'))[0])).html === html);
+  await waitForStatus((await record(stack, notices('suppressed', 1, { to: 'gone@example.org' })))[0], 'suppressed');
 });
 
 test('restoring an outdated backup pauses sending, and sends no mail twice', async () => {
   await pause();
-  const [waited] = await record(stack, notices('since', 1));
+  const [dueId] = await record(stack, notices('since', 1));
   const [scheduled] = await record(
     stack,
     notices('later', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
-  await reaches(waited, 'retry');
-  await sealpost(0, 'backup --close --file once.db');
-  assert.match(await sealpost(0, 'restore --file once.db'), /waiting mails go on/);
-  await lift();
-  await reaches(waited, 'sent');
+  await waitForStatus(dueId, 'retry');
+  await assertCommand(0, 'backup --close --file once.db');
+  assert.match(await assertCommand(0, 'restore --file once.db'), /waiting mails go on/);
+  await liftPause();
+  await waitForStatus(dueId, 'sent');
 
   // Restore the same file again. It closed its database and is awaited, but mail has been sent since its first restore.
   await deploy('', 'once.db');
-  await sealpost(0, 'backup --close --file present.db');
-  assert.match(await sealpost(0, 'restore --file once.db'), /so sending is paused/);
+  await assertCommand(0, 'backup --close --file present.db');
+  assert.match(await assertCommand(0, 'restore --file once.db'), /so sending is paused/);
   const [fresh] = await record(stack, notices('fresh', 1));
   await until(async () => (await stack.intent(fresh)).cause === 'paused');
   await stack.tick();
-  const { status, cause } = await stack.intent(waited);
+  const { status, cause } = await stack.intent(dueId);
   // The mail that was due in the backup may have gone out since, so it becomes `unknown` and is not sent again.
   assert.deepEqual([status, cause, await statusOf(scheduled)], ['unknown', 'restored', 'pending']);
-  await lift();
-  await reaches(fresh, 'sent');
-  assert.deepEqual([await statusOf(waited), (await received('since-0@example.org')).length], ['unknown', 1]);
+  await liftPause();
+  await waitForStatus(fresh, 'sent');
+  assert.deepEqual([await statusOf(dueId), (await mailsTo('since-0@example.org')).length], ['unknown', 1]);
   const verdict = {
     verdict: 'sent',
-    messageId: (await received('since-0@example.org'))[0].id,
+    messageId: (await mailsTo('since-0@example.org'))[0].id,
     note: 'seen at the provider',
   };
-  assert.equal((await operator(`/v1/unknown/${waited}/resolve`, verdict)).status, 200);
+  assert.equal((await asOperator(`/v1/unknown/${dueId}/resolve`, verdict)).status, 200);
 });
 
 test('a closed database is not simply reopened if another may have sent its mails meanwhile', async () => {
-  await sealpost(0, 'backup --close --file former.db');
+  await assertCommand(0, 'backup --close --file former.db');
   // `deploy` sets a value with `none_` when it switches databases without moving their mails.
   await stack.configure({ AWAITED_BACKUP: 'none_first' });
-  assert.match(await sealpost(3, 'restore --reopen'), /another may have sent them/);
-  assert.match(await sealpost(0, 'restore --file former.db'), /so sending is paused/);
-  await lift();
+  assert.match(await assertCommand(3, 'restore --reopen'), /another may have sent them/);
+  assert.match(await assertCommand(0, 'restore --file former.db'), /so sending is paused/);
+  await liftPause();
   // A database that was open during such a deployment is complete, so it can be closed and reopened later.
   await stack.configure({ AWAITED_BACKUP: 'none_second' });
-  await sealpost(0, 'backup --close --file later.db');
-  await sealpost(0, 'restore --reopen');
+  await assertCommand(0, 'backup --close --file later.db');
+  await assertCommand(0, 'restore --reopen');
 });
 
 test('an unusable file is refused before any change, and one with an older schema is migrated', async () => {
-  await sealpost(0, 'backup --close --file last.db');
+  await assertCommand(0, 'backup --close --file last.db');
   writeFileSync(join(stack.home, 'cut.db'), readFileSync(join(stack.home, 'last.db')).subarray(0, 200_000));
-  assert.match(await sealpost(3, 'restore --file cut.db'), /is damaged/);
-  assert.match(await sealpost(3, 'restore --file none.db'), /is no file/);
+  assert.match(await assertCommand(3, 'restore --file cut.db'), /is damaged/);
+  assert.match(await assertCommand(3, 'restore --file none.db'), /is no file/);
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.match(await sealpost(3, 'restore --file last.db'), /other values of RECIPIENT_SECRET/);
+  assert.match(await assertCommand(3, 'restore --file last.db'), /other values of RECIPIENT_SECRET/);
   await stack.configure({});
   assert.equal(await statusOf(ids[0]), 'sent');
 
@@ -329,13 +331,13 @@ test('an unusable file is refused before any change, and one with an older schem
     if (version === 7) file.exec('PRAGMA journal_mode = WAL; UPDATE outbox SET claim_count = 77');
     else file.close();
     assert.match(
-      await sealpost(0, `restore --file ${version}.db`),
+      await assertCommand(0, `restore --file ${version}.db`),
       /was not written by sealpost backup.*so sending is paused/s,
     );
     assert.deepEqual(
       (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq')).map(Object.values),
-      inFile(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),
+      queryBackup(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),
     );
-    await sealpost(0, `backup --close --file after-${version}.db`);
+    await assertCommand(0, `backup --close --file after-${version}.db`);
   }
 });

@@ -1,7 +1,7 @@
 // Tests a Durable Object of 3 MB as it fills up: which new mails it refuses, that accepted mails are not lost, and that
 // it can still be backed up. Also tests the Worker's retries when the object is reset or overloaded.
 //
-// `TEST_PAGES` imposes that size on SQLite, and `takeLastPages` fills the free space with a table named `weight`.
+// `TEST_PAGES` imposes that size on SQLite, and `fillFreeSpace` fills the free space with a table named `weight`.
 // `notices` builds mails, `record` submits them, and `settled` waits for their final states.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -14,10 +14,10 @@ import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../crates/worker/src/obj
 import { BackupFile } from '../../npm/backup/file.ts';
 import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
-import { sealpost, start, TEST_PAGES, takeLastPages } from './small-object.mjs';
+import { fillFreeSpace, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
 
 const FULL = [503, 'database_full'];
-const refusal = ({ status, body }) => [status, body.code];
+const statusAndCode = ({ status, body }) => [status, body.code];
 /** Makes a mail a bulk mail, which waits until the scheduled job (`stack.tick`) queues it. */
 const BULK = { family: 'announcement' };
 
@@ -27,19 +27,20 @@ const skipWaits = (stack) =>
     WHERE status IN ('pending', 'enqueued', 'retry')`);
 
 /** Records mails until even a single one is refused, and returns their ids. */
-async function fill(stack, name, more) {
+async function submitUntilFull(stack, name, overrides) {
   const ids = [];
   for (const count of [20, 1]) {
-    const next = () => stack.intents(notices(`${name}-${ids.length}`, count, more));
-    let response = await next();
-    for (; response.status === 202; response = await next()) ids.push(...response.body.intents.map(({ id }) => id));
-    assert.deepEqual(refusal(response), FULL);
+    const submitNext = () => stack.intents(notices(`${name}-${ids.length}`, count, overrides));
+    let response = await submitNext();
+    for (; response.status === 202; response = await submitNext())
+      ids.push(...response.body.intents.map(({ id }) => id));
+    assert.deepEqual(statusAndCode(response), FULL);
   }
   return ids;
 }
 
 // Columns: the title, the Worker's settings, the mails' extra fields, and the fewest mails that must fit.
-for (const [name, vars, more, least] of [
+for (const [name, vars, overrides, minMails] of [
   ['tiny mails', { DATABASE_LIMIT_MB: 3 }, {}, 250],
   [
     'mails of 30 kB, under a limit that the object must measure,',
@@ -49,17 +50,17 @@ for (const [name, vars, more, least] of [
   ],
 ]) {
   test(`a mailing of ${name} fills the object and goes out, and then new mails are taken`, async (context) => {
-    const { stack, operator, isFull } = await start({ TEST_PAGES, ...vars });
+    const { stack, asOperator, isFull } = await startObjectStack({ TEST_PAGES, ...vars });
     context.after(() => stack.stop());
     await stack.webhooks({ auto: true });
-    const ids = await fill(stack, 'mailing', { ...BULK, ...more });
-    assert.ok(ids.length >= least, `${ids.length} mails`);
+    const ids = await submitUntilFull(stack, 'mailing', { ...BULK, ...overrides });
+    assert.ok(ids.length >= minMails, `${ids.length} mails`);
 
     // The object must still count as full after a restart.
     await stack.stopWorker();
     await stack.startWorker();
     assert.equal(await isFull(), true);
-    assert.deepEqual(refusal(await stack.intents(notices('next', 2, { ...BULK, ...more }))), FULL);
+    assert.deepEqual(statusAndCode(await stack.intents(notices('next', 2, { ...BULK, ...overrides }))), FULL);
 
     await settled(stack, ids, { ticks: true });
     await assertSentOnce(stack, ids);
@@ -70,8 +71,8 @@ for (const [name, vars, more, least] of [
         ids.length,
     );
     await until(async () => !(await isFull()));
-    await record(stack, notices('next', 2, { ...BULK, ...more }));
-    const { database } = (await operator('/health')).body;
+    await record(stack, notices('next', 2, { ...BULK, ...overrides }));
+    const { database } = (await asOperator('/health')).body;
     // The reported limit is 3.0 MB, whether it was configured or measured.
     assert.deepEqual([Math.round(database.limitBytes / 1e5), database.daysLeft], [30, 0]);
     assert.doesNotMatch(stack.workerLog(), /_failed"/);
@@ -79,49 +80,51 @@ for (const [name, vars, more, least] of [
 }
 
 describe('a full object', async () => {
-  const { stack, operator, app } = await start({ TEST_PAGES, DATABASE_LIMIT_MB: 3 });
+  const { stack, asOperator, asApp } = await startObjectStack({ TEST_PAGES, DATABASE_LIMIT_MB: 3 });
   after(() => stack.stop());
   const [sent] = await record(stack, notices('sent', 1, { content: { subject: 'News', html: mailHtml(2) } }));
   await settled(stack, [sent]);
-  const later = { notBefore: new Date(Date.now() + DAY_MS).toISOString() };
+  const tomorrow = { notBefore: new Date(Date.now() + DAY_MS).toISOString() };
   let waiting;
 
   test('refuses bulk mails first and urgent ones last', async () => {
     // Bulk mails may fill 80% of the limit, ordinary ones 90% and urgent ones 95%, so each later kind still finds
     // space.
-    waiting = await fill(stack, 'bulk', { ...BULK, ...later });
-    assert.deepEqual(refusal(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
-    assert.ok((await fill(stack, 'ordinary', later)).length > 30);
+    waiting = await submitUntilFull(stack, 'bulk', { ...BULK, ...tomorrow });
+    assert.deepEqual(statusAndCode(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
+    assert.ok((await submitUntilFull(stack, 'ordinary', tomorrow)).length > 30);
     // The test project has no urgent family, so a trigger gives new mails the urgent priority.
     await stack.sql(
       'CREATE TRIGGER urgent AFTER INSERT ON outbox BEGIN UPDATE outbox SET priority = 0 WHERE seq = NEW.seq; END',
     );
-    assert.ok((await fill(stack, 'urgent', later)).length > 15);
+    assert.ok((await submitUntilFull(stack, 'urgent', tomorrow)).length > 15);
     await stack.sql('DROP TRIGGER urgent');
   });
 
   test('refuses new mails at every endpoint, and raises an alarm', async () => {
     const responses = [
-      await app('/emails', { to: 'ada@example.org', subject: 'Code', text: '1234' }),
-      await app('/v1/replays', { batch: 'full', intents: notices('replayed', 1) }),
-      await app('/v1/flows/demo-requests', { id: crypto.randomUUID(), name: 'Ada', email: 'ada@example.org' }),
-      await operator(`/v1/intents/${sent}/send-again`, {}),
+      await asApp('/emails', { to: 'ada@example.org', subject: 'Code', text: '1234' }),
+      await asApp('/v1/replays', { batch: 'full', intents: notices('replayed', 1) }),
+      await asApp('/v1/flows/demo-requests', { id: crypto.randomUUID(), name: 'Ada', email: 'ada@example.org' }),
+      await asOperator(`/v1/intents/${sent}/send-again`, {}),
     ];
-    assert.deepEqual(responses.map(refusal), [FULL, FULL, FULL, FULL]);
+    assert.deepEqual(responses.map(statusAndCode), [FULL, FULL, FULL, FULL]);
     await stack.tick();
     assert.deepEqual(
-      (await operator('/v1/alarms')).body.items.map(({ alarm }) => alarm).filter((alarm) => alarm !== 'database_large'),
+      (await asOperator('/v1/alarms')).body.items
+        .map(({ alarm }) => alarm)
+        .filter((alarm) => alarm !== 'database_large'),
       ['database_full'],
     );
   });
 
   test('accepts repeated requests, even while it refuses concurrent new ones', async () => {
-    // "bulk-0" repeats the first 20 mails that `fill` submitted above.
-    const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [
+    // "bulk-0" repeats the first 20 mails that `submitUntilFull` submitted above.
+    const requests = notices('bulk-0', 20, { ...BULK, ...tomorrow }).flatMap((known, index) => [
       [known],
-      notices(`beside-${at}`, 1),
+      notices(`beside-${index}`, 1),
     ]);
-    const responses = await Promise.all(pairs.map((intents) => stack.intents(intents)));
+    const responses = await Promise.all(requests.map((intents) => stack.intents(intents)));
     assert.deepEqual(
       responses.map(({ body }) => body.code ?? body.intents[0].id),
       waiting.slice(0, 20).flatMap((id) => [id, 'database_full']),
@@ -129,34 +132,34 @@ describe('a full object', async () => {
   });
 
   test('cancels, and prunes finished mails early only when its size alone is near the limit', async () => {
-    assert.equal((await operator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
-    const pruned = async () =>
+    assert.equal((await asOperator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
+    const tickAndListPruned = async () =>
       (await stack.tick().then(() => stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq'))).map(
         ({ id }) => id,
       );
-    assert.deepEqual(await pruned(), []);
-    const { bytes, limitBytes } = (await operator('/health')).body.database;
+    assert.deepEqual(await tickAndListPruned(), []);
+    const { bytes, limitBytes } = (await asOperator('/health')).body.database;
     // Pad the database to 95% of its limit.
     await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.95 - bytes})`);
-    await until(async () => (await pruned()).length > 0);
-    assert.deepEqual(await pruned(), [sent, waiting[0]]);
+    await until(async () => (await tickAndListPruned()).length > 0);
+    assert.deepEqual(await tickAndListPruned(), [sent, waiting[0]]);
   });
 
   test('is backed up, and moves even to an object that has no space for new mails', async () => {
-    await sealpost(stack, 'backup --close --file full.db');
+    await runCommand(stack, 'backup --close --file full.db');
     const { id } = new BackupFile(join(stack.home, 'full.db')).info();
     // Another jurisdiction selects a new, empty object. `AWAITED_BACKUP` names the backup that the Worker waits for.
-    const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
-    await stack.configure({ ...there, AWAITED_BACKUP: id });
-    assert.match((await sealpost(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
-    await stack.configure(there);
+    const newObjectVars = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
+    await stack.configure({ ...newObjectVars, AWAITED_BACKUP: id });
+    assert.match((await runCommand(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
+    await stack.configure(newObjectVars);
     assert.equal((await stack.intent(waiting.at(-1))).status, 'pending');
-    assert.deepEqual(refusal(await stack.intents(notices('moved', 1))), FULL);
+    assert.deepEqual(statusAndCode(await stack.intents(notices('moved', 1))), FULL);
   });
 });
 
 test('an object that is full to the last page, with nothing to compress, is backed up and sends again once it has space', async (context) => {
-  const { stack } = await start({ TEST_PAGES });
+  const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   const ids = [];
   for (const name of ['one', 'two']) {
@@ -171,8 +174,8 @@ test('an object that is full to the last page, with nothing to compress, is back
       notices('waiting', 100, { ...BULK, content: { subject: 'News', text: 'Good news. '.repeat(150) } }),
     )),
   );
-  await takeLastPages(stack);
-  await sealpost(stack, 'backup --file last.db');
+  await fillFreeSpace(stack);
+  await runCommand(stack, 'backup --file last.db');
   const waitingContents = 'SELECT count(*) FROM letters JOIN outbox ON id = outbox_id WHERE settled_at IS NULL';
   assert.deepEqual(new BackupFile(join(stack.home, 'last.db')).column(waitingContents), [100]);
   await stack.sql('DROP TABLE weight');
@@ -185,29 +188,29 @@ test('an object that is full to the last page, with nothing to compress, is back
 });
 
 test('an object that 0.4.0 has filled with tiny mails is backed up with all their contents', async (context) => {
-  const { stack } = await start({ TEST_PAGES });
+  const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
-  const ids = await fill(stack, 'waiting', BULK);
+  const ids = await submitUntilFull(stack, 'waiting', BULK);
   // That release stored a row for each of a mail's first steps.
   await stack.sql(`INSERT INTO events (outbox_id, at, to_status, cause)
     SELECT o.id, created_at, key, value FROM outbox o, json_each('{"pending":"recorded","enqueued":"published"}')`);
-  await takeLastPages(stack);
-  await sealpost(stack, 'backup --close --file tiny.db');
+  await fillFreeSpace(stack);
+  await runCommand(stack, 'backup --close --file tiny.db');
   assert.deepEqual(new BackupFile(join(stack.home, 'tiny.db')).column('SELECT count(*) FROM letters'), [ids.length]);
 });
 
 // Columns: the free bytes, and the step that fails: reserving (claiming) the mails, or then storing their requests.
-for (const [left, failure] of [
+for (const [bytesLeft, failure] of [
   [200_000, 'claim_failed'],
   [550_000, 'open_failed'],
 ]) {
-  test(`with ${left} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
-    const { stack, operator } = await start({ TEST_PAGES });
+  test(`with ${bytesLeft} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
+    const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
     context.after(() => stack.stop());
     // Each stored provider request needs 200 kB, although the compressed content is small.
     const content = { subject: 'News', text: 'Good news.'.repeat(20_000) };
     const ids = await record(stack, notices('waiting', 3, { ...BULK, content }));
-    await takeLastPages(stack, left);
+    await fillFreeSpace(stack, bytesLeft);
     await stack.tick();
     await until(() => new RegExp(`${failure}.*database_full`).test(stack.workerLog()));
     // The mails must be released. A claim that is left to expire counts as a crash, and several crashes stop a mail.
@@ -215,14 +218,17 @@ for (const [left, failure] of [
     assert.deepEqual(await stack.requests(), []);
     const released = await stack.sql("SELECT id FROM outbox WHERE cause = 'database_full'");
     assert.equal(released.length > 0, failure === 'open_failed');
-    assert.ok((await operator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
+    assert.ok((await asOperator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
 
     await skipWaits(stack);
-    await sealpost(stack, 'backup --close --file stopped.db');
-    const there = { DATABASE_JURISDICTION: 'eu' };
-    await stack.configure({ ...there, AWAITED_BACKUP: new BackupFile(join(stack.home, 'stopped.db')).info().id });
-    await sealpost(stack, 'restore --file stopped.db');
-    await stack.configure(there);
+    await runCommand(stack, 'backup --close --file stopped.db');
+    const newObjectVars = { DATABASE_JURISDICTION: 'eu' };
+    await stack.configure({
+      ...newObjectVars,
+      AWAITED_BACKUP: new BackupFile(join(stack.home, 'stopped.db')).info().id,
+    });
+    await runCommand(stack, 'restore --file stopped.db');
+    await stack.configure(newObjectVars);
     await stack.tick();
     for (const id of ids) await until(async () => (await stack.intent(id)).status === 'sent');
     assert.equal((await stack.accepted()).length, ids.length);
@@ -230,7 +236,8 @@ for (const [left, failure] of [
 }
 
 test('the days that are left follow the fastest growth of the last week', () => {
-  const sizes = (...all) => all.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
+  const sizes = (...dailyBytes) =>
+    dailyBytes.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
   // The limit is 100 bytes. The first two cases grow by 10 a day; in the third, all growth is over a week old.
   assert.equal(daysLeft(sizes(0), { at: 12 * HOUR_MS, bytes: 5 }, 100), 9);
   assert.equal(daysLeft(sizes(90, 10, 20), { at: 2 * DAY_MS, bytes: 20 }, 100), 8);
@@ -238,29 +245,29 @@ test('the days that are left follow the fastest growth of the last week', () => 
 });
 
 describe('a call of the object', async () => {
-  const { stack } = await start();
+  const { stack } = await startObjectStack();
   after(() => stack.stop());
   // Fails the next call whose SQL contains `text`. The hook `object-calls` returns the times of all matching calls.
-  const failsOnce = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
-  const isLogged = (code) => until(() => stack.workerLog().includes(`"${code}"`));
+  const failNextCall = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
+  const waitForLog = (code) => until(() => stack.workerLog().includes(`"${code}"`));
 
   test('is repeated after a reset', async () => {
-    await failsOnce('INTO letters', { retryable: true });
+    await failNextCall('INTO letters', { retryable: true });
     await settled(stack, await record(stack, notices('reset', 1)));
-    await isLogged('database_reset');
+    await waitForLog('database_reset');
   });
 
   test('is not repeated after an overload, and the next one waits', async () => {
-    await failsOnce('INTO letters', { retryable: true, overloaded: true });
-    assert.deepEqual(refusal(await stack.intents(notices('overload', 1))), [503, 'database_ambiguous']);
+    await failNextCall('INTO letters', { retryable: true, overloaded: true });
+    assert.deepEqual(statusAndCode(await stack.intents(notices('overload', 1))), [503, 'database_ambiguous']);
     await settled(stack, await record(stack, notices('overload', 1)));
-    const [first, second, ...more] = await stack.knock('object-calls');
-    assert.deepEqual([second - first >= 1_000, more], [true, []]);
-    await isLogged('database_overloaded');
+    const [first, second, ...laterCalls] = await stack.knock('object-calls');
+    assert.deepEqual([second - first >= 1_000, laterCalls], [true, []]);
+    await waitForLog('database_overloaded');
   });
 
   test("is repeated after an overload if it has the provider's response", async () => {
-    await failsOnce('UPDATE attempts', { overloaded: true });
+    await failNextCall('UPDATE attempts', { overloaded: true });
     const ids = await record(stack, notices('settle', 1));
     await settled(stack, ids);
     await assertSentOnce(stack, ids);
@@ -278,8 +285,8 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
   // treats its current size as the limit.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
-  const run = async (...given) => {
-    if (!given[4]) exec();
+  const run = async (...args) => {
+    if (!args[4]) exec();
     capacity.hitPlanLimit();
     return capacity.report();
   };

@@ -15,7 +15,7 @@ const machine = new Machine(async (verb, options) => {
 /** Returns the exit code, and all that the command printed. */
 export async function run(
   folder: string,
-  words: string[],
+  args: string[],
   env: Record<string, string> = {},
 ): Promise<{ code: number; output: string }> {
   const texts: string[] = [];
@@ -24,7 +24,7 @@ export async function run(
   for (const stream of [process.stdout, process.stderr])
     mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
   try {
-    return { code: await sealpost(machine, words), output: texts.join('') };
+    return { code: await sealpost(machine, args), output: texts.join('') };
   } finally {
     mock.reset();
     // Remove the command's signal handlers, which would otherwise pile up in this process.

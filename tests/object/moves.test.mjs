@@ -12,94 +12,95 @@ import { startStack } from '../e2e/harness.mjs';
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
 
-const step = async (name, body = {}) =>
+const requestStep = async (name, body = {}) =>
   (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
 /** Asserts the error code of a step, or 'ok'. */
-const gives = async (code, name, body) => assert.equal((await step(name, body)).code ?? 'ok', code, name);
+const assertStep = async (code, name, body) => assert.equal((await requestStep(name, body)).code ?? 'ok', code, name);
 const moveOf = (epoch) => ({ epoch, to: 'another', awaited: null });
 /** Requests `retire` for a move to this epoch, and asserts the result. */
-const retires = (code, epoch, more) => gives(code, 'retire', { deployment: null, move: moveOf(epoch), ...more });
-const isClosed = async () => (await step('state')).isClosed;
+const assertRetire = (code, epoch, overrides) =>
+  assertStep(code, 'retire', { deployment: null, move: moveOf(epoch), ...overrides });
+const isClosed = async () => (await requestStep('state')).isClosed;
 
 /** Closes the database to new mail, with the steps of `backup --close`. `backup` is the backup's id. */
 async function close(backup) {
-  for (const name of ['begin', 'close', 'end']) await gives('ok', name, { backup });
+  for (const name of ['begin', 'close', 'end']) await assertStep('ok', name, { backup });
 }
 
 test('retiring needs the id of the running deployment, and a higher epoch', async () => {
   await stack.configure({ DEPLOYMENT_ID: 'one', DATABASE_EPOCH: '5' });
   // Here `backup_replaced` means a wrong deployment id, and `order_invalid` an epoch that is not higher.
-  for (const deployment of [null, 'two']) await retires('backup_replaced', 6, { deployment, force: true });
-  await gives('backup_replaced', 'reopen', { deployment: 'two' });
-  await retires('order_invalid', 5, { deployment: 'one' });
+  for (const deployment of [null, 'two']) await assertRetire('backup_replaced', 6, { deployment, force: true });
+  await assertStep('backup_replaced', 'reopen', { deployment: 'two' });
+  await assertRetire('order_invalid', 5, { deployment: 'one' });
   assert.equal(await isClosed(), false);
-  for (const _ of ['once', 'again']) await retires('ok', 6, { deployment: 'one' });
-  await retires('database_moved', 7, { deployment: 'one' });
-  const { deployment, move, createdAt } = await step('state');
+  for (const _ of ['once', 'again']) await assertRetire('ok', 6, { deployment: 'one' });
+  await assertRetire('database_moved', 7, { deployment: 'one' });
+  const { deployment, move, createdAt } = await requestStep('state');
   const [{ applied_at: appliedAt }] = await stack.sql('SELECT applied_at FROM schema_migrations WHERE version = 1');
   assert.deepEqual([deployment, move, createdAt], ['one', moveOf(6), String(appliedAt)]);
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
-  await gives('database_moved', 'reopen');
+  await assertStep('database_moved', 'reopen');
 
   // A later deployment may reopen the empty database, which clears the move.
   await stack.configure({ DATABASE_EPOCH: '7', AWAITED_BACKUP: 'none_empty' });
-  await gives('ok', 'reopen');
+  await assertStep('ok', 'reopen');
   await stack.configure({});
-  assert.deepEqual([(await step('state')).move, await isClosed()], [null, false]);
+  assert.deepEqual([(await requestStep('state')).move, await isClosed()], [null, false]);
 });
 
 test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
   await record(stack, notices('first', 1));
-  await retires('database_in_use', 10);
+  await assertRetire('database_in_use', 10);
   // Reopening makes this backup outdated, so it cannot justify a move.
   await close('bkp_outdated');
-  await gives('ok', 'reopen');
-  await retires('database_in_use', 10, { backup: 'bkp_outdated' });
+  await assertStep('ok', 'reopen');
+  await assertRetire('database_in_use', 10, { backup: 'bkp_outdated' });
 
   await stack.configure({ AWAITED_BACKUP: 'none_earlier' });
-  await retires('ok', 10, { force: true });
+  await assertRetire('ok', 10, { force: true });
   // `unretire` with another epoch succeeds, but changes nothing.
-  await gives('ok', 'unretire', { epoch: 9 });
-  await gives('database_moved', 'reopen');
-  await gives('ok', 'unretire', { epoch: 10 });
+  await assertStep('ok', 'unretire', { epoch: 9 });
+  await assertStep('database_moved', 'reopen');
+  await assertStep('ok', 'unretire', { epoch: 10 });
   // The database stays closed, but expects no backup, so it can be reopened.
-  assert.deepEqual([await isClosed(), (await step('state')).expects], [true, null]);
-  await gives('ok', 'reopen');
+  assert.deepEqual([await isClosed(), (await requestStep('state')).expects], [true, null]);
+  await assertStep('ok', 'reopen');
   assert.equal(await isClosed(), false);
 });
 
 test('a moved database can be read, and opens again only for a later version that awaits its backup', async () => {
   await close('bkp_moving');
-  await retires('ok', 20, { backup: 'bkp_moving' });
-  for (const name of ['begin', 'changes']) await gives('ok', name, { backup: 'bkp_reading' });
+  await assertRetire('ok', 20, { backup: 'bkp_moving' });
+  for (const name of ['begin', 'changes']) await assertStep('ok', name, { backup: 'bkp_reading' });
   for (const name of ['close', 'reopen', 'begin-restore'])
-    await gives('database_moved', name, { backup: 'bkp_reading' });
+    await assertStep('database_moved', name, { backup: 'bkp_reading' });
 
   // A higher epoch alone is not enough, because the other database may have sent these mails.
   await stack.configure({ DATABASE_EPOCH: '21' });
-  await gives('restore_incomplete', 'reopen');
+  await assertStep('restore_incomplete', 'reopen');
   // Undoing a second move must leave the first in force.
-  await retires('ok', 22, { force: true });
-  await gives('ok', 'unretire', { epoch: 22 });
+  await assertRetire('ok', 22, { force: true });
+  await assertStep('ok', 'unretire', { epoch: 22 });
   await stack.configure({});
-  await gives('database_moved', 'reopen');
+  await assertStep('database_moved', 'reopen');
   await stack.configure({ DATABASE_EPOCH: '21', AWAITED_BACKUP: 'bkp_moving' });
-  await gives('ok', 'reopen');
+  await assertStep('ok', 'reopen');
 });
 
 test('a move ends a restore that is under way', async () => {
   const backup = 'bkp_loading';
   // Another jurisdiction selects a new, empty Durable Object.
   await stack.configure({ DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: backup });
-  assert.equal((await step('state')).holdsData, false);
-  await retires('database_in_use', 30);
-  await gives('ok', 'begin-restore', { backup });
-  await retires('ok', 30, { backup });
+  assert.equal((await requestStep('state')).holdsData, false);
+  await assertRetire('database_in_use', 30);
+  await assertStep('ok', 'begin-restore', { backup });
+  await assertRetire('ok', 30, { backup });
   // These are the remaining steps of a restore. The table is an arbitrary one.
-  for (const name of ['clear', 'insert', 'finish']) await gives('database_moved', name, { backup, table: 'pace' });
-  await gives('ok', 'unretire', { epoch: 30 });
+  for (const name of ['clear', 'insert', 'finish']) await assertStep('database_moved', name, { backup, table: 'pace' });
+  await assertStep('ok', 'unretire', { epoch: 30 });
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });
-  await gives('restore_incomplete', 'reopen');
+  await assertStep('restore_incomplete', 'reopen');
 });
 
 test('the object is in the configured jurisdiction, and an unknown one is an error', () => {
@@ -108,7 +109,8 @@ test('the object is in the configured jurisdiction, and an unknown one is an err
     get: (id) => id,
     jurisdiction: (name) => (name === 'eu' ? namespace(name) : assert.fail('no such jurisdiction')),
   });
-  const found = (DATABASE_JURISDICTION) => objectOf({ DATABASE: namespace('anywhere'), DATABASE_JURISDICTION }).join();
-  assert.deepEqual([undefined, '', 'eu'].map(found), ['anywhere,sealpost', 'anywhere,sealpost', 'eu,sealpost']);
-  assert.throws(() => found('mars'), /no such jurisdiction/);
+  const locationOf = (DATABASE_JURISDICTION) =>
+    objectOf({ DATABASE: namespace('anywhere'), DATABASE_JURISDICTION }).join();
+  assert.deepEqual([undefined, '', 'eu'].map(locationOf), ['anywhere,sealpost', 'anywhere,sealpost', 'eu,sealpost']);
+  assert.throws(() => locationOf('mars'), /no such jurisdiction/);
 });

@@ -12,7 +12,7 @@ import { buildLimited } from '../contract/builds.mjs';
 import { notices, record, SHORT, STEADY, TICK_POLL_MS } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
-const counts = async (stack) =>
+const countByStatus = async (stack) =>
   Object.fromEntries(
     (await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [
       status,
@@ -21,12 +21,12 @@ const counts = async (stack) =>
   );
 
 /** Whether the object agreed to send this mail. tests/e2e/front.mjs logs each offer. */
-const wasTakenIn = async (stack, id) =>
+const wasOfferAccepted = async (stack, id) =>
   JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
 
 describe('the object', async () => {
   // A mail is sent inline only if the provider's timeout fits into the 30 s that a Worker may run after its response.
-  // `STEADY` turns off rate limits. The stack has no proxy for database faults (`isGated`) and no R2 bucket (`files`).
+  // `STEADY` turns off rate limits. The stack has no proxy for database faults (`isGated`) and no R2 bucket (`toAttachments`).
   const stack = await startStack({
     vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
     isObject: true,
@@ -34,10 +34,11 @@ describe('the object', async () => {
     files: false,
   });
   after(() => stack.stop());
-  const operator = (path, body) =>
+  const asOperator = (path, body) =>
     stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
-  const sent = (id) => until(async () => (await stack.intent(id)).status === 'sent', { what: `${id} is sent` });
-  const email = async (to) => {
+  const waitUntilSent = (id) =>
+    until(async () => (await stack.intent(id)).status === 'sent', { what: `${id} is sent` });
+  const submitMail = async (to) => {
     const { body } = await stack.fetch('/emails', {
       method: 'POST',
       token: stack.secrets.producerToken,
@@ -45,61 +46,61 @@ describe('the object', async () => {
     });
     return body.id;
   };
-  const wasTaken = (id) => wasTakenIn(stack, id);
+  const wasSentInline = (id) => wasOfferAccepted(stack, id);
 
   test('sends an offered mail itself, exactly once', async () => {
     // `knock` controls the test wrapper around the Worker. Make the queue reject messages, so that the mail cannot be
     // sent through it.
     await stack.knock('queue', { refuse: true });
-    const id = await email('inside@example.org');
-    await sent(id);
+    const id = await submitMail('inside@example.org');
+    await waitUntilSent(id);
     await stack.knock('queue', { refuse: false });
-    assert.deepEqual([await wasTaken(id), (await stack.requests()).length], [true, 1]);
+    assert.deepEqual([await wasSentInline(id), (await stack.requests()).length], [true, 1]);
   });
 
   test('declines the offer while its settings differ from those of the Worker', async () => {
     // `configure` changes only the Worker's settings, as happens briefly after a deployment.
     await stack.configure({ MAIL_FROM: 'new@example.org' });
-    const id = await email('outside@example.org');
-    await sent(id);
+    const id = await submitMail('outside@example.org');
+    await waitUntilSent(id);
     await stack.configure({});
-    assert.deepEqual([await wasTaken(id), (await stack.accepted()).at(-1).from], [false, 'new@example.org']);
+    assert.deepEqual([await wasSentInline(id), (await stack.accepted()).at(-1).from], [false, 'new@example.org']);
 
     await stack.configure({ ALLOWED_RECIPIENTS: ['listed@example.org'] });
-    const unlisted = await email('unlisted@example.org');
+    const unlisted = await submitMail('unlisted@example.org');
     await until(async () => (await stack.intent(unlisted)).status === 'suppressed');
     await stack.configure({});
   });
 
   test('accepts a batch that would exceed the RPC size limit as a string', async () => {
     // The Worker must pass the transaction to the object as bytes, because a string can count twice towards the limit.
-    const body = Array.from({ length: 100 }, (_, at) => ({
-      to: `quoted-${at}@example.org`,
+    const body = Array.from({ length: 100 }, (_, index) => ({
+      to: `quoted-${index}@example.org`,
       subject: 'Total',
       html: `€${'"'.repeat(39_000)}`,
     }));
     const response = await stack.fetch('/emails/batch', { method: 'POST', token: stack.secrets.producerToken, body });
     assert.equal(response.status, 200);
-    for (const { id } of response.body.data) await sent(id);
+    for (const { id } of response.body.data) await waitUntilSent(id);
   });
 
   test('declines the offer while three calls hang, so that none waits for a connection', async () => {
     await stack.provider.faults({ kind: 'stall', count: 3 });
     const held = [];
     for (const number of [1, 2, 3]) {
-      held.push(await email(`held-${number}@example.org`));
+      held.push(await submitMail(`held-${number}@example.org`));
       await until(async () => (await stack.provider.faultsNow()).stalled === number);
     }
-    const id = await email('fourth@example.org');
-    await sent(id);
-    assert.deepEqual(await Promise.all([...held, id].map(wasTaken)), [true, true, true, false]);
+    const id = await submitMail('fourth@example.org');
+    await waitUntilSent(id);
+    assert.deepEqual(await Promise.all([...held, id].map(wasSentInline)), [true, true, true, false]);
     await stack.provider.release();
   });
 
   test('sends, shows and erases mails of the maximum size', async () => {
     const [html, file] = [`<p>${'é"'.repeat(699_000)}</p>`, randomBytes(2 * 2 ** 20)];
-    const files = (contents) =>
-      contents.map((content, at) => ({ filename: `${at}.pdf`, content: content.toString('base64') }));
+    const toAttachments = (contents) =>
+      contents.map((content, index) => ({ filename: `${index}.pdf`, content: content.toString('base64') }));
     const report = (id, attachments) => ({
       family: 'report',
       idempotencyKey: id,
@@ -114,24 +115,27 @@ describe('the object', async () => {
         content: { subject: 'text', html: 'h'.repeat(2 * 2 ** 20 - 500), text: 't'.repeat(2 * 2 ** 20 - 500) },
       },
       { ...notices('quotes', 1)[0], to: 'large@example.org', content: { subject: 'quotes', html } },
-      report('one', files([file])),
-      report('several', files([0, 1, 2, 3].map((at) => file.subarray(at * 2 ** 19, (at + 1) * 2 ** 19)))),
+      report('one', toAttachments([file])),
+      report(
+        'several',
+        toAttachments([0, 1, 2, 3].map((index) => file.subarray(index * 2 ** 19, (index + 1) * 2 ** 19))),
+      ),
     ];
     const ids = [];
     for (const intent of intents) ids.push(...(await record(stack, [intent])));
-    for (const id of ids) await sent(id);
+    for (const id of ids) await waitUntilSent(id);
     const mails = (await stack.accepted()).filter(({ to }) => to[0] === 'large@example.org');
-    const of = (subject) => mails.find((mail) => mail.subject === subject);
-    const [text, quotes] = [await stack.content(of('text')), await stack.content(of('quotes'))];
+    const withSubject = (subject) => mails.find((mail) => mail.subject === subject);
+    const [text, quotes] = [await stack.content(withSubject('text')), await stack.content(withSubject('quotes'))];
     assert.ok(text.html === intents[0].content.html && text.text === intents[0].content.text && quotes.html === html);
     assert.deepEqual(
-      [of('one').attachments.map(({ sha256 }) => sha256), of('several').attachments.length],
+      [withSubject('one').attachments.map(({ sha256 }) => sha256), withSubject('several').attachments.length],
       [[createHash('sha256').update(file).digest('hex')], 4],
     );
-    assert.equal((await operator(`/v1/intents/${ids[2]}/message`, {})).body.files[0].bytes, file.length);
+    assert.equal((await asOperator(`/v1/intents/${ids[2]}/message`, {})).body.files[0].bytes, file.length);
 
-    const again = await operator(`/v1/intents/${ids[1]}/send-again`, {});
-    await sent(again.body.id);
+    const resent = await asOperator(`/v1/intents/${ids[1]}/send-again`, {});
+    await waitUntilSent(resent.body.id);
     assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
     // Long contents (`letters`) and attachments are split into `object_parts` and `object_pieces`, so that every row
     // stays below 2 MB.
@@ -139,7 +143,7 @@ describe('the object', async () => {
       await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
       FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
     assert.ok(longest < 1_900_000 && parts > 0);
-    await operator('/v1/recipients/forget', { address: 'large@example.org' });
+    await asOperator('/v1/recipients/forget', { address: 'large@example.org' });
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 
@@ -150,10 +154,10 @@ describe('the object', async () => {
       text: '語'.repeat(999),
     };
     const [id] = await record(stack, [{ ...notices('compressed', 1)[0], content }]);
-    await sent(id);
+    await waitUntilSent(id);
     const [{ html, text }, shown] = [
       await stack.content((await stack.accepted()).at(-1)),
-      await operator(`/v1/intents/${id}/message`, {}),
+      await asOperator(`/v1/intents/${id}/message`, {}),
     ];
     assert.ok(html === content.html && text === content.text && shown.body.text === text);
     const [{ bytes, marks }] = await stack.sql(
@@ -163,7 +167,7 @@ describe('the object', async () => {
     // The content had about 30 kB. A second row in `object_mark` records that compression is in use.
     assert.ok(bytes < 8_500 && marks === 2);
     assert.equal(
-      (await operator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
+      (await asOperator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
         .letters,
       1,
     );
@@ -184,7 +188,7 @@ describe('the object', async () => {
       { ...notices('alarm', 1)[0], content: { subject: 'a', text: randomBytes(750_000).toString('base64') } },
     ]);
     const alarms = async () =>
-      (await stack.tick().then(() => operator('/v1/alarms'))).body.items.filter(
+      (await stack.tick().then(() => asOperator('/v1/alarms'))).body.items.filter(
         ({ alarm }) => alarm === 'database_large',
       );
     assert.equal((await alarms()).length, 0);
@@ -205,7 +209,7 @@ test('the object starts no consumer for a mail over max_per_recipient', async (c
   for (const status of ['sent', 'suppressed']) {
     const { id } = (await stack.fetch('/emails', request)).body;
     await until(async () => (await stack.intent(id)).status === status, { what: status });
-    assert.equal(await wasTakenIn(stack, id), status === 'sent');
+    assert.equal(await wasOfferAccepted(stack, id), status === 'sent');
   }
 });
 
@@ -221,9 +225,9 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
     'CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, name TEXT, sha256 TEXT, serves_from INTEGER, applied_at INTEGER)',
   );
   const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
-  for (const [at, name] of names.slice(0, -2).entries()) {
+  for (const [index, name] of names.slice(0, -2).entries()) {
     const text = readFileSync(join(root, 'migrations', name), 'utf8');
-    const row = `INSERT INTO schema_migrations VALUES (${at + 1}, '', '${createHash('sha256').update(text).digest('hex')}', 1, 1)`;
+    const row = `INSERT INTO schema_migrations VALUES (${index + 1}, '', '${createHash('sha256').update(text).digest('hex')}', 1, 1)`;
     await stack.knock('transact', { requests: [{ type: 'sequence', sql: `${text};${row}` }], version: 0 });
   }
   // An arbitrary row that must survive the migration.
@@ -231,7 +235,7 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
   await stack.configure({ DATABASE_URL: '' });
   const responses = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
   assert.deepEqual(new Set(responses.map(({ status }) => status)), new Set([202]));
-  await until(async () => (await counts(stack)).sent === 5);
+  await until(async () => (await countByStatus(stack)).sent === 5);
   assert.deepEqual(
     await stack.sql(
       "SELECT max(version) AS version, (SELECT count(*) FROM pace WHERE name = 'earlier') AS kept FROM schema_migrations",
@@ -247,14 +251,14 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
   // Inject 80 faults, spaced out by `skip` requests. Three in four lose the response to a committed transaction.
   await stack.faults.database(
     [7, 11, 17, 23].flatMap((skip) =>
-      Array.from({ length: 20 }, (_, at) => ({ kind: at % 4 ? 'drop_after_commit' : 'refuse', skip })),
+      Array.from({ length: 20 }, (_, index) => ({ kind: index % 4 ? 'drop_after_commit' : 'refuse', skip })),
     ),
   );
   const intents = notices('killed', 1_000);
   // 80 batches of ten, and 200 single mails, which the object can send inline. Sorting by the last digit of the
   // recipient's number, just before "@example.org", spreads out the single mails.
   const requests = [
-    ...Array.from({ length: 80 }, (_, at) => intents.slice(at * 10, at * 10 + 10)),
+    ...Array.from({ length: 80 }, (_, index) => intents.slice(index * 10, index * 10 + 10)),
     ...intents.slice(800),
   ].sort((one, other) => (one[0] ?? one).to.at(-13).localeCompare((other[0] ?? other).to.at(-13)));
   const ids = [];
@@ -270,11 +274,11 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
     });
     return body.id && [body.id];
   };
-  const app = async () => {
+  const submitAll = async () => {
     for (let mails = requests.pop(); mails; mails = requests.pop())
       ids.push(...(await until(() => post(mails), { what: 'the request is answered' })));
   };
-  const killer = async () => {
+  const killRepeatedly = async () => {
     for (const recorded of [150, 400, 650, 900]) {
       await until(() => ids.length >= recorded, { timeoutMs: 120_000 });
       await stack.killWorker();
@@ -282,8 +286,8 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
       kills += 1;
     }
   };
-  await Promise.all([killer(), app(), app(), app(), app()]);
-  await until(async () => (await stack.tick().then(() => counts(stack))).sent === 1_000, {
+  await Promise.all([killRepeatedly(), submitAll(), submitAll(), submitAll(), submitAll()]);
+  await until(async () => (await stack.tick().then(() => countByStatus(stack))).sent === 1_000, {
     timeoutMs: 180_000,
     pollMs: TICK_POLL_MS,
     what: 'every mail is sent',

@@ -10,8 +10,12 @@ import { startStack } from '../e2e/harness.mjs';
 test('the Worker reports each phase, and the command derives the same one without that report', async (context) => {
   const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
   context.after(() => stack.stop());
-  async function step(name, more) {
-    const request = { method: 'POST', token: stack.secrets.operatorToken, body: { backup: 'bkp_closing', ...more } };
+  async function step(name, overrides) {
+    const request = {
+      method: 'POST',
+      token: stack.secrets.operatorToken,
+      body: { backup: 'bkp_closing', ...overrides },
+    };
     return (await stack.fetch(`/v1/backup/${name}`, request)).body;
   }
   async function assertPhase(expected) {

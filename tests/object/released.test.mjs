@@ -16,13 +16,13 @@ import { clockModule } from '../stored/stages.mjs';
 
 const HOUR_MS = 3_600_000;
 
-const stored = (name) => readFileSync(join(root, 'tests', 'stored', name));
+const readStored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 
-for (const schema of [15, 21]) test(`the backup of schema ${schema}`, (context) => restores(schema, context));
+for (const schema of [15, 21]) test(`the backup of schema ${schema}`, (context) => testRestore(schema, context));
 
-async function restores(schema, context) {
+async function testRestore(schema, context) {
   // `frozen` has a mail for SMTP and one for SES, each with the bytes of its failed attempt. A retry must repeat them.
-  const { settings, frozen } = JSON.parse(stored(`backup-${schema}.json`));
+  const { settings, frozen } = JSON.parse(readStored(`backup-${schema}.json`));
 
   const stack = await startStack({ isObject: true, isGated: false, hasWorker: false });
   context.after(() => stack.stop());
@@ -30,15 +30,15 @@ async function restores(schema, context) {
   const servers = await startMimeServers(true);
   context.after(servers.close);
 
-  writeFileSync(join(stack.home, 'released.db'), gunzipSync(stored(`backup-${schema}.db.gz`)));
+  writeFileSync(join(stack.home, 'released.db'), gunzipSync(readStored(`backup-${schema}.db.gz`)));
   const released = new BackupFile(join(stack.home, 'released.db'));
   const { id } = released.info();
   // Set the Worker's clock to an hour after the recording, when the providers' pauses have expired.
-  const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
+  const clockOffsetMs = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
 
   const build = join(stack.home, 'build');
   cpSync(buildDir, build, { recursive: true });
-  writeFileSync(join(build, 'index.js'), clockModule(ahead));
+  writeFileSync(join(build, 'index.js'), clockModule(clockOffsetMs));
   await stack.startWorker(
     { ...settings, ...servers.vars, APP_WEBHOOK_URL: undefined, APP_WEBHOOK_SECRETS: undefined, AWAITED_BACKUP: id },
     { build },
@@ -47,10 +47,10 @@ async function restores(schema, context) {
   /** Reads all rows with `read`, limited to the tables and columns that the backup has. */
   async function tablesOf(read) {
     // These tables describe the backup or the schema, and are not copied as they are.
-    const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
+    const metadataTables = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
     const tables = {};
     for (const table of released.column(
-      `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`,
+      `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${metadataTables})`,
     )) {
       // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
       const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
@@ -60,11 +60,11 @@ async function restores(schema, context) {
   }
 
   await context.test('every row and every file is restored', async () => {
-    let loaded;
+    let restoredTables;
     const proxy = await serve('127.0.0.1:0', async (call, response) => {
       // Take the snapshot before the restore's last step, after which sending resumes and changes rows.
       if (call.url.endsWith('/finish'))
-        loaded = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
+        restoredTables = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
       const { method, headers } = call;
       const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
         method,
@@ -75,7 +75,7 @@ async function restores(schema, context) {
       response.writeHead(status).end(bytes);
     });
     context.after(proxy.close);
-    const words = [
+    const args = [
       sealpostCommand,
       'restore',
       '--file',
@@ -85,9 +85,9 @@ async function restores(schema, context) {
       '--token',
       stack.secrets.operatorToken,
     ];
-    assert.match((await mustRun('the restore', pinnedNode, words, { cwd: stack.home })).stdout, /waiting mails go on/);
-    assert.deepEqual(loaded, await tablesOf((sql) => released.all(sql)));
-    assert.ok(loaded.pauses.flat().includes("'provider:resend'"));
+    assert.match((await mustRun('the restore', pinnedNode, args, { cwd: stack.home })).stdout, /waiting mails go on/);
+    assert.deepEqual(restoredTables, await tablesOf((sql) => released.all(sql)));
+    assert.ok(restoredTables.pauses.flat().includes("'provider:resend'"));
     const [[key], bucket] = [released.column('SELECT key FROM backup_files'), await stack.worker.bucket()];
     assert.equal(await (await bucket.get(key)).text(), released.readFile(key).toString());
   });
@@ -95,14 +95,14 @@ async function restores(schema, context) {
   await context.test(
     "the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends",
     async () => {
-      const isOver = async () => {
+      const assertSentAndUnpaused = async () => {
         await stack.tick();
         const sql =
           "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
         assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
         return true;
       };
-      await until(isOver, { what: 'both are sent, and no provider is paused' });
+      await until(assertSentAndUnpaused, { what: 'both are sent, and no provider is paused' });
       for (const [provider, mail] of Object.entries(frozen)) {
         assert.deepEqual(
           servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),

@@ -4,28 +4,28 @@ import { mustRun } from '../../npm/lib/run.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 
-/** The most pages that SQLite may use, just over 3 MB. Pass it to `start` to imitate a Cloudflare plan's size limit. */
+/** The most pages that SQLite may use, just over 3 MB. Pass it to `startObjectStack` to imitate a Cloudflare plan's size limit. */
 export const TEST_PAGES = 733;
 const PAGE_BYTES = 4_096;
 
-/** Starts a stack. `operator` and `app` send a request with their token: a POST if it has a body, otherwise a GET. */
-export async function start(vars) {
+/** Starts a stack. `asOperator` and `asApp` send a request with their token: a POST if it has a body, otherwise a GET. */
+export async function startObjectStack(vars) {
   // `STEADY` turns off rate limits, and `isGated: false` omits the proxy that injects database faults.
   const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
-  const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
-  const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];
-  const isFull = async () => (await operator('/health')).body.troubles.includes('database_full');
-  return { stack, operator, app, isFull };
+  const requestWith = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
+  const [asOperator, asApp] = [requestWith(stack.secrets.operatorToken), requestWith(stack.secrets.producerToken)];
+  const isFull = async () => (await asOperator('/health')).body.troubles.includes('database_full');
+  return { stack, asOperator, asApp, isFull };
 }
 
-/** Runs the command `sealpost` against the stack. */
-export function sealpost(stack, line) {
+/** Runs the command `runCommand` against the stack. */
+export function runCommand(stack, line) {
   const target = ['--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];
   return mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), ...target], { cwd: stack.home });
 }
 
 /** Fills the database with a table `weight`, until about `freeBytes` are left. */
-export async function takeLastPages(stack, freeBytes = 0) {
+export async function fillFreeSpace(stack, freeBytes = 0) {
   const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
   // The table itself needs two pages.
   await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${(TEST_PAGES - 2) * PAGE_BYTES - bytes - freeBytes})`);

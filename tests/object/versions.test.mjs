@@ -2,7 +2,7 @@
 // These tests pair today's Worker with the recorded object of 0.5.0, and call today's object as 0.5.0's Worker does.
 //
 // A claim is the transaction that reserves mails for sending. `TEST_PAGES` limits the object to 3 MB, and
-// `takeLastPages(stack, n)` fills it with a table named `weight` until n bytes are free.
+// `fillFreeSpace(stack, n)` fills it with a table named `weight` until n bytes are free.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ import { faultOf } from '../../npm/deploy/worker.ts';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
-import { sealpost, start, TEST_PAGES, takeLastPages } from './small-object.mjs';
+import { fillFreeSpace, runCommand, startObjectStack, TEST_PAGES } from './small-object.mjs';
 
 /** The object of 0.5.0. It gets no settings, so it declines to send mails itself, as it does after any deployment. */
 const RELEASED_OBJECT = `import { DurableObject } from 'cloudflare:workers';
@@ -51,7 +51,7 @@ for (const [name, source] of [
   ["the calls of 0.5.0 and today's object", RELEASED_CALLS],
 ]) {
   test(`${name} send, compress and restore short and long contents`, async (context) => {
-    const { stack } = await start();
+    const { stack } = await startObjectStack();
     context.after(() => stack.stop());
     await deploy(stack, source);
     // The second HTML has over 2 MB. It is passed as a separate SQL parameter, and its stored request must be split.
@@ -62,20 +62,20 @@ for (const [name, source] of [
       assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
     }
     // `letters` holds the contents. Uncompressed, both are longer than 20,000 characters.
-    const compressed = async () => (await stack.sql('SELECT 1 FROM letters WHERE length(body) < 20000')).length;
-    assert.equal(await compressed(), 2);
-    await sealpost(stack, 'backup --close --file mixed.db');
-    await sealpost(stack, 'restore --file mixed.db');
-    assert.equal(await compressed(), 2);
+    const countCompressed = async () => (await stack.sql('SELECT 1 FROM letters WHERE length(body) < 20000')).length;
+    assert.equal(await countCompressed(), 2);
+    await runCommand(stack, 'backup --close --file mixed.db');
+    await runCommand(stack, 'restore --file mixed.db');
+    assert.equal(await countCompressed(), 2);
   });
 }
 
 test("today's object refuses the claims of 0.5.0 when it is full", async (context) => {
-  const { stack } = await start({ TEST_PAGES });
+  const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   // Announcements are bulk mails, which wait until the scheduled job (`stack.tick`) runs.
   await record(stack, notices('waiting', 5, { family: 'announcement' }));
-  await takeLastPages(stack, 100_000);
+  await fillFreeSpace(stack, 100_000);
   await deploy(stack, RELEASED_CALLS);
   await stack.tick();
   await until(() => /claim_failed.*database_full/.test(stack.workerLog()));
@@ -83,10 +83,10 @@ test("today's object refuses the claims of 0.5.0 when it is full", async (contex
 });
 
 test("the object of 0.5.0 still recognises today's claims, and shrinks them when it is full", async (context) => {
-  const { stack } = await start({ TEST_PAGES });
+  const { stack } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   const ids = await record(stack, notices('waiting', 40, { family: 'announcement' }));
-  await takeLastPages(stack, 300_000);
+  await fillFreeSpace(stack, 300_000);
   await deploy(stack, RELEASED_OBJECT);
   await settled(stack, ids, { ticks: true });
   await assertSentOnce(stack, ids);
@@ -99,28 +99,28 @@ for (const [name, source] of [
   ['this version', CURRENT_OBJECT],
 ]) {
   test(`attachments that ${name} deflated in a full object are backed up, sent whole and erased`, async (context) => {
-    const { stack, operator } = await start({ TEST_PAGES });
+    const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
     context.after(() => stack.stop());
     const pause = { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual' };
-    await operator('/v1/pauses', { ...pause, note: 'Until it is full.' });
+    await asOperator('/v1/pauses', { ...pause, note: 'Until it is full.' });
     const file = randomBytes(30_000);
     const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
     const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
     await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
     await deploy(stack, source);
-    await takeLastPages(stack);
+    await fillFreeSpace(stack);
     // A full object compresses attachments to gain space, and stores them as blobs.
     assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
 
     await deploy(stack, CURRENT_OBJECT);
-    await sealpost(stack, 'backup --file deflated.db');
+    await runCommand(stack, 'backup --file deflated.db');
     await stack.sql('DROP TABLE weight');
-    await operator('/v1/pauses/report/lift', {});
+    await asOperator('/v1/pauses/report/lift', {});
     await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
     await assertSentOnce(stack, ids);
     const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
     assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
-    await operator('/v1/recipients/forget', { address: 'ada@example.org' });
+    await asOperator('/v1/recipients/forget', { address: 'ada@example.org' });
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 }
@@ -140,10 +140,10 @@ const ADD_MAILS = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM
 
 /** Starts a stack whose object has an older `schema`, the rows of the `inserts`, and about `freeBytes` of free space. */
 async function startOldObject(context, { schema, inserts, freeBytes }) {
-  const { stack, operator } = await start({ TEST_PAGES });
+  const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());
   // An object forbids the scripts' transaction statements.
-  const migrations = (await operator('/v1/backup/state', {})).body.migrations
+  const migrations = (await asOperator('/v1/backup/state', {})).body.migrations
     .slice(0, schema + 1)
     .map((script) => script.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, ''));
   await deploy(
@@ -161,15 +161,15 @@ async function startOldObject(context, { schema, inserts, freeBytes }) {
   );
   // Another jurisdiction has another object, which the constructor above fills.
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });
-  return { stack, operator };
+  return { stack, asOperator };
 }
 
 test('an object that 0.4.0 has filled to its last pages is migrated as far as a backup needs', async (context) => {
   const inserts = [ADD_SUPPRESSIONS, ADD_MAILS];
   const { stack } = await startOldObject(context, { schema: 15, inserts, freeBytes: 10_000 });
-  await sealpost(stack, 'backup --close --file old.db');
+  await runCommand(stack, 'backup --close --file old.db');
   await stack.configure({ AWAITED_BACKUP: new BackupFile(join(stack.home, 'old.db')).info().id });
-  await sealpost(stack, 'restore --file old.db');
+  await runCommand(stack, 'restore --file old.db');
   const counts = `SELECT count(*) AS mails, count(body) FILTER (WHERE settled_at IS NULL) AS waitingContents
     FROM outbox LEFT JOIN letters ON outbox_id = id`;
   assert.deepEqual(await stack.sql(counts), [{ mails: 200, waitingContents: 50 }]);
@@ -177,19 +177,19 @@ test('an object that 0.4.0 has filled to its last pages is migrated as far as a 
 
 test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
   const inserts = [ADD_SUPPRESSIONS];
-  const { stack, operator } = await startOldObject(context, { schema: 21, inserts, freeBytes: 220_000 });
+  const { stack, asOperator } = await startOldObject(context, { schema: 21, inserts, freeBytes: 220_000 });
   // `deploy` and `check` judge the Worker by this function.
   assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated.*only a changed value/);
-  await sealpost(stack, 'backup --close --file first.db');
-  await sealpost(stack, 'restore --reopen');
-  await sealpost(stack, 'backup --close --file old.db');
+  await runCommand(stack, 'backup --close --file first.db');
+  await runCommand(stack, 'restore --reopen');
+  await runCommand(stack, 'backup --close --file old.db');
   const file = new BackupFile(join(stack.home, 'old.db'));
   assert.deepEqual(file.column('SELECT max(version) FROM schema_migrations'), [22]);
   const { id } = file.info();
   const move = { epoch: 1, to: 'elsewhere', awaited: id };
-  assert.equal((await operator('/v1/backup/retire', { backup: id, move })).status, 200);
+  assert.equal((await asOperator('/v1/backup/retire', { backup: id, move })).status, 200);
 
   await stack.configure({ AWAITED_BACKUP: id });
-  await sealpost(stack, 'restore --file old.db');
+  await runCommand(stack, 'restore --file old.db');
   assert.deepEqual(await stack.sql('SELECT count(*) AS n FROM suppressions'), [{ n: 3000 }]);
 });

@@ -14,7 +14,7 @@ const ZONE = '2'.repeat(32);
 export const API_TOKEN = 'cloudflare-token';
 
 /** Unsets the developer's own credentials and settings, so that no test can reach a real account. */
-const UNSET = Object.fromEntries(
+const UNSET_CREDENTIALS = Object.fromEntries(
   Object.keys(process.env)
     .filter((name) =>
       /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_|KEY_SECRETS|RECIPIENT_SECRET|CI$|GITHUB_ACTIONS|WORKERS_CI|WRANGLER_CI|HTTPS?_PROXY)/i.test(
@@ -28,18 +28,18 @@ const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
 
 /** Environment variables that point a command at this mock, and redirect each of `hosts` to a local address. */
 export function accountEnv(account, home, hosts) {
-  const led = { NODE_OPTIONS: `--require "${HOSTS}"`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
+  const redirection = { NODE_OPTIONS: `--require "${HOSTS}"`, SEALPOST_TEST_HOSTS: JSON.stringify(hosts) };
   return {
-    ...UNSET,
+    ...UNSET_CREDENTIALS,
     ...wranglerEnv(home),
-    ...led,
+    ...redirection,
     XDG_CONFIG_HOME: home,
     CLOUDFLARE_API_BASE_URL: account.url,
     CLOUDFLARE_API_TOKEN: API_TOKEN,
   };
 }
 
-class Refusal extends Error {
+class ApiError extends Error {
   constructor(status, code, message) {
     super(message);
     Object.assign(this, { status, code });
@@ -56,7 +56,7 @@ class Refusal extends Error {
  * - `withoutVersion` is a Worker's path that responds with code 10222 before the first upload.
  * - Setting a Worker's `rolledBackTo` to an earlier value of that Worker simulates a rollback.
  */
-export async function startAccount(given = {}) {
+export async function startAccount(overrides = {}) {
   const account = {
     queues: {},
     buckets: [],
@@ -70,7 +70,7 @@ export async function startAccount(given = {}) {
   Object.assign(
     account,
     { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false },
-    given,
+    overrides,
   );
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
@@ -89,8 +89,8 @@ export async function startAccount(given = {}) {
     try {
       if (request.headers.authorization !== `Bearer ${API_TOKEN}`)
         throw path.endsWith('/verify')
-          ? new Refusal(401, 1000, 'Invalid API Token')
-          : new Refusal(403, 9109, 'Invalid access token');
+          ? new ApiError(401, 1000, 'Invalid API Token')
+          : new ApiError(403, 9109, 'Invalid access token');
       const result = await respond(account, request.method, path, searchParams, body);
       const page = Array.isArray(result) && {
         result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 },
@@ -108,9 +108,9 @@ export async function startAccount(given = {}) {
 }
 
 async function respond(account, method, path, query, body) {
-  const accounts = Array.from({ length: account.accounts }, (_, at) => ({
-    id: String(at + 1).repeat(32),
-    name: `Account ${at + 1}`,
+  const accounts = Array.from({ length: account.accounts }, (_, index) => ({
+    id: String(index + 1).repeat(32),
+    name: `Account ${index + 1}`,
   }));
   switch (`${method} ${path}`) {
     case 'GET /user/tokens/verify':
@@ -130,7 +130,7 @@ async function respond(account, method, path, query, body) {
     case 'POST /queues': {
       const { queue_name: name, settings, jurisdiction } = await body.json();
       if (account.isFree && settings?.message_retention_period > FREE_RETENTION_S)
-        throw new Refusal(400, 100128, 'Invalid queue settings');
+        throw new ApiError(400, 100128, 'Invalid queue settings');
       const users = { producers: [], consumers: [], producers_total_count: 0, consumers_total_count: 0 };
       account.queues[name] = {
         queue_id: `id-${name}`,
@@ -146,10 +146,10 @@ async function respond(account, method, path, query, body) {
     case 'GET /event_subscriptions/subscriptions':
       return account.subscriptions.filter(({ destination }) => destination.queue_id === query.get('queue_id'));
     case 'POST /event_subscriptions/subscriptions': {
-      const wanted = await body.json();
-      if (account.subscriptions.some(({ source }) => source.domain === wanted.source.domain))
-        throw new Refusal(405, 10405, 'We currently do not support multiple subscriptions on the same resource.');
-      account.subscriptions.push({ id: String(account.subscriptions.length), ...wanted });
+      const subscription = await body.json();
+      if (account.subscriptions.some(({ source }) => source.domain === subscription.source.domain))
+        throw new ApiError(405, 10405, 'We currently do not support multiple subscriptions on the same resource.');
+      account.subscriptions.push({ id: String(account.subscriptions.length), ...subscription });
       return account.subscriptions.at(-1);
     }
     case 'GET /zones':
@@ -170,60 +170,61 @@ async function respond(account, method, path, query, body) {
     case 'POST /d1/database':
       return { uuid: `id-${(await body.json()).name}` };
     case 'GET /workers/subdomain':
-      if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
+      if (!account.subdomain) throw new ApiError(404, 10007, 'This account has no workers.dev subdomain');
       return { subdomain: account.subdomain };
   }
   if (method === 'PATCH' && path.startsWith('/event_subscriptions/'))
     return Object.assign(account.subscriptions[path.split('/')[3]], await body.json());
-  if (path.startsWith('/d1/database/')) throw new Refusal(404, 7404, 'The database could not be found');
-  if (path.startsWith('/r2/buckets')) return aboutBucket(account, method, path.split('/')[3], body);
+  if (path.startsWith('/d1/database/')) throw new ApiError(404, 7404, 'The database could not be found');
+  if (path.startsWith('/r2/buckets')) return handleBucket(account, method, path.split('/')[3], body);
   const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
   if (queue && method !== 'GET') {
     const consumer = await body.json();
     account.queues[queue].consumers = [{ ...consumer, script: consumer.script_name, consumer_id: 'consumer' }];
     return {};
   }
-  const [, kind, name, rest] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
-  if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
+  const [, kind, name, subpath] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
+  if (!name) throw new ApiError(404, 7003, `No route for ${method} ${path}`);
   // These `buckets` are groups of static files to upload, unrelated to R2. An empty list means that none is needed.
-  if (rest === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
-  const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
+  if (subpath === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
+  const isUpload = `${method} ${subpath}` === 'PUT ' || `${method} ${subpath}` === 'POST /versions';
   return isUpload
     ? upload(account, name, await body.formData())
-    : aboutWorker(account, method, { kind, name, rest }, body);
+    : handleWorker(account, method, { kind, name, rest: subpath }, body);
 }
 
-async function aboutBucket(account, method, asked, body) {
-  if (!account.mayUseR2) throw new Refusal(403, 10000, 'Authentication error');
-  if (!account.hasR2) throw new Refusal(403, 10042, 'Please enable R2 through the Cloudflare Dashboard.');
+async function handleBucket(account, method, bucketName, body) {
+  if (!account.mayUseR2) throw new ApiError(403, 10000, 'Authentication error');
+  if (!account.hasR2) throw new ApiError(403, 10042, 'Please enable R2 through the Cloudflare Dashboard.');
   if (method === 'GET') {
-    if (!account.buckets.includes(asked)) throw new Refusal(404, 10006, 'The specified bucket does not exist.');
-    return { name: asked };
+    if (!account.buckets.includes(bucketName)) throw new ApiError(404, 10006, 'The specified bucket does not exist.');
+    return { name: bucketName };
   }
   const { name } = await body.json();
   if (account.buckets.includes(name))
-    throw new Refusal(409, 10004, 'The bucket you tried to create already exists, and you own it.');
+    throw new ApiError(409, 10004, 'The bucket you tried to create already exists, and you own it.');
   account.buckets.push(name);
   return { name };
 }
 
 /** Handles `/workers/{kind}/{name}{rest}`, except for uploads. */
-async function aboutWorker(account, method, { kind, name, rest }, body) {
+async function handleWorker(account, method, { kind, name, rest: subpath }, body) {
   const worker = account.workers[name];
-  if (!worker && name + rest === account.withoutVersion) throw new Refusal(404, 10222, 'This Worker has no versions.');
+  if (!worker && name + subpath === account.withoutVersion)
+    throw new ApiError(404, 10222, 'This Worker has no versions.');
   if (!worker)
-    throw new Refusal(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
-  if (rest.startsWith('/secrets') && method !== 'GET') {
-    const { name: secret = rest.split('/')[2], text } = method === 'PUT' ? await body.json() : {};
+    throw new ApiError(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
+  if (subpath.startsWith('/secrets') && method !== 'GET') {
+    const { name: secret = subpath.split('/')[2], text } = method === 'PUT' ? await body.json() : {};
     // A changed secret is a new version of the Worker.
     account.workers[name] = { ...worker, secrets: { ...worker.secrets, [secret]: text } };
     if (method === 'DELETE') delete account.workers[name].secrets[secret];
     return { name: secret, type: 'secret_text' };
   }
   // Unless the request says otherwise, preview URLs are enabled together with the workers.dev address.
-  if (rest === '/subdomain' && method === 'POST')
+  if (subpath === '/subdomain' && method === 'POST')
     ({ enabled: worker.isPublic, previews_enabled: worker.hasPreviews = worker.isPublic } = await body.json());
-  if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
+  if (subpath === '/schedules' && method === 'PUT') worker.schedules = await body.json();
   const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.hasPreviews) };
   if (kind === 'services')
     return {
@@ -245,12 +246,12 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
     bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)],
   });
   // A test sets `hidesSettings` to make the Worker's bindings unreadable.
-  if (rest === '/settings' && account.hidesSettings) throw new Refusal(500, 10013, 'An unknown error has occurred');
+  if (subpath === '/settings' && account.hidesSettings) throw new ApiError(500, 10013, 'An unknown error has occurred');
   // `VERSION` is always the deployed version. After a rollback, the newest one has another id.
-  if (rest === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
+  if (subpath === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
   const deployed = worker.rolledBackTo ?? worker;
   const script = { named_handlers: deployed.entrypoints?.map((each) => ({ name: each })) };
-  if (rest === `/versions/${VERSION}`)
+  if (subpath === `/versions/${VERSION}`)
     return { id: VERSION, metadata: {}, resources: { ...bindingsOf(deployed), script } };
   const deployments = account.hidesSettings
     ? []
@@ -261,7 +262,7 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
       '/subdomain': subdomain,
       '/deployments': { id: 'deployment', deployments },
       '/settings': bindingsOf(worker),
-    }[rest] ?? {}
+    }[subpath] ?? {}
   );
 }
 
@@ -272,38 +273,42 @@ async function upload(account, name, form) {
   // The tests' hooks apply to real Workers, not to the empty one with which a first deployment begins.
   if (!isReservation(metadata.bindings)) {
     await account.beforeUpload?.(name);
-    if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
+    if (account.failsUploads) throw new ApiError(400, 10013, 'An unknown error has occurred');
   }
   for (const { bucket_name: bucket } of metadata.bindings.filter(({ type }) => type === 'r2_bucket')) {
     if (!account.hasR2 || !account.buckets.includes(bucket))
-      throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
+      throw new ApiError(400, 10085, `R2 bucket '${bucket}' not found.`);
   }
   // A service binding needs its Worker to exist, but its entrypoint is not checked until it is called.
   for (const { name: binding, service } of metadata.bindings.filter(({ type }) => type === 'service')) {
     if (service !== name && !account.workers[service])
-      throw new Refusal(400, 10143, `Service binding '${binding}' references Worker '${service}' which was not found.`);
+      throw new ApiError(
+        400,
+        10143,
+        `Service binding '${binding}' references Worker '${service}' which was not found.`,
+      );
   }
   // A bundler names all exports in one list at the end.
   const exported = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
-  const before = account.workers[name];
+  const previous = account.workers[name];
   // An upload keeps earlier bindings singly (type `inherit`) or by type (`keep_bindings`).
   const inherited = (binding) =>
-    before?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
+    previous?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
   metadata.bindings = metadata.bindings.map((binding) => (binding.type === 'inherit' ? inherited(binding) : binding));
   const uploaded = Object.fromEntries(
     metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]),
   );
-  const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };
+  const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && previous?.secrets), ...uploaded };
   const isKept = (old) =>
     old.type === 'plain_text' &&
     metadata.keep_bindings?.includes(old.type) &&
     !metadata.bindings.some((each) => each.name === old.name);
-  metadata.bindings.push(...(before?.metadata.bindings.filter(isKept) ?? []));
+  metadata.bindings.push(...(previous?.metadata.bindings.filter(isKept) ?? []));
   account.workers[name] = {
-    ...before,
+    ...previous,
     rolledBackTo: undefined,
     metadata,
-    migrationTag: metadata.migrations?.new_tag ?? before?.migrationTag,
+    migrationTag: metadata.migrations?.new_tag ?? previous?.migrationTag,
     modules: [...form].filter(([each]) => each !== 'metadata'),
     entrypoints: exported?.match(/\w+(?=\s*(,|$))/g).filter((each) => each !== 'default'),
     uploaded,

@@ -7,18 +7,18 @@ import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 
 /** The secrets that a user passes to a first deployment. */
-export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
+export const FIRST_SECRETS = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 export const MAIL_FROM = 'Acme <mail@acme.example>';
 /** The table of wrangler.toml that holds staging's variables. */
-export const STAGING = 'env.staging.vars';
+export const STAGING_VARS = 'env.staging.vars';
 /** An attachment that contains every byte value. */
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
 /** Matches the output of a successful `sealpost check`, which prints a line for each stage. */
-export const FOLLOWED =
+export const CHECK_PASSED =
   /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
 /** Adds `report` to a project: a family (kind of mail) that allows attachments, as `sendFile` needs. */
-export const addReports = ({ home }) =>
+export const addReportFamily = ({ home }) =>
   appendFileSync(
     join(home, 'families.toml'),
     '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n',
@@ -41,7 +41,7 @@ export async function sendFile(url, { producerToken }, file = FILE) {
   };
   const { status, body } = await request(`${url}/v1/intents`, { method: 'POST', headers, body: { intents: [intent] } });
   assert.equal(status, 202, JSON.stringify(body));
-  const story = async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body;
-  await until(async () => (await story()).status === 'sent', { what: 'the mail is sent' });
-  return story();
+  const fetchState = async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body;
+  await until(async () => (await fetchState()).status === 'sent', { what: 'the mail is sent' });
+  return fetchState();
 }

@@ -16,13 +16,13 @@ const TIMEOUT_MS = 60_000;
  * The source of a helper Worker, "cloudflare", whose every call fails. Bindings to a missing entrypoint are pointed at
  * it, because Cloudflare accepts such a binding and fails its calls, whereas workerd would refuse to start.
  */
-const PLATFORM = `import { WorkerEntrypoint } from 'cloudflare:workers';
+const HELPER_SOURCE = `import { WorkerEntrypoint } from 'cloudflare:workers';
 export default class extends WorkerEntrypoint {
   constructor() { throw new TypeError('The entrypoint was not found in this worker.'); }
 }`;
 
 /** The helper's compatibility date. A recent one would make workerd load Node's modules at each start. */
-const PLATFORM_DATE = '2025-01-01';
+const HELPER_DATE = '2025-01-01';
 
 /**
  * Gives the Worker `name` a URL, which responds with 404 until the upload to `account`, the mock API. It then runs the
@@ -79,8 +79,8 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     const cloudflare = {
       name: 'cloudflare',
       modules: true,
-      script: PLATFORM,
-      compatibilityDate: PLATFORM_DATE,
+      script: HELPER_SOURCE,
+      compatibilityDate: HELPER_DATE,
       queueProducers,
     };
     const handleStructuredLogs = ({ message }) => edge.logs.push(message);
@@ -162,15 +162,16 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
 
 /** Converts an uploaded Worker into Miniflare's options. */
 async function workerOptions(account, name, { metadata, modules, secrets }) {
-  const bound = (type) => metadata.bindings.filter((binding) => binding.type === type);
-  const byName = (type, value) => Object.fromEntries(bound(type).map((binding) => [binding.name, value(binding)]));
+  const bindingsOfType = (type) => metadata.bindings.filter((binding) => binding.type === type);
+  const byName = (type, value) =>
+    Object.fromEntries(bindingsOfType(type).map((binding) => [binding.name, value(binding)]));
   const consumers = Object.values(account.queues).flatMap((queue) =>
     queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]),
   );
   // Miniflare treats the first module as the main one.
   const files = modules
     .filter(([, file]) => file.type in MODULE_TYPES)
-    .sort(([one]) => (one === metadata.main_module ? -1 : 1));
+    .sort(([path]) => (path === metadata.main_module ? -1 : 1));
   return {
     name,
     compatibilityDate: metadata.compatibility_date,
@@ -193,7 +194,7 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
     durableObjects: byName('durable_object_namespace', ({ class_name: className }) => ({ className, useSQLite: true })),
     d1Databases: byName('d1', ({ database_id }) => database_id),
     r2Buckets: byName('r2_bucket', ({ bucket_name }) => bucket_name),
-    email: { send_email: bound('send_email').map((binding) => ({ name: binding.name })) },
+    email: { send_email: bindingsOfType('send_email').map((binding) => ({ name: binding.name })) },
     queueProducers: byName('queue', ({ queue_name }) => ({ queueName: queue_name })),
     queueConsumers: Object.fromEntries(
       consumers.map(([queue, { settings, dead_letter_queue: deadLetterQueue }]) => [

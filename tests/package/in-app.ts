@@ -31,7 +31,10 @@ export interface App {
 const SEES_NO_SECRET =
   "for (const name of ['RESEND_API_KEY', 'WEBHOOK_SECRETS', 'SEALPOST_OPERATOR_TOKEN']) if (process.env[name]) throw new Error(name);";
 
-export async function deployBoth(context: TestContext, { folder, env, command, send, heard }: App): Promise<void> {
+export async function deployBoth(
+  context: TestContext,
+  { folder, env, command, send, heard: bounceLog }: App,
+): Promise<void> {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const edit = (file: string, pattern: RegExp, text: string): void =>
     writeFileSync(join(folder, file), read(file).replace(pattern, text));
@@ -62,15 +65,15 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
     ...shellSecrets,
   });
   const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
-  const assertCommand = async (line: string, wanted: number, pattern: RegExp): Promise<string> => {
+  const assertCommand = async (line: string, expectedCode: number, pattern: RegExp): Promise<string> => {
     // The deploy command uses the real npx and its own process, because it shares its terminal with the app's build.
     // The other commands use the faster process pool.
-    const how = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
+    const processVariables = line === command ? { SEALPOST_TEST_OWN_PROCESS: 'true' } : { PATH };
     const { code, stdout } = await run('sh', ['-c', `exec 2>&1; ${line}`], {
       cwd: folder,
-      env: { ...variables, ...how },
+      env: { ...variables, ...processVariables },
     });
-    assert.equal(code, wanted, stdout);
+    assert.equal(code, expectedCode, stdout);
     assert.match(stdout, pattern);
     return stdout;
   };
@@ -121,5 +124,5 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
     data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } },
   });
   // `until` retries while the assertion throws, and needs a truthy result to stop.
-  await until(() => assert.match(edge.logs.join('\n'), heard) ?? true);
+  await until(() => assert.match(edge.logs.join('\n'), bounceLog) ?? true);
 }

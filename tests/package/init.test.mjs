@@ -1,6 +1,6 @@
 // Tests `sealpost init --in-app`, which adds Sealpost to an existing app, and other commands run from the app's folder.
 // The "handler" is `MailEvents` in mail-events.js, which init generates so that the app receives events such as
-// bounces. `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
+// bounces. `assertCommand(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import {
   cpSync,
@@ -28,12 +28,12 @@ const viteConfig = (options) =>
 
 /** Creates a minimal Vite app, with `config` merged into its wrangler.json, and returns helpers for its folder. */
 async function newApp(context, config = {}) {
-  const { home, says } = await newProject(context, { init: false });
-  const at = (file) => join(home, file);
-  const read = (file) => readFileSync(at(file), 'utf8');
+  const { home, assertCommand } = await newProject(context, { init: false });
+  const pathOf = (file) => join(home, file);
+  const read = (file) => readFileSync(pathOf(file), 'utf8');
   const write = (file, text) => {
-    mkdirSync(dirname(at(file)), { recursive: true });
-    writeFileSync(at(file), text);
+    mkdirSync(dirname(pathOf(file)), { recursive: true });
+    writeFileSync(pathOf(file), text);
   };
   write('vite.config.mts', viteConfig(''));
   write(
@@ -42,35 +42,37 @@ async function newApp(context, config = {}) {
   );
   write('src/index.js', 'export default { fetch: (request, env) => env.SEALPOST.fetch(request) };\n');
   const snapshot = () =>
-    readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
-  /** Like `says`, but also asserts that the command changes no file. */
-  const changesNothing = async (...args) => {
+    readdirSync(home, { recursive: true }).map((file) => [file, statSync(pathOf(file)).isFile() && read(file)]);
+  /** Like `assertCommand`, but also asserts that the command changes no file. */
+  const assertChangesNothing = async (...args) => {
     const before = snapshot();
-    await says(...args);
+    await assertCommand(...args);
     assert.deepEqual(snapshot(), before);
   };
-  return { at, read, write, says, changesNothing };
+  return { pathOf, read, write, assertCommand, assertChangesNothing };
 }
 
 test('each environment of an app is bound to its own Sealpost, or to none', async (context) => {
-  const { at, says, changesNothing } = await newApp(context, { env: { production: {}, staging: { name: 'trial' } } });
+  const { pathOf, assertCommand, assertChangesNothing } = await newApp(context, {
+    env: { production: {}, staging: { name: 'trial' } },
+  });
   /** Returns the Worker that a wrangler file binds at its top level, in production and in staging. */
-  const bound = (file) => {
-    const top = readWrangler(at(file));
+  const boundServices = (file) => {
+    const top = readWrangler(pathOf(file));
     return [top, top.env.production, top.env.staging].map((table) => table?.services?.[0].service);
   };
-  await says(INIT, 0, /env\.staging has no binding.*init --env staging.*Next: npx vite/s);
-  assert.deepEqual(bound('wrangler.json'), ['shop-mail', 'shop-mail-production', undefined]);
-  await changesNothing('npx sealpost init --env stagign', 1, /the app has no such environment/);
-  await says('npx sealpost init --env staging', 0);
-  assert.deepEqual(bound('wrangler.json'), ['shop-mail', 'shop-mail-production', 'shop-mail-staging']);
-  assert.deepEqual(bound('mail/wrangler.toml'), ['shop', 'shop-production', 'trial']);
-  await changesNothing(`${INIT} --provider ses`, 0, /no effect: --provider\nNothing was changed\.\nNext/);
+  await assertCommand(INIT, 0, /env\.staging has no binding.*init --env staging.*Next: npx vite/s);
+  assert.deepEqual(boundServices('wrangler.json'), ['shop-mail', 'shop-mail-production', undefined]);
+  await assertChangesNothing('npx sealpost init --env stagign', 1, /the app has no such environment/);
+  await assertCommand('npx sealpost init --env staging', 0);
+  assert.deepEqual(boundServices('wrangler.json'), ['shop-mail', 'shop-mail-production', 'shop-mail-staging']);
+  assert.deepEqual(boundServices('mail/wrangler.toml'), ['shop', 'shop-production', 'trial']);
+  await assertChangesNothing(`${INIT} --provider ses`, 0, /no effect: --provider\nNothing was changed\.\nNext/);
 });
 
 test("in a monorepo, init binds a framework's app and lists the packages to upgrade", async (context) => {
-  const { at, read, write, says, changesNothing } = await newApp(context);
-  for (const file of ['vite.config.mts', 'wrangler.json']) rmSync(at(file));
+  const { pathOf, read, write, assertCommand, assertChangesNothing } = await newApp(context);
+  for (const file of ['vite.config.mts', 'wrangler.json']) rmSync(pathOf(file));
   write('pnpm-workspace.yaml', '');
   const files = {
     'wrangler.json': { name: 'web', main: 'dist/index.js', assets: { directory: '.' }, env: { local: {} } },
@@ -89,22 +91,22 @@ test("in a monorepo, init binds a framework's app and lists the packages to upgr
   };
   for (const [name, text] of Object.entries(untouched)) write(`apps/web/${name}`, text);
 
-  await changesNothing(INIT, 1, /the one that sends mail:\n {2}apps\/web/);
-  await says(
+  await assertChangesNothing(INIT, 1, /the one that sends mail:\n {2}apps\/web/);
+  await assertCommand(
     `cd apps/web; ${INIT}`,
     0,
     /pnpm add -D wrangler@latest.*adapter>wrangler.*pnpm run types.*Next: npx sealpost dev.*pnpm run dev/s,
   );
   for (const [name, text] of Object.entries(untouched)) assert.equal(read(`apps/web/${name}`), text);
-  assert.equal(readWrangler(at('apps/web/wrangler.json')).env.local.services[0].service, 'web-mail-local');
+  assert.equal(readWrangler(pathOf('apps/web/wrangler.json')).env.local.services[0].service, 'web-mail-local');
   assert.deepEqual(JSON.parse(read('apps/web/tsconfig.json')).files, ['mail/sealpost.d.ts']);
   assert.equal(read('apps/web/.assetsignore'), '/mail\n');
-  assert.match(readiness(at('apps/web/mail'), at('apps/web')), /^Sealpost runs, but the app cannot send/);
-  await changesNothing(`cd apps/web; ${INIT}`, 0, /Nothing was changed/);
+  assert.match(readiness(pathOf('apps/web/mail'), pathOf('apps/web')), /^Sealpost runs, but the app cannot send/);
+  await assertChangesNothing(`cd apps/web; ${INIT}`, 0, /Nothing was changed/);
 });
 
 test("the app's Biome still passes, and its tests in workerd get the binding", async (context) => {
-  const { at, read, write, says } = await newApp(context);
+  const { pathOf, read, write, assertCommand } = await newApp(context);
   write('package.json', JSON.stringify({ scripts: { test: 'vitest' }, devDependencies: { '@biomejs/biome': '2' } }));
   write(
     'biome.json',
@@ -117,21 +119,21 @@ test("the app's Biome still passes, and its tests in workerd get the binding", a
     'vitest.config.js',
     "import { cloudflareTest } from '@cloudflare/vitest-plugin'; import z from 'z';\n\nz(cloudflareTest({ wrangler: {} }));",
   );
-  mkdirSync(at('node_modules'), { recursive: true });
-  symlinkSync(nodeModule('@biomejs'), at('node_modules/@biomejs'));
+  mkdirSync(pathOf('node_modules'), { recursive: true });
+  symlinkSync(nodeModule('@biomejs'), pathOf('node_modules/@biomejs'));
   const check = 'node node_modules/@biomejs/biome/bin/biome check --error-on-warnings';
-  await says(`${check} --write && ${INIT} && ${check}`, 0, /mail-events\.js/);
+  await assertCommand(`${check} --write && ${INIT} && ${check}`, 0, /mail-events\.js/);
   assert.match(read('vitest.config.js'), /SEALPOST: testBinding\(\)/);
 });
 
 test("init warns of problems in the app's start script, and suggests formatting the generated types", async (context) => {
-  const { write, says } = await newApp(context);
+  const { write, assertCommand } = await newApp(context);
   write(
     'package.json',
     JSON.stringify({ scripts: { start: 'wrangler dev -r -c dev.json' }, devDependencies: { prettier: '3' } }),
   );
   for (const name of ['dev.json', 'tsconfig.json']) write(name, '{}');
-  await says(
+  await assertCommand(
     INIT,
     0,
     /Remove --remote from the script "start"/,
@@ -141,54 +143,60 @@ test("init warns of problems in the app's start script, and suggests formatting 
 });
 
 test('after a checkout has moved, a command points to the secrets stored for its old location', async (context) => {
-  const { at, read, write, says } = await newApp(context);
+  const { pathOf, read, write, assertCommand } = await newApp(context);
   write('pnpm-workspace.yaml', '');
-  await says(INIT, 0, /secrets +will be in/);
+  await assertCommand(INIT, 0, /secrets +will be in/);
   // In a workspace, secrets are stored outside the checkout, by project id and location. Fake an earlier location.
   write(
     `state/sealpost/${read('mail/.sealpost-id').trim().split('\n').at(-1)}/former/deployed.json`,
     '{ "keySecrets": "a" }',
   );
-  await says(`XDG_STATE_HOME="${at('state')}" npx sealpost build`, 0, /copy \S+former\/deployed\.json/);
+  await assertCommand(`XDG_STATE_HOME="${pathOf('state')}" npx sealpost build`, 0, /copy \S+former\/deployed\.json/);
 });
 
 test("a main module that exports its routes' type gets no handler", async (context) => {
-  const { write, says } = await newApp(context);
+  const { write, assertCommand } = await newApp(context);
   write('src/index.js', 'const app = {};\nexport type AppType = typeof app;\nexport default app;\n');
-  await says(INIT, 0, /no handler .* a front end/);
+  await assertCommand(INIT, 0, /no handler .* a front end/);
 });
 
 test('a main module that tests may load in Node.js gets no handler', async (context) => {
-  const { read, write, says } = await newApp(context);
+  const { read, write, assertCommand } = await newApp(context);
   write('package.json', JSON.stringify({ scripts: { test: 'node --test' } }));
-  await says(INIT, 0, /no handler .* its tests/);
+  await assertCommand(INIT, 0, /no handler .* its tests/);
   assert.doesNotMatch(read('src/index.js') + read('mail/wrangler.toml'), /MailEvents/);
 });
 
 test('init keeps the configuration of an app that already uses Sealpost with a token', async (context) => {
-  const { at, read, says, changesNothing } = await newApp(context, WITH_TOKEN);
-  await changesNothing(INIT, 1, /SEALPOST leads to sealpost/);
+  const { pathOf, read, assertCommand, assertChangesNothing } = await newApp(context, WITH_TOKEN);
+  await assertChangesNothing(INIT, 1, /SEALPOST leads to sealpost/);
   // Add the project that release 0.4.0 generated.
-  cpSync(join(import.meta.dirname, 'released-12fdd94'), at('mail'), { recursive: true });
+  cpSync(join(import.meta.dirname, 'released-12fdd94'), pathOf('mail'), { recursive: true });
   const readUserFiles = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
   const before = readUserFiles();
-  await says(INIT, 0, /vite\.config\.mts: the plugin/, /BINDING_APPS = "app"/, /"service": "sealpost", .*"app": "app"/);
+  await assertCommand(
+    INIT,
+    0,
+    /vite\.config\.mts: the plugin/,
+    /BINDING_APPS = "app"/,
+    /"service": "sealpost", .*"app": "app"/,
+  );
   assert.deepEqual(readUserFiles(), before);
 });
 
 test('init leaves conflicting or unrecognised files unchanged, and prints what to do by hand', async (context) => {
-  const { read, write, says, changesNothing } = await newApp(context);
+  const { read, write, assertCommand, assertChangesNothing } = await newApp(context);
   write('.dev.vars', 'SEALPOST_URL=http://127.0.0.1:8787');
-  await changesNothing(INIT, 1, /\.dev\.vars has SEALPOST_URL/);
+  await assertChangesNothing(INIT, 1, /\.dev\.vars has SEALPOST_URL/);
   write('.dev.vars', '');
   write('mail/send.js', '');
-  await changesNothing(INIT, 1, /mail exists, and is not a Sealpost project/);
-  await changesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);
+  await assertChangesNothing(INIT, 1, /mail exists, and is not a Sealpost project/);
+  await assertChangesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);
   write('vite.config.mts', viteConfig('{ configPath }'));
   write('src/mail-events.js', '// Ours.');
   const readUserFiles = () => ['wrangler.json', 'src/mail-events.js', 'src/index.js'].map(read);
   const before = readUserFiles();
-  await says(
+  await assertCommand(
     `SEALPOST_PROJECT=outbox ${INIT}`,
     0,
     /sealpost\(\{ dir: 'outbox' \}\)/,
@@ -196,14 +204,14 @@ test('init leaves conflicting or unrecognised files unchanged, and prints what t
     /mail-events\.js cannot be edited/,
   );
   assert.deepEqual(readUserFiles(), before);
-  await says('npx sealpost build', 0, /families/);
+  await assertCommand('npx sealpost build', 0, /families/);
 });
 
 test("in a new clone, wrangler's test harness and the command work from the app's folder", async (context) => {
-  const { at, write, says } = await newApp(context);
-  await says(`${INIT} --provider cloudflare --from mail@acme.example`, 0);
+  const { pathOf, write, assertCommand } = await newApp(context);
+  await assertCommand(`${INIT} --provider cloudflare --from mail@acme.example`, 0);
   // A new clone lacks the files that Git ignores.
-  for (const ignored of ['build', '.sealpost', '.dev.vars']) rmSync(at(`mail/${ignored}`), { recursive: true });
+  for (const ignored of ['build', '.sealpost', '.dev.vars']) rmSync(pathOf(`mail/${ignored}`), { recursive: true });
   write(
     'harness.mjs',
     `import { spawn } from 'node:child_process';
@@ -223,15 +231,15 @@ try {
 }`,
   );
   // Clearing NODE_OPTIONS bypasses the tests' pool of preloaded commands.
-  await says('NODE_OPTIONS= node harness.mjs', 0);
-  assert.ok(existsSync(at('here.db')));
+  await assertCommand('NODE_OPTIONS= node harness.mjs', 0);
+  assert.ok(existsSync(pathOf('here.db')));
 });
 
 test('`deploy staging` adds a missing staging environment, except in a dry run', async (context) => {
-  const { says, config } = await newProject(context, { init: '' });
-  await says('npx sealpost deploy staging --dry-run', 1, /init --env staging/);
+  const { assertCommand, config } = await newProject(context, { init: '' });
+  await assertCommand('npx sealpost deploy staging --dry-run', 1, /init --env staging/);
   assert.doesNotMatch(config(), /staging/);
-  await says(
+  await assertCommand(
     'npx sealpost deploy staging',
     1,
     /^changed +wrangler\.toml: the environment staging/m,

@@ -11,7 +11,7 @@ import { API_TOKEN } from './cloudflare-api.mjs';
 import { folder } from './installed.mjs';
 
 /** Gives the account resources with the default names, and with names that begin like those of the test. */
-function addStrangers({ account, name, webhooks }) {
+function addUnrelatedResources({ account, name, webhooks }) {
   for (const id of ['sealpost', `${name}-other`]) {
     const queue = { queue_id: `id-${id}-outbox`, queue_name: `${id}-outbox` };
     account.workers[id] = { metadata: { bindings: [] }, secrets: {} };
@@ -23,14 +23,14 @@ function addStrangers({ account, name, webhooks }) {
 }
 
 /** Takes a snapshot of all resources at the mocks of Cloudflare and Resend. */
-function holdings({ account: { workers, queues, buckets, subscriptions, sendingDomains }, webhooks }) {
+function snapshotResources({ account: { workers, queues, buckets, subscriptions, sendingDomains }, webhooks }) {
   return structuredClone({ workers, queues, buckets, subscriptions, sendingDomains, webhooks });
 }
 
 async function start(context, provider, resendUrl) {
   const mocks = await startMocks(context, provider, resendUrl);
-  addStrangers(mocks);
-  return { mocks, before: holdings(mocks) };
+  addUnrelatedResources(mocks);
+  return { mocks, before: snapshotResources(mocks) };
 }
 
 suite('the live test', { concurrency: 2 }, () => {
@@ -39,12 +39,12 @@ suite('the live test', { concurrency: 2 }, () => {
     const requests = [];
     mocks.intercept = async (line) => void requests.push(line);
     const names = new Set();
-    // `answer` is typed at the confirmation prompt, and `said` is the script's output.
+    // `answer` is typed at the confirmation prompt, and `output` is the script's output.
     for (const answer of ['', 'yes, but\n']) {
-      const { code, said } = await mocks.run({ RESEND_API_KEY: 're_key' }, { answer, isRandom: true });
-      assert.match(said, /creates two Workers.*at most 10 mails.*Nothing was started/s);
+      const { code, said: output } = await mocks.run({ RESEND_API_KEY: 're_key' }, { answer, isRandom: true });
+      assert.match(output, /creates two Workers.*at most 10 mails.*Nothing was started/s);
       assert.equal(code, 1);
-      names.add(/sealpost-live-\w+/.exec(said)[0]);
+      names.add(/sealpost-live-\w+/.exec(output)[0]);
     }
     assert.equal((await mocks.run({}, { to: `${TO},@example.org`, answer: '' })).code, 2);
     assert.deepEqual([requests, names.size], [[], 2]);
@@ -62,29 +62,29 @@ suite('the live test', { concurrency: 2 }, () => {
       withoutToken = await request(`${await mocks.edge.appUrl()}/plain`);
     };
     // The script must ignore these variables, which a user's shell may have for a real deployment.
-    const ofProduction = {
+    const productionVariables = {
       WRANGLER_CI_OVERRIDE_NAME: 'sealpost',
       CLOUDFLARE_ENV: 'staging',
       WEBHOOK_SECRETS: 'whsec_other',
     };
-    const { code, said } = await mocks.run({ RESEND_API_KEY: 're_key', ...ofProduction });
-    assert.equal(code, 0, said);
+    const { code, said: output } = await mocks.run({ RESEND_API_KEY: 're_key', ...productionVariables });
+    assert.equal(code, 0, output);
     // Fourteen trials apply to Resend. Each prints "held" on success, and together they send five mails.
-    assert.equal(said.match(/^held /gm).length, 14, said);
-    assert.match(said, /^not tried .* cloudflare: the sender's domain is not onboarded/m);
+    assert.equal(output.match(/^held /gm).length, 14, output);
+    assert.match(output, /^not tried .* cloudflare: the sender's domain is not onboarded/m);
     const recipients = mocks.edge.toResend.flat().flatMap(({ to, cc = [], bcc = [] }) => [to, cc, bcc].flat());
     assert.deepEqual(recipients, Array(5).fill(TO));
     assert.equal(withoutToken.status, 401);
-    assert.deepEqual(holdings(mocks), before);
-    for (const secret of [API_TOKEN, 'operator_', 'producer_', ...secrets]) assert.ok(!said.includes(secret), secret);
+    assert.deepEqual(snapshotResources(mocks), before);
+    for (const secret of [API_TOKEN, 'operator_', 'producer_', ...secrets]) assert.ok(!output.includes(secret), secret);
   });
 
   test('removes the resources that a running command creates after Ctrl-C', async (context) => {
     const { mocks, before } = await start(context, 'cloudflare');
     mocks.account.beforeUpload = () => mocks.child.kill('SIGINT');
-    const { code, said } = await mocks.run({});
-    assert.match(said, /^not tried .*binding.*: interrupted$.*^removed +the event subscription/ms);
-    assert.deepEqual([code, holdings(mocks)], [130, before]);
+    const { code, said: output } = await mocks.run({});
+    assert.match(output, /^not tried .*binding.*: interrupted$.*^removed +the event subscription/ms);
+    assert.deepEqual([code, snapshotResources(mocks)], [130, before]);
   });
 
   test('cleans up after a failure, hides the secrets in its reason, and names what is left', async (context) => {
@@ -95,15 +95,15 @@ suite('the live test', { concurrency: 2 }, () => {
       const isRefused = /^POST .*\/buckets$/.test(line) || (line.startsWith('DELETE') && line.endsWith(queue));
       return isRefused ? refused(403, 1, `Not with ${API_TOKEN}`) : undefined;
     };
-    const { code, said } = await mocks.run({});
-    assert.match(said, /^did not hold .*first `deploy`.*Not with \*\*\*/m);
-    assert.ok(said.endsWith(`in this order:\n  the queue ${queue} (status 403, code 1, Not with ***)\n`), said);
+    const { code, said: output } = await mocks.run({});
+    assert.match(output, /^did not hold .*first `deploy`.*Not with \*\*\*/m);
+    assert.ok(output.endsWith(`in this order:\n  the queue ${queue} (status 403, code 1, Not with ***)\n`), output);
     assert.equal(code, 1);
 
     // A second run has not created the leftover queue, so it must not delete it.
     mocks.intercept = async () => undefined;
     assert.match((await mocks.run({})).said, /^did not hold .*-outbox exists already/m);
     before.queues[queue] = mocks.account.queues[queue];
-    assert.deepEqual(holdings(mocks), before);
+    assert.deepEqual(snapshotResources(mocks), before);
   });
 });

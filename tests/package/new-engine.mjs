@@ -9,7 +9,7 @@ import { fromHrana, toHrana } from '../e2e/control.mjs';
 /** Starts the server with an empty database, and returns `{ url, stop }`. */
 export async function startNewEngine() {
   const database = await connect(':memory:');
-  const failure = ({ message }) => ({ message, code: 'SQLITE_ERROR' });
+  const toHranaError = ({ message }) => ({ message, code: 'SQLITE_ERROR' });
 
   async function execute({ sql, args = [] }) {
     const statement = await database.prepare(sql);
@@ -24,20 +24,20 @@ export async function startNewEngine() {
   async function batch({ steps }) {
     const result = { step_results: [], step_errors: [] };
     // Evaluates a step's condition. A step whose condition is false is skipped, and has neither a result nor an error.
-    const holds = ({ type, step, cond, conds }) =>
+    const isMet = ({ type, step, cond, conds }) =>
       ({
         ok: () => Boolean(result.step_results[step]),
-        not: () => !holds(cond),
-        and: () => conds.every(holds),
+        not: () => !isMet(cond),
+        and: () => conds.every(isMet),
         is_autocommit: () => !database.inTransaction,
       })[type]();
     for (const { stmt, condition } of steps) {
       const [rows, error] =
-        condition && !holds(condition)
+        condition && !isMet(condition)
           ? []
           : await execute(stmt).then(
               (done) => [done],
-              (thrown) => [null, failure(thrown)],
+              (thrown) => [null, toHranaError(thrown)],
             );
       result.step_results.push(rows ?? null);
       result.step_errors.push(error ?? null);
@@ -45,7 +45,7 @@ export async function startNewEngine() {
     return result;
   }
 
-  const verbs = {
+  const handlers = {
     execute: ({ stmt }) => execute(stmt),
     batch: (request) => batch(request.batch),
     sequence: ({ sql }) => database.exec(sql),
@@ -53,11 +53,11 @@ export async function startNewEngine() {
   };
   const server = createServer(async (request, response) => {
     const results = [];
-    for (const each of JSON.parse(Buffer.concat(await request.toArray())).requests) {
+    for (const operation of JSON.parse(Buffer.concat(await request.toArray())).requests) {
       results.push(
-        await verbs[each.type](each).then(
-          (result) => ({ type: 'ok', response: { type: each.type, result } }),
-          (thrown) => ({ type: 'error', error: failure(thrown) }),
+        await handlers[operation.type](operation).then(
+          (result) => ({ type: 'ok', response: { type: operation.type, result } }),
+          (thrown) => ({ type: 'error', error: toHranaError(thrown) }),
         ),
       );
     }

@@ -2,10 +2,10 @@
 // production, and its move to Turso and back. The real wrangler uploads to a mock of Cloudflare (`account`), and `edge`
 // runs the uploaded Worker.
 //
-// - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
-// - `printed(output, text)` extracts the suggested command that contains `text`.
-// - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
-// - `project.isQuick = false` gives each command its own process, which it needs to read typed answers.
+// - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
+// - `project.setVars` and `project.editConfig` change wrangler.toml, and `project.readSaved` reads the secrets that `deploy` saved.
+// - `project.usesPool = false` gives each command its own process, which it needs to read typed answers.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -20,12 +20,12 @@ import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { API_TOKEN } from './cloudflare-api.mjs';
-import { addReports, FOLLOWED, MAIL_FROM, sendFile } from './deployed.mjs';
+import { addReportFamily, CHECK_PASSED, MAIL_FROM, sendFile } from './deployed.mjs';
 import { env } from './installed.mjs';
-import { newProject, printed } from './project.mjs';
+import { newProject, suggestedCommand } from './project.mjs';
 
 /** Returns a shell line that runs `line` as if a person typed these answers on a terminal. */
-function typing(project, answers, line) {
+function withTypedInput(project, answers, line) {
   writeFileSync(join(project.home, 'terminal.cjs'), 'process.stdin.isTTY = process.stdout.isTTY = true;');
   return `printf '${answers.join('\\n')}\\n' | NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs" ${line}`;
 }
@@ -42,9 +42,10 @@ function loggedIn({ home }) {
 }
 
 /** Runs a line as on another machine, which lacks the saved secrets. */
-const elsewhere = (line) => `mv .sealpost away; ${line}; ended=$?; rm -rf .sealpost; mv away .sealpost; exit $ended`;
+const onOtherMachine = (line) =>
+  `mv .sealpost away; ${line}; ended=$?; rm -rf .sealpost; mv away .sealpost; exit $ended`;
 
-async function server(context, respond) {
+async function startJsonServer(context, respond) {
   const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
     const [status, body] = respond(call, String(await bodyOf(call)));
     response.writeHead(status).end(JSON.stringify(body));
@@ -58,35 +59,39 @@ const NOTICE = {
     { family: 'notice', idempotencyKey: 'one', to: 'ada@example.org', content: { subject: 'Hello', text: 'Hello' } },
   ],
 };
-const post = (url, { producerToken }) =>
+const postNotice = (url, { producerToken }) =>
   request(`${url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: NOTICE });
 
 suite('a project with the Durable Object', { concurrency: 2 }, () => {
   test('passes `check` without an event only for a verified destination, and reports a bot challenge', async (context) => {
     const init = '--database cloudflare --provider cloudflare --from noreply@acme.example';
     const project = await newProject(context, { init, verifiedAddresses: ['Ada@example.org'] });
-    const { account, says } = project;
+    const { account, assertCommand } = project;
     // This problem means that provider events are not set up, so the check does not wait for one.
     const health = { status: 'troubled', troubles: ['receipt_door_closed'], schemaVersion: 1 };
     const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }] };
-    const url = await server(context, (call) => [
+    const url = await startJsonServer(context, (call) => [
       call.method === 'POST' ? 202 : 200,
       call.url === '/health' ? health : mail,
     ]);
-    project.set({ PUBLIC_URL: url });
+    project.setVars({ PUBLIC_URL: url });
     const check = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
-    await says(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
+    await assertCommand(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
 
     // Subscribe to events. A missing event is then excused only for Ada: Cloudflare may send none for verified
     // addresses.
     account.queues.events = { queue_id: 'id', queue_name: /^EVENTS_QUEUE_NAME = "(.*?)"/m.exec(project.config())[1] };
     account.subscriptions.push({ id: '0', source: { type: 'email.sending' }, destination: { queue_id: 'id' } });
-    await says(`${check} --to bob@example.org`, 1, /no event came\. The events of acme\.example are subscribed/);
+    await assertCommand(
+      `${check} --to bob@example.org`,
+      1,
+      /no event came\. The events of acme\.example are subscribed/,
+    );
     const expired = 'CLOUDFLARE_ACCOUNT_ID=id CLOUDFLARE_API_TOKEN=expired';
-    await says(`${expired} ${check} --to ada@example.org`, 1, /verified destination.*status 403, code 9109/s);
-    project.isQuick = false;
-    await says(
-      typing(project, ['Ada <ada@Example.org>'], check),
+    await assertCommand(`${expired} ${check} --to ada@example.org`, 1, /verified destination.*status 403, code 9109/s);
+    project.usesPool = false;
+    await assertCommand(
+      withTypedInput(project, ['Ada <ada@Example.org>'], check),
       0,
       /^delivered +is not known: .*verified destination/m,
     );
@@ -95,8 +100,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       response.writeHead(403, { 'cf-mitigated': 'challenge' }).end(),
     );
     context.after(zone.close);
-    project.set({ PUBLIC_URL: zone.url });
-    assert.doesNotMatch(await says(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
+    project.setVars({ PUBLIC_URL: zone.url });
+    assert.doesNotMatch(await assertCommand(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
   });
 
   test('delivers a test mail after only init, a login, deploy and check', async (context) => {
@@ -105,26 +110,26 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       zones: ['acme.example'],
       withoutVersion: 'sealpost/settings',
     });
-    const { account, says } = project;
-    project.isQuick = false;
-    const edge = await project.edge('sealpost');
+    const { account, assertCommand } = project;
+    project.usesPool = false;
+    const edge = await project.startEdge('sealpost');
     // Accept the default database, then give an invalid and a valid answer for both the provider and the sender.
-    await says(
-      typing(project, ['', 'post', 'cloud', 'Acme Ltd', 'Acme <mail@news.acme.example>'], 'npx sealpost init'),
+    await assertCommand(
+      withTypedInput(project, ['', 'post', 'cloud', 'Acme Ltd', 'Acme <mail@news.acme.example>'], 'npx sealpost init'),
       0,
       /be stored\?.*send the mails\?.*The sender must be/s,
     );
     // `deploy` must preserve a quoted key and a comment when it fills in the address.
-    project.edit(/^PUBLIC_URL( = .*)$/m, '"PUBLIC_URL"$1 # ours');
-    const fresh = project.config();
-    const said = await says(
-      loggedIn(project) + typing(project, ['y'], 'npx sealpost deploy'),
+    project.editConfig(/^PUBLIC_URL( = .*)$/m, '"PUBLIC_URL"$1 # ours');
+    const initialConfig = project.config();
+    const output = await assertCommand(
+      loggedIn(project) + withTypedInput(project, ['y'], 'npx sealpost deploy'),
       0,
       /^address +https:\/\/sealpost\.acme\.workers\.dev/m,
       /DMARC policy p=reject.*\[y\/N\]/,
       /responds, and reaches its database/,
     );
-    assert.doesNotMatch(said, /Left to do|DATABASE_TOKEN|warn/);
+    assert.doesNotMatch(output, /Left to do|DATABASE_TOKEN|warn/);
     assert.match(project.config(), /^"PUBLIC_URL" = "https:\/\/sealpost\.acme\.workers\.dev" # ours$/m);
     assert.deepEqual(account.workers.sealpost.metadata.migrations.steps, [
       { new_sqlite_classes: ['SealpostDatabase'] },
@@ -134,48 +139,51 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       [['news.acme.example'], ['news.acme.example']],
     );
     // `check` waits for a delivery event. Send one as soon as it prints the provider's message id.
-    let told;
-    const checked = await project.sh('npx sealpost check', (soFar) => {
-      const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
-      if (messageId) told ??= edge.tellDelivered(messageId, 'mail@news.acme.example');
+    let eventSent;
+    const checked = await project.sh('npx sealpost check', (outputSoFar) => {
+      const [, messageId] = /took it as (.*)\n/.exec(outputSoFar) ?? [];
+      if (messageId) eventSent ??= edge.tellDelivered(messageId, 'mail@news.acme.example');
     });
-    await told;
-    assert.match(checked.said, FOLLOWED);
+    await eventSent;
+    assert.match(checked.output, CHECK_PASSED);
     assert.equal(checked.code, 0);
 
-    project.isQuick = true;
-    project.set({ MAIL_FROM: 'Acme <No-Reply@Shop.acme.example>' });
+    project.usesPool = true;
+    project.setVars({ MAIL_FROM: 'Acme <No-Reply@Shop.acme.example>' });
     Object.assign(account, { sendingDomains: ['shop.acme.example'], hasMailPreviews: true });
-    await says(
+    await assertCommand(
       'npx sealpost deploy',
       0,
       /^events +those of shop\.acme\.example/m,
       /^warning .*Turn off "Email preview"/m,
     );
-    assert.doesNotMatch(await says('npx sealpost check', 0, /sending was not checked.*\n.*check --to /), /^recorded/m);
+    assert.doesNotMatch(
+      await assertCommand('npx sealpost check', 0, /sending was not checked.*\n.*check --to /),
+      /^recorded/m,
+    );
     // Each of the next three deployments would damage the running Worker, and must be refused.
     const deployed = account.workers.sealpost;
     delete deployed.secrets.KEY_SECRETS;
-    await says(
-      elsewhere('npx sealpost deploy'),
+    await assertCommand(
+      onOtherMachine('npx sealpost deploy'),
       1,
       /Durable Object may have mails already.*recorded with KEY_SECRETS/s,
     );
-    writeFileSync(join(project.home, 'wrangler.toml'), fresh);
-    await says(
-      elsewhere('npx sealpost deploy'),
+    writeFileSync(join(project.home, 'wrangler.toml'), initialConfig);
+    await assertCommand(
+      onOtherMachine('npx sealpost deploy'),
       1,
       /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s,
     );
-    assert.equal(project.config(), fresh);
-    project.edit(/^name = .*$/m, 'name = "shop"');
-    await says(elsewhere('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
+    assert.equal(project.config(), initialConfig);
+    project.editConfig(/^name = .*$/m, 'name = "shop"');
+    await assertCommand(onOtherMachine('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
     assert.deepEqual(account.workers, { sealpost: deployed });
   });
 
   test('runs under sealpost dev and under a plain wrangler dev', async (context) => {
-    const { home, says } = await newProject(context, { init: '--database cloudflare --provider cloudflare' });
-    const added = (await says('npx sealpost token add shop --app 2>/dev/null', 0)).trim();
+    const { home, assertCommand } = await newProject(context, { init: '--database cloudflare --provider cloudflare' });
+    const addedToken = (await assertCommand('npx sealpost token add shop --app 2>/dev/null', 0)).trim();
     for (const line of ['sealpost dev', 'wrangler dev --ip 127.0.0.1 --port $SEALPOST_PORT --inspector-port 0']) {
       const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
       const child = spawn('sh', ['-c', `exec ${line}`], {
@@ -189,11 +197,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
           `http://127.0.0.1:${ports.SEALPOST_PORT}`,
           JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8')),
         ];
-        await until(async () => (await post(url, secrets)).body.intents[0].status === 'sent', {
+        await until(async () => (await postNotice(url, secrets)).body.intents[0].status === 'sent', {
           what: `${line} sends a mail`,
           timeoutMs: 90_000,
         });
-        assert.equal((await post(url, { producerToken: added })).status, 202);
+        assert.equal((await postNotice(url, { producerToken: addedToken })).status, 202);
       } finally {
         process.kill(-child.pid, 'SIGINT');
         await once(child, 'exit');
@@ -203,39 +211,39 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
 
   test('creates its webhook at Resend, notifies an app in the same zone, and moves to Turso and back', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --from '${MAIL_FROM}'`, isFree: true });
-    const { account, says } = project;
-    const resend = await project.ending(startProvider({ home: project.home, ratePerSecond: 0 }));
-    const edge = await project.edge('sealpost', resend.url);
+    const { account, assertCommand } = project;
+    const resend = await project.stopAfterTest(startProvider({ home: project.home, ratePerSecond: 0 }));
+    const edge = await project.startEdge('sealpost', resend.url);
     const [webhooks, secret] = [[], `whsec_${randomBytes(32).toString('base64')}`];
     // A mock of Resend's webhook API, which accepts only the key with full access.
-    project.hosts['api.resend.com'] = await server(context, ({ method, url, headers }, body) => {
+    project.hosts['api.resend.com'] = await startJsonServer(context, ({ method, url, headers }, body) => {
       if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
       if (method === 'POST') webhooks.push({ id: 'a', signing_secret: secret, ...JSON.parse(body) });
       if (method === 'PATCH' && url === '/webhooks/a') Object.assign(webhooks[0], JSON.parse(body));
       return [method === 'POST' ? 201 : 200, url.includes('?') ? { data: webhooks } : webhooks[0]];
     });
     let appStatus = 401;
-    project.hosts['app.acme.workers.dev'] = await server(context, () => [appStatus, {}]);
-    addReports(project);
+    project.hosts['app.acme.workers.dev'] = await startJsonServer(context, () => [appStatus, {}]);
+    addReportFamily(project);
     // Projects of earlier releases lack the flag that lets a Worker call another in its zone, so `deploy` must add it.
-    project.edit(/^compatibility_flags.*$/m, '');
-    project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
-    await says('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
+    project.editConfig(/^compatibility_flags.*$/m, '');
+    project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
+    await assertCommand('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
     // The free plan limits the Durable Object to 1 GB.
     assert.equal(
       account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
       '1000',
     );
-    project.set({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
-    await says(
+    project.setVars({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
+    await assertCommand(
       'RESEND_API_KEY=re_full npx sealpost deploy',
       1,
       /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/,
     );
-    project.set({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
-    project.edit(/^DATABASE_LIMIT_MB.*$/m, '');
+    project.setVars({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
+    project.editConfig(/^DATABASE_LIMIT_MB.*$/m, '');
     assert.doesNotMatch(
-      await says(
+      await assertCommand(
         'RESEND_API_KEY=re_full npx sealpost deploy',
         0,
         /^events +Resend's webhook .* was made/m,
@@ -248,39 +256,39 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       [['https://sealpost.acme.workers.dev/v1/receipts/resend'], secret],
     );
     await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
-    await says('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
+    await assertCommand('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
     appStatus = 200;
-    await says('npx sealpost retry-events --env production --yes', 0);
-    await says('npx sealpost check', 0, /^app +The app's endpoint accepted the event email\.delivered/m);
-    const { id } = (await post(edge.url, project.kept())).body.intents[0];
-    await sendFile(edge.url, project.kept(), randomBytes(100_000));
+    await assertCommand('npx sealpost retry-events --env production --yes', 0);
+    await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted the event email\.delivered/m);
+    const { id } = (await postNotice(edge.url, project.readSaved())).body.intents[0];
+    await sendFile(edge.url, project.readSaved(), randomBytes(100_000));
 
     // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones
     // itself.
-    project.edit(/^/, 'keep_vars = true\n');
-    const [onObject, deployed] = [project.config(), account.workers.sealpost];
-    const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), onObject);
+    project.editConfig(/^/, 'keep_vars = true\n');
+    const [objectConfig, deployed] = [project.config(), account.workers.sealpost];
+    const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), objectConfig);
     const deleteObject = () =>
       appendFileSync(
         join(project.home, 'wrangler.toml'),
         '\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n',
       );
-    const database = await project.database();
-    const nameTurso = () => project.edit('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
+    const database = await project.startDatabase();
+    const switchToTurso = () => project.editConfig('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
     // Renaming the Worker, deleting the object or simply switching to Turso would lose the mails, and must be refused.
-    project.edit(/^name = .*$/m, 'name = "mail"');
-    project.set({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
-    await says('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
-    await says(elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
+    project.editConfig(/^name = .*$/m, 'name = "mail"');
+    project.setVars({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
+    await assertCommand('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
+    await assertCommand(onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
     restoreConfig();
     deleteObject();
-    await says('npx sealpost deploy', 1, /deletes or renames the class/);
+    await assertCommand('npx sealpost deploy', 1, /deletes or renames the class/);
     account.hidesSettings = true;
-    await says('npx sealpost deploy', 1, /Cloudflare did not say which database/);
+    await assertCommand('npx sealpost deploy', 1, /Cloudflare did not say which database/);
     account.hidesSettings = false;
     restoreConfig();
-    nameTurso();
-    const refused = await says(
+    switchToTurso();
+    const refused = await assertCommand(
       'DATABASE_TOKEN=token npx sealpost deploy',
       1,
       /the first has mails\. Nothing was uploaded/,
@@ -288,41 +296,41 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     assert.deepEqual([account.workers.sealpost === deployed, Object.keys(account.workers)], [true, ['sealpost']]);
 
     const beginMove = async (file) => {
-      await says(
-        printed(refused, 'backup').replace('mail.db', file),
+      await assertCommand(
+        suggestedCommand(refused, 'backup').replace('mail.db', file),
         0,
         /1 large file/,
         /restore --reopen --env production/,
       );
-      const said = await says('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
-      assert.doesNotMatch(said, /--reopen/);
-      return said;
+      const output = await assertCommand('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
+      assert.doesNotMatch(output, /--reopen/);
+      return output;
     };
     // Abandon a move halfway: return to the object and reopen it.
     await beginMove('lost.db');
     restoreConfig();
-    await says(
-      printed(await says('npx sealpost deploy', 0), '--reopen'),
+    await assertCommand(
+      suggestedCommand(await assertCommand('npx sealpost deploy', 0), '--reopen'),
       0,
       /of https:\/\/sealpost\.acme\.workers\.dev is open/,
     );
-    nameTurso();
+    switchToTurso();
 
     const move = async (file) => {
-      const said = await beginMove(file);
-      assert.equal((await post(edge.url, project.kept())).status, 503);
-      await says(printed(said, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
-      const [again] = (await post(edge.url, project.kept())).body.intents;
-      assert.deepEqual([again.id, again.duplicate], [id, true]);
+      const output = await beginMove(file);
+      assert.equal((await postNotice(edge.url, project.readSaved())).status, 503);
+      await assertCommand(suggestedCommand(output, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
+      const [repeated] = (await postNotice(edge.url, project.readSaved())).body.intents;
+      assert.deepEqual([repeated.id, repeated.duplicate], [id, true]);
     };
     await move('there.db');
-    await says('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
+    await assertCommand('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
     restoreConfig();
-    await says('npx sealpost deploy', 1, /the first has mails/);
+    await assertCommand('npx sealpost deploy', 1, /the first has mails/);
     await move('back.db');
     project.hosts['mail.acme.example'] = edge.url;
-    project.set({ PUBLIC_URL: 'https://mail.acme.example' });
-    assert.doesNotMatch(await says('npx sealpost deploy', 0), /takes no mail|Left to do/);
+    project.setVars({ PUBLIC_URL: 'https://mail.acme.example' });
+    assert.doesNotMatch(await assertCommand('npx sealpost deploy', 0), /takes no mail|Left to do/);
     const textOf = (name) => account.workers.sealpost.metadata.bindings.find((binding) => binding.name === name).text;
     assert.deepEqual([textOf('AWAITED_BACKUP'), textOf('DATABASE_URL')], ['', '']);
     assert.deepEqual([webhooks.length, webhooks[0].endpoint], [1, 'https://mail.acme.example/v1/receipts/resend']);
@@ -331,13 +339,13 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { events } = webhooks[0];
     webhooks[0].events = ['contact.created', 'email.sent'];
     delete account.workers.sealpost.secrets.WEBHOOK_SECRETS;
-    await says(
-      elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'),
+    await assertCommand(
+      onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'),
       0,
       /is there, and now also has email\.delivered/,
     );
     assert.deepEqual(
-      [webhooks.map((each) => each.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
+      [webhooks.map((webhook) => webhook.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
       [[['contact.created', ...events]], secret],
     );
   });

@@ -12,7 +12,7 @@ import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
 import { pooled } from './quick/pool.ts';
 
-const config = (placement) => `name = "mail"
+const wranglerToml = (placement) => `name = "mail"
 main = "worker.js"
 compatibility_date = "2026-11-01"
 ${placement}
@@ -23,7 +23,7 @@ DATABASE_URL = "https://staging-acme.aws-ap-northeast-1.turso.io/"
 `;
 
 /** Uploads one environment of a project with this wrangler.toml, and returns the placement that the API got. */
-async function uploaded(context, text, environment) {
+async function uploadedPlacement(context, text, environment) {
   const [home, account] = [mkdtempSync(join(tmpdir(), 'sealpost-placement-')), await startAccount()];
   context.after(() => {
     account.stop();
@@ -54,15 +54,18 @@ async function uploaded(context, text, environment) {
 
 suite('the placement', { concurrency: 2 }, () => {
   test("is the region of the environment's own database", async (context) => {
-    assert.deepEqual(await uploaded(context, config(''), ''), { mode: 'targeted', region: 'aws:eu-west-1' });
-    assert.deepEqual(await uploaded(context, config(''), 'staging'), {
+    assert.deepEqual(await uploadedPlacement(context, wranglerToml(''), ''), {
+      mode: 'targeted',
+      region: 'aws:eu-west-1',
+    });
+    assert.deepEqual(await uploadedPlacement(context, wranglerToml(''), 'staging'), {
       mode: 'targeted',
       region: 'aws:ap-northeast-1',
     });
   });
 
   test('is not overridden if wrangler.toml sets it, even to an inherited "off"', async (context) => {
-    assert.equal(await uploaded(context, config('[placement]\nmode = "off"'), 'staging'), undefined);
+    assert.equal(await uploadedPlacement(context, wranglerToml('[placement]\nmode = "off"'), 'staging'), undefined);
   });
 
   test('is not guessed from an address that names no region', () => {

@@ -21,94 +21,94 @@ import { pooled } from './quick/pool.ts';
 export async function newProject(context, { init, released = 'released', ...accountOptions }) {
   const home = mkdtempSync(join(folder, 'project-'));
   /** Waits for a server to start, and stops it when the test ends. */
-  const ending = async (starting) => {
-    const part = await starting;
-    context.after(() => part.stop());
-    return part;
+  const stopAfterTest = async (starting) => {
+    const server = await starting;
+    context.after(() => server.stop());
+    return server;
   };
-  const account = await ending(startAccount(accountOptions));
+  const account = await stopAfterTest(startAccount(accountOptions));
   const path = join(home, 'wrangler.toml');
   const project = {
     home,
     account,
-    ending,
+    stopAfterTest,
     /** Whether commands run in the preloaded processes of quick/pool.ts. If false, each starts its own process. */
-    isQuick: true,
+    usesPool: true,
     /** Maps each host that a command may call to the local URL that responds in its place. */
     hosts: {},
 
-    /** Runs a shell command, and returns its exit `code` and output (`said`). The callback gets the output so far. */
+    /** Runs a shell command, and returns its exit `code` and output (`output`). The callback gets the output so far. */
     async sh(line, onOutput) {
       const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
         // `overlay` adds the variables to this process's environment.
-        env: overlay(project.isQuick ? pooled(variables) : variables),
+        env: overlay(project.usesPool ? pooled(variables) : variables),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
-      let said = '';
+      let output = '';
       child.stdout.setEncoding('utf8').on('data', (text) => {
-        said += text;
-        onOutput?.(said);
+        output += text;
+        onOutput?.(output);
       });
       const [code] = await once(child, 'close');
-      return { code, said };
+      return { code, output };
     },
 
     /**
      * Runs a shell command, asserts its exit code and that its output matches all `patterns`, and returns the output.
      */
-    async says(line, code, ...patterns) {
+    async assertCommand(line, code, ...patterns) {
       const result = await project.sh(line);
-      assert.equal(result.code, code, result.said);
-      for (const pattern of patterns) assert.match(result.said, pattern);
-      return result.said;
+      assert.equal(result.code, code, result.output);
+      for (const pattern of patterns) assert.match(result.output, pattern);
+      return result.output;
     },
 
     config: () => readFileSync(path, 'utf8'),
 
     /** Replaces a text of wrangler.toml. */
-    edit: (text, replacement) => writeFileSync(path, project.config().replace(text, replacement)),
+    editConfig: (text, replacement) => writeFileSync(path, project.config().replace(text, replacement)),
 
     /** Changes existing variables in a table of wrangler.toml, such as `vars` or `env.staging.vars`. */
-    set(vars, table = 'vars') {
+    setVars(vars, table = 'vars') {
       const [before, after] = project.config().split(`\n[${table}]`);
       const change = (text, [name, value]) => text.replace(new RegExp(`^${name} = .*$`, 'm'), `${name} = "${value}"`);
       writeFileSync(path, `${before}\n[${table}]${Object.entries(vars).reduce(change, after)}`);
     },
 
     /** Reads a JSON file that the command has saved in .sealpost/. */
-    kept: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
+    readSaved: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
 
     /**
      * Starts a local server that runs the uploaded Worker `name`, and routes its workers.dev host there. Requests to
      * Resend are redirected to `resendUrl`. `isDirect` turns all redirection off, so that sockets work.
      */
-    async edge(name, resendUrl, { isDirect = false } = {}) {
-      const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts, isDirect }));
+    async startEdge(name, resendUrl, { isDirect = false } = {}) {
+      const edge = await stopAfterTest(startEdge({ account, name, home, resendUrl, hosts: project.hosts, isDirect }));
       project.hosts[`${name}.${account.subdomain}.workers.dev`] = edge.url;
       return edge;
     },
 
     /** Starts a real sqld. If none is available, reports a skipped test and starts the development database. */
-    async database() {
+    async startDatabase() {
       try {
-        return await ending(startSqld());
+        return await stopAfterTest(startSqld());
       } catch (error) {
         if (!(error instanceof Unavailable)) throw error;
         await context.test('the database is a real sqld', { skip: error.message });
-        return ending(startDatabase({ home: mkdtempSync(join(home, 'database-')) }));
+        return stopAfterTest(startDatabase({ home: mkdtempSync(join(home, 'database-')) }));
       }
     },
   };
   if (init === undefined) cpSync(join(import.meta.dirname, released), home, { recursive: true });
-  else if (init !== false) await project.says(`npx sealpost init ${init}`, 0);
+  else if (init !== false) await project.assertCommand(`npx sealpost init ${init}`, 0);
   return project;
 }
 
 /** Finds the suggested command (an indented line) that contains `text` in a command's output. */
-export function printed(output, text) {
-  const line = output.split('\n').find((each) => each.startsWith('  ') && each.includes(text));
+export function suggestedCommand(output, text) {
+  const line = output.split('\n').find((candidate) => candidate.startsWith('  ') && candidate.includes(text));
   assert.ok(line, `no command with "${text}" in:\n${output}`);
   return line.trim();
 }

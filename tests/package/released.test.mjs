@@ -43,9 +43,9 @@ for (const commit of ['1770e08', '12fdd94', 'f319be2']) {
     writeFileSync(join(cwd, 'app.js'), APP);
     const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
     // Rebuild each row of `MAILS` from the strings that were found, so that a failure shows the missing ones.
-    const found = mails.map(({ subject, html, text }, place) => [
+    const found = mails.map(({ subject, html, text }, index) => [
       subject,
-      ...MAILS[place].slice(1).filter((word) => html.includes(word) && text.includes(word)),
+      ...MAILS[index].slice(1).filter((word) => html.includes(word) && text.includes(word)),
     ]);
     assert.deepEqual(found, MAILS);
   });

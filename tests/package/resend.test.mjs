@@ -6,7 +6,7 @@ import { reachAndResetLimit } from '../e2e/local-limit.ts';
 import { CALLS } from './resend/calls.mjs';
 import { startProject } from './resend/project.mjs';
 import { RECIPES } from './resend/recipes.mjs';
-import { newest, old, python, startApp } from './resend/sdks.mjs';
+import { connectNewest, connectVersion66, pythonConnector, startApp } from './resend/sdks.mjs';
 
 suite("Resend's SDKs", () => {
   let project;
@@ -25,30 +25,30 @@ suite("Resend's SDKs", () => {
   /** Runs all cases with three clients: one for the mock of Resend, one for Sealpost, and one with a wrong key. */
   async function makeCalls(context, connect, baseUrl = project.workerUrl) {
     const direct = await connect(project.providerUrl, project.providerKey);
-    const through = await connect(baseUrl, project.producerToken);
-    const stranger = await connect(baseUrl, project.providerKey);
+    const viaSealpost = await connect(baseUrl, project.producerToken);
+    const withWrongKey = await connect(baseUrl, project.providerKey);
     for (const [title, calls] of Object.entries(CALLS))
-      await context.test(title, () => calls({ project, direct, through, stranger }));
+      await context.test(title, () => calls({ project, direct, viaSealpost, withWrongKey }));
   }
 
-  test('Node, the newest', (context) => makeCalls(context, newest));
-  test('Node, 6.6', (context) => makeCalls(context, old));
+  test('Node, the newest', (context) => makeCalls(context, connectNewest));
+  test('Node, 6.6', (context) => makeCalls(context, connectVersion66));
   test('in a Worker, by URL', (context) => makeCalls(context, app.connect));
   // An empty base URL selects the service binding.
   test('in a Worker, by a service binding', (context) => makeCalls(context, app.connect, ''));
 
   test("Resend's SDK for Python", async (context) => {
     try {
-      await makeCalls(context, await python(context));
+      await makeCalls(context, await pythonConnector(context));
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
       context.skip(error.message);
     }
   });
 
-  for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
+  for (const [title, runRecipe] of Object.entries(RECIPES)) test(title, () => runRecipe(project));
 
-  // This scenario is here only to reuse the running stack. `project.said` returns its terminal output.
+  // This scenario is here only to reuse the running stack. `project.readOutput` returns its terminal output.
   test('`dev` with Turso reports a code over the recipient limit, and its inbox resets the count', () =>
-    reachAndResetLimit(project, project.said));
+    reachAndResetLimit(project, project.readOutput));
 });

@@ -1,5 +1,5 @@
 // Tests how the commands report settings that have no effect or cannot be parsed, and how they treat .env files and a
-// wrangler.jsonc. `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
+// wrangler.jsonc. `assertCommand(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,10 +20,10 @@ test("deploy reads wrangler's variables from .env files, and warns of settings t
   write('.env.staging', '\ufeffexport CLOUDFLARE_API_TOKEN="$OF_SHELL" # staging\nREDIRECT_TO=private@acme.example');
   write('wrangler.jsonc', '{}');
   // Add a name with a zero-width space, a variable of the user's own, and a misspelled name.
-  project.edit('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');
+  project.editConfig('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');
   // At the end of the file, this setting lands in a table other than `vars`.
   appendFileSync(join(project.home, 'wrangler.toml'), 'PERSONAL_DATA = "on_request"\n');
-  const output = await project.says(
+  const output = await project.assertCommand(
     `unset CLOUDFLARE_API_TOKEN; OF_SHELL=${API_TOKEN} npx sealpost deploy staging --dry-run`,
     0,
     /ALLOWED_RECIPIENT under \[env\.staging\.vars\] .* Did you mean ALLOWED_RECIPIENTS\?/,
@@ -38,13 +38,17 @@ test("deploy reads wrangler's variables from .env files, and warns of settings t
 
 test('a configuration that cannot be read is refused with its cause', async (context) => {
   const project = await newProject(context, { init });
-  const { home, says, edit } = project;
-  edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "app:\u200b mails=own"');
-  await says('npx sealpost deploy --dry-run', 1, /PRODUCER_RULES must be like.*invisible character \(U\+200B\)/s);
-  edit('\nENVIRONMENT =', '\nENVIRONMENT\u00a0=');
-  await says('npx sealpost token list', 1, /wrangler\.toml, line \d+.*no-break space \(U\+00A0\)/s);
+  const { home, assertCommand, editConfig } = project;
+  editConfig('\n[vars]', '\n[vars]\nPRODUCER_RULES = "app:\u200b mails=own"');
+  await assertCommand(
+    'npx sealpost deploy --dry-run',
+    1,
+    /PRODUCER_RULES must be like.*invisible character \(U\+200B\)/s,
+  );
+  editConfig('\nENVIRONMENT =', '\nENVIRONMENT\u00a0=');
+  await assertCommand('npx sealpost token list', 1, /wrangler\.toml, line \d+.*no-break space \(U\+00A0\)/s);
   renameSync(join(home, 'wrangler.toml'), join(home, 'wrangler.jsonc'));
-  await says('npx sealpost token list', 1, /Sealpost does not read wrangler\.jsonc/);
+  await assertCommand('npx sealpost token list', 1, /Sealpost does not read wrangler\.jsonc/);
   appendFileSync(join(home, 'families.toml'), '\n\u200b[family.other]\n');
-  await says('npx sealpost build', 1, /families\.toml.*invisible character \(U\+200B\)/s);
+  await assertCommand('npx sealpost build', 1, /families\.toml.*invisible character \(U\+200B\)/s);
 });

@@ -66,11 +66,12 @@ test("a new project's mails go out in English and German with its logo, and a sa
   writeFileSync(join(cwd, 'app.js'), APP);
   const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
   assert.equal(mails.length, MAILS.length);
-  for (const [place, [subject, links, ...words]] of MAILS.entries()) {
-    const { html, text, ...mail } = mails[place];
+  for (const [index, [subject, links, ...expectedTexts]] of MAILS.entries()) {
+    const { html, text, ...mail } = mails[index];
     assert.deepEqual([mail.subject, mail.links], [subject, links]);
-    for (const word of words) assert.ok(html.includes(word) && text.includes(word), `${subject}: ${word}`);
-    assert.match(html, new RegExp(`^<!DOCTYPE html>\n<html lang="${place % 2 ? 'de' : 'en'}`));
+    for (const expected of expectedTexts)
+      assert.ok(html.includes(expected) && text.includes(expected), `${subject}: ${expected}`);
+    assert.match(html, new RegExp(`^<!DOCTYPE html>\n<html lang="${index % 2 ? 'de' : 'en'}`));
     assert.match(html, /<img src="[^"]+logo\.png" alt="Tea &amp; Co"/);
   }
 
@@ -87,7 +88,7 @@ test('init keeps backups and secrets out of git, and says what a jurisdiction do
   assert.match(stdout, /eu holds for the bucket.*does not cover.*Turso.*provider.*Worker.*queues/s);
   assert.match(readFileSync(join(cwd, 'wrangler.toml'), 'utf8'), /^jurisdiction = "eu"$/m);
   await mustRun('git init', 'git', ['init'], { cwd });
-  const hidden = [
+  const privateFiles = [
     'mail.db',
     'backups/mail.db',
     'mail.db-wal',
@@ -97,6 +98,6 @@ test('init keeps backups and secrets out of git, and says what a jurisdiction do
     '.sealpost/deployed.json',
   ];
   // The command prints only the ignored paths, which must not include wrangler.toml.
-  const ignored = await mustRun('git check-ignore', 'git', ['check-ignore', 'wrangler.toml', ...hidden], { cwd });
-  assert.deepEqual(ignored.stdout.trim().split('\n'), hidden);
+  const ignored = await mustRun('git check-ignore', 'git', ['check-ignore', 'wrangler.toml', ...privateFiles], { cwd });
+  assert.deepEqual(ignored.stdout.trim().split('\n'), privateFiles);
 });

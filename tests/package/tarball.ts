@@ -14,7 +14,7 @@ export async function pack(folder: string): Promise<string> {
 /** Installs a tarball into a `node_modules` as npm does, but without its dependencies. */
 export async function unpack(tarball: string, modules: string): Promise<void> {
   const folder = join(modules, 'sealpost');
-  for (const each of [folder, join(modules, '.bin')]) mkdirSync(each, { recursive: true });
+  for (const directory of [folder, join(modules, '.bin')]) mkdirSync(directory, { recursive: true });
   await mustRun('tar', 'tar', ['-xzf', tarball, '--strip-components=1', '-C', folder]);
   const command = join(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).bin.sealpost);
   chmodSync(command, 0o755);

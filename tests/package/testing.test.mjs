@@ -20,9 +20,9 @@ const [{ createTestClient, testBinding }, { SealpostError, createClient, verifyE
 );
 
 /** A project as `init` writes it, with these folders of the package copied over it. */
-function newProject(...more) {
+function newProject(...extraFolders) {
   const home = mkdtempSync(join(folder, 'tested-'));
-  for (const name of ['starter', ...more]) cpSync(inPackage('dist', name), home, { recursive: true });
+  for (const name of ['starter', ...extraFolders]) cpSync(inPackage('dist', name), home, { recursive: true });
   writeFileSync(join(home, 'wrangler.toml'), wranglerToml({}));
   return home;
 }
@@ -69,16 +69,16 @@ const project = newProject('flows');
 for (const mode of ['hold', 'shadow'])
   appendFileSync(join(project, 'families.toml'), `\n[family.in_${mode}]\nkey = ["id"]\nmode = "${mode}"\n`);
 appendFileSync(join(project, 'families.toml'), '\n[family.limited]\nkey = ["id"]\nmax_per_recipient = "1/hour"\n');
-const notice = (key, more) => ({
+const notice = (key, overrides) => ({
   family: 'notice',
   idempotencyKey: key,
   to: 'ada@example.com',
   content: { subject: key, text: 'Hello.' },
-  ...more,
+  ...overrides,
 });
 const subjects = ({ mails }) => mails.map(({ subject }) => subject);
 /** Awaits a call that must fail, and returns its error code followed by the path and code of each field error. */
-const refusal = (call) =>
+const errorCodesOf = (call) =>
   call.then(assert.fail, (error) =>
     error instanceof SealpostError ? [error.code, ...error.errors.map(({ path, code }) => `${path} ${code}`)] : error,
   );
@@ -99,20 +99,20 @@ suite('sealpost/testing', () => {
   test("the test client validates mails as the Worker does, using the project's settings", async () => {
     const sealpost = await createTestClient({ project });
     await sealpost.recordIntents([notice('once')]);
-    const refused = (intent, by = sealpost) => refusal(by.recordIntents([intent]));
-    assert.deepEqual(await refused(notice('a', { to: 'nobody' })), [
+    const submitInvalid = (intent, client = sealpost) => errorCodesOf(client.recordIntents([intent]));
+    assert.deepEqual(await submitInvalid(notice('a', { to: 'nobody' })), [
       'intents_invalid',
       '/intents/0/to address_at_missing',
     ]);
     assert.match(
-      (await refused({ family: 'invitation', idempotencyKey: 'b', to: 'ada@example.com', data: {} }))[1],
+      (await submitInvalid({ family: 'invitation', idempotencyKey: 'b', to: 'ada@example.com', data: {} }))[1],
       /template_data_incomplete$/,
     );
-    assert.equal((await refused(notice('once', { to: 'alan@example.com' })))[0], 'key_known_with_other_meaning');
+    assert.equal((await submitInvalid(notice('once', { to: 'alan@example.com' })))[0], 'key_known_with_other_meaning');
     assert.deepEqual(subjects(sealpost), ['once']);
 
     const cloudflare = await createTestClient({ project, vars: { PROVIDER: 'cloudflare' } });
-    assert.match((await refused(notice('c', { headers: { Unusual: 'a' } }), cloudflare))[1], /header_not_taken$/);
+    assert.match((await submitInvalid(notice('c', { headers: { Unusual: 'a' } }), cloudflare))[1], /header_not_taken$/);
     await cloudflare.recordIntents([notice('once', { to: 'alan@example.com' })]);
     assert.deepEqual(subjects(cloudflare), ['once']);
   });
@@ -120,8 +120,8 @@ suite('sealpost/testing', () => {
   test('send says whether a mail is on its way, waits or will not go out', async () => {
     const sealpost = await createTestClient({ project, vars: { ALLOWED_RECIPIENTS: '@example.com' } });
     /** Sends a mail and asserts "OUTCOME REASON". Repeating a `key` returns the earlier mail's current outcome. */
-    async function assertOutcome(expected, key, more, by = sealpost) {
-      const result = await by.send(notice(key, more));
+    async function assertOutcome(expected, key, overrides, client = sealpost) {
+      const result = await client.send(notice(key, overrides));
       assert.equal([result.outcome, result.reason].join(' ').trim(), expected, key);
       return result;
     }
@@ -217,7 +217,7 @@ suite('sealpost/testing', () => {
   test('scheduled mails wait until the test advances the clock, and an unsubscribe link works', async () => {
     const sealpost = await createTestClient({ project, now: new Date('2027-01-04T12:00:00Z') });
     // Campaigns wait from 21:00 to 07:00 local time. It is 13:00 in Berlin and 21:00 in Tokyo.
-    const campaign = (key, more) => notice(key, { family: 'campaign', timeZone: 'Europe/Berlin', ...more });
+    const campaign = (key, overrides) => notice(key, { family: 'campaign', timeZone: 'Europe/Berlin', ...overrides });
     const night = campaign('night', { to: 'alan@example.com', timeZone: 'Asia/Tokyo' });
     await sealpost.recordIntents([campaign('day'), campaign('day too'), night, notice('later', { delay: HOUR_MS })]);
     assert.deepEqual(subjects(sealpost).sort(), ['day', 'day too']);
@@ -277,7 +277,7 @@ suite('sealpost/testing', () => {
     const received = [];
     async function onEvent({ type, data }) {
       received.push(`${type} ${data.subject}`);
-      if (type === 'email.bounced') await own.recordIntents([notice('alert', { to: 'team@example.com' })]);
+      if (type === 'email.bounced') await boundClient.recordIntents([notice('alert', { to: 'team@example.com' })]);
       if (type === 'email.complained') throw new Error('of the handler');
     }
     const sealpost = await createTestClient({
@@ -285,12 +285,12 @@ suite('sealpost/testing', () => {
       vars: { BINDING_APPS: 'shop', PRODUCER_RULES: 'shop: mails=own' },
       onEvent,
     });
-    const own = createClient({ fetcher: sealpost.binding });
-    const [mail] = await own.recordIntents([notice('first')]);
+    const boundClient = createClient({ fetcher: sealpost.binding });
+    const [mail] = await boundClient.recordIntents([notice('first')]);
     await sealpost.report(mail, 'email.bounced');
     assert.deepEqual(received, ['email.sent first', 'email.bounced first', 'email.sent alert']);
     await assert.rejects(sealpost.report(mail, 'email.complained'), /of the handler/);
-    await assert.rejects(own.recordIntents([notice('a', { family: 'invitation' })]), /remove `template`/);
+    await assert.rejects(boundClient.recordIntents([notice('a', { family: 'invitation' })]), /remove `template`/);
     await assert.rejects(
       createClient({ fetcher: (await createTestClient({ project })).binding }).status([mail.id]),
       /BINDING_APPS/,

@@ -2,9 +2,9 @@
 // real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. The option `released`
 // starts from a project that an earlier release generated: 12fdd94 is 0.4.0, and f319be2 is 0.5.0.
 //
-// - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
-// - `printed(output, text)` extracts the suggested command that contains `text`.
-// - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
+// - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
+// - `project.setVars` and `project.editConfig` change wrangler.toml, and `project.readSaved` reads the secrets that `deploy` saved.
 // - The rule `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail.
 // - `NAME.removed` is the placeholder that keeps a removed token's rules in force.
 import assert from 'node:assert/strict';
@@ -19,9 +19,9 @@ import { serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
-import { MAIL_FROM, STAGING } from './deployed.mjs';
+import { MAIL_FROM, STAGING_VARS } from './deployed.mjs';
 import { env } from './installed.mjs';
-import { newProject, printed } from './project.mjs';
+import { newProject, suggestedCommand } from './project.mjs';
 
 const INIT = `--database cloudflare --provider cloudflare --from '${MAIL_FROM}'`;
 
@@ -29,79 +29,103 @@ const idOf = (token) => hash('sha256', token).slice(0, 8);
 const get = (url, token) => request(url, { headers: { authorization: `Bearer ${token}` } });
 
 /** Runs a line as on another machine, which lacks the saved secrets. */
-const elsewhere = (line) => `export SEALPOST_HOME=elsewhere; ${line}`;
+const onOtherMachine = (line) => `export SEALPOST_HOME=elsewhere; ${line}`;
 
 /** Runs `token add`, and returns the token from its standard output. */
-async function add(project, line) {
-  const said = await project.says(`${line} 2>said.txt`, 0, /^(producer|operator)_[\w-]{43}\n$/);
+async function addToken(project, line) {
+  const output = await project.assertCommand(`${line} 2>said.txt`, 0, /^(producer|operator)_[\w-]{43}\n$/);
   // That phrase would mean that the command gave up waiting for the Worker to accept the token.
   assert.doesNotMatch(readFileSync(join(project.home, 'said.txt'), 'utf8'), /should follow/);
-  return said.trim();
+  return output.trim();
 }
 
 suite('sealpost token', { concurrency: 2 }, () => {
   test('changes the tokens of one environment, from any machine, and never locks its admins out', async (context) => {
     const project = await newProject(context, { released: 'released-12fdd94' });
-    const { account, says } = project;
-    const { url } = await project.edge('sealpost-staging');
-    const token = (words) => `npx sealpost token ${words} --env staging`;
+    const { account, assertCommand } = project;
+    const { url } = await project.startEdge('sealpost-staging');
+    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
     const secrets = () => account.workers['sealpost-staging'].secrets;
-    project.edit(
-      `\n[${STAGING}]`,
-      `\n[${STAGING}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`,
+    project.editConfig(
+      `\n[${STAGING_VARS}]`,
+      `\n[${STAGING_VARS}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`,
     );
-    await says('npx sealpost deploy staging', 0, /responds, and reaches its database/);
-    const { operatorToken: first, producerToken } = project.kept('deployed-staging');
-    await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
-    await says(token(`remove ${idOf(first)}`), 1, /last admin token of staging/);
+    await assertCommand('npx sealpost deploy staging', 0, /responds, and reaches its database/);
+    const { operatorToken: firstAdmin, producerToken } = project.readSaved('deployed-staging');
+    await assertCommand(
+      'npx sealpost token add ada --role admin --env production',
+      1,
+      /production is not deployed yet/,
+    );
+    await assertCommand(tokenCommand(`remove ${idOf(firstAdmin)}`), 1, /last admin token of staging/);
 
     // Another machine can add an app's first token. A second must have the same rules, and reading those needs an
     // operator's token, so the refusal suggests a command that creates one.
-    const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
-    const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
+    const shop = await addToken(
+      project,
+      onOtherMachine(tokenCommand("add shop --app --rules 'mails=own families=receipt, notice'")),
+    );
+    const refused = await assertCommand(
+      onOtherMachine(tokenCommand('add shop --app')),
+      1,
+      /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s,
+    );
     // Run this one command outside the process pool, so that wrangler reads the secret from a real pipe.
-    project.isQuick = false;
-    const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
-    project.isQuick = true;
+    project.usesPool = false;
+    const admin = await addToken(
+      project,
+      onOtherMachine(suggestedCommand(refused, '--role admin').replace('NAME', 'night-shift')),
+    );
+    project.usesPool = true;
     assert.equal(
       secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`],
       `night-shift:${hash('sha256', admin)} role=admin`,
     );
     const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
-    await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
-    const second = await add(project, elsewhere(asAdmin(token('add shop --app'))));
-    await says(token('remove shop'), 1, /name one by its id/, new RegExp(idOf(shop)), new RegExp(idOf(second)));
-    await says(token(`remove ${idOf(shop)}`), 0, /Removed from staging: the app token "shop"/);
+    await assertCommand(
+      tokenCommand('add shop --app --rules mails=own'),
+      1,
+      /has the rules .* all its tokens share that/,
+    );
+    const secondShop = await addToken(project, onOtherMachine(asAdmin(tokenCommand('add shop --app'))));
+    await assertCommand(
+      tokenCommand('remove shop'),
+      1,
+      /name one by its id/,
+      new RegExp(idOf(shop)),
+      new RegExp(idOf(secondShop)),
+    );
+    await assertCommand(tokenCommand(`remove ${idOf(shop)}`), 0, /Removed from staging: the app token "shop"/);
 
     // With a second admin, the first can be removed. Commands that relied on its saved token then ask for another.
-    await says(asAdmin(token(`remove ${idOf(first)}`)), 0);
-    assert.equal(project.kept('deployed-staging').operatorToken, undefined);
-    await says('npx sealpost check staging', 1, /token add check --role admin --env staging/);
-    await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
+    await assertCommand(asAdmin(tokenCommand(`remove ${idOf(firstAdmin)}`)), 0);
+    assert.equal(project.readSaved('deployed-staging').operatorToken, undefined);
+    await assertCommand('npx sealpost check staging', 1, /token add check --role admin --env staging/);
+    await assertCommand('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
     // The name is misspelt on purpose: `deploy` must notice that the rule would miss its operator.
-    project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
-    await says(
+    project.setVars({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING_VARS);
+    await assertCommand(
       asAdmin('npx sealpost deploy staging'),
       1,
       /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/,
     );
     // Make the saved URL outdated, as if a colleague had since deployed at another address.
-    const keptFile = join(project.home, '.sealpost', 'deployed-staging.json');
+    const savedFile = join(project.home, '.sealpost', 'deployed-staging.json');
     writeFileSync(
-      keptFile,
-      JSON.stringify({ ...project.kept('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }),
+      savedFile,
+      JSON.stringify({ ...project.readSaved('deployed-staging'), workerUrl: `http://127.0.0.1:${await freePort()}` }),
     );
-    const listed = await says(
-      asAdmin(token('list')),
+    const listed = await assertCommand(
+      asAdmin(tokenCommand('list')),
       0,
       /tokens of staging/,
       /app +shop +families=notice,receipt mails=own$/m,
     );
-    assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, second, admin].map(idOf).sort());
+    assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, secondShop, admin].map(idOf).sort());
     const statuses = await Promise.all([
       get(`${url}/v1/events`, shop),
-      get(`${url}/v1/events`, second),
-      get(`${url}/v1/tokens`, first),
+      get(`${url}/v1/events`, secondShop),
+      get(`${url}/v1/tokens`, firstAdmin),
     ]);
     assert.deepEqual(
       [statuses.map(({ status }) => status), Object.keys(account.workers)],
@@ -111,47 +135,50 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
   test('removes a token at once, and changes the rights of nobody else', async (context) => {
     const project = await newProject(context, { released: 'released-12fdd94' });
-    const { account, says } = project;
-    const { url } = await project.edge('sealpost-staging');
-    const token = (words) => `npx sealpost token ${words} --env staging`;
-    project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nOPERATOR_RULES = "vic: role=viewer"`);
-    await says('npx sealpost deploy staging', 0);
+    const { account, assertCommand } = project;
+    const { url } = await project.startEdge('sealpost-staging');
+    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
+    project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nOPERATOR_RULES = "vic: role=viewer"`);
+    await assertCommand('npx sealpost deploy staging', 0);
     // Add two tokens by hand, each equal to its name. Ada has no rule, which makes her an admin.
     account.workers['sealpost-staging'].secrets.OPERATOR_TOKENS +=
       `,vic:${hash('sha256', 'vic')},ada:${hash('sha256', 'ada')}`;
-    const shop = await add(project, token('add shop --app --rules mails=own'));
+    const shop = await addToken(project, tokenCommand('add shop --app --rules mails=own'));
     const statuses = () =>
       Promise.all(['vic', 'ada'].map(async (name) => (await get(`${url}/v1/tokens`, name)).status));
     assert.deepEqual(await statuses(), [403, 200]);
 
     // Dropping Vic's rule would make Vic an admin, so the token must go first, then the rule, then the placeholder.
-    project.set({ OPERATOR_RULES: '' }, STAGING);
-    await says('npx sealpost deploy staging', 1, /would become admin.*token remove vic --env staging/);
-    await says(token('remove vic'), 0);
+    project.setVars({ OPERATOR_RULES: '' }, STAGING_VARS);
+    await assertCommand('npx sealpost deploy staging', 1, /would become admin.*token remove vic --env staging/);
+    await assertCommand(tokenCommand('remove vic'), 0);
     assert.deepEqual(await statuses(), [401, 200]);
-    await says(token('remove vic.removed'), 1, /still named in OPERATOR_RULES/);
-    assert.doesNotMatch(await says('npx sealpost deploy staging', 0), /\bvic\b/);
-    await says(token('remove vic.removed'), 0);
-    await says(token('remove shop'), 0, /removing it too opens the mails/);
+    await assertCommand(tokenCommand('remove vic.removed'), 1, /still named in OPERATOR_RULES/);
+    assert.doesNotMatch(await assertCommand('npx sealpost deploy staging', 0), /\bvic\b/);
+    await assertCommand(tokenCommand('remove vic.removed'), 0);
+    await assertCommand(tokenCommand('remove shop'), 0, /removing it too opens the mails/);
     assert.equal((await get(`${url}/v1/events`, shop)).status, 401);
-    assert.doesNotMatch(await says(token('list'), 0, /shop\.removed admits nobody.* mails=own/), /\bvic\b/);
-    await says(
-      token('remove shop.removed'),
+    assert.doesNotMatch(
+      await assertCommand(tokenCommand('list'), 0, /shop\.removed admits nobody.* mails=own/),
+      /\bvic\b/,
+    );
+    await assertCommand(
+      tokenCommand('remove shop.removed'),
       0,
       /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s,
     );
 
     // An app with a service binding keeps its access and its rules when its token is removed.
-    await add(project, token('add blog --app --rules families=notice'));
-    project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nBINDING_APPS = "blog"`);
-    await says('npx sealpost deploy staging', 0);
-    await says(token('remove blog'), 0, /can still send through its service binding/);
-    await says(token('list'), 0, /binding +blog +families=notice$/m);
+    await addToken(project, tokenCommand('add blog --app --rules families=notice'));
+    project.editConfig(`\n[${STAGING_VARS}]`, `\n[${STAGING_VARS}]\nBINDING_APPS = "blog"`);
+    await assertCommand('npx sealpost deploy staging', 0);
+    await assertCommand(tokenCommand('remove blog'), 0, /can still send through its service binding/);
+    await assertCommand(tokenCommand('list'), 0, /binding +blog +families=notice$/m);
 
     // Adding a support token lists the families whose mails it can read, which excludes sensitive ones.
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));
-    await says(
+    await assertCommand(
       'npx sealpost token add desk --role support',
       0,
       /can read and redirect: .*receipt.*emails\. Closed to it: welcome\./,
@@ -160,12 +187,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
   test('reports the waiting mails of a removed token, keeps their limit, and prints how to cancel them', async (context) => {
     const project = await newProject(context, { released: 'released-f319be2' });
-    const { says } = project;
-    const { url } = await project.edge('sealpost-staging');
-    const token = (words) => `npx sealpost token ${words} --env staging`;
-    await says('npx sealpost deploy staging', 0);
+    const { assertCommand } = project;
+    const { url } = await project.startEdge('sealpost-staging');
+    const tokenCommand = (args) => `npx sealpost token ${args} --env staging`;
+    await assertCommand('npx sealpost deploy staging', 0);
     // A daily limit of 0 keeps all of this app's mails waiting.
-    const shop = await add(project, token('add shop --app --rules per_day=0'));
+    const shop = await addToken(project, tokenCommand('add shop --app --rules per_day=0'));
     const headers = { authorization: `Bearer ${shop}`, 'content-type': 'application/json' };
     for (const time of [undefined, 'in 2 days']) {
       const body = JSON.stringify({
@@ -178,18 +205,18 @@ suite('sealpost token', { concurrency: 2 }, () => {
       const response = await fetch(`${url}/emails`, { method: 'POST', headers, body });
       assert.equal(response.status, 200, await response.text());
     }
-    const said = await says(
-      token('remove shop'),
+    const output = await assertCommand(
+      tokenCommand('remove shop'),
       0,
       /stay as shop\.removed/,
       /scheduled ones included: 2\. Its per_day holds them back/,
     );
-    await says(`${printed(said, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
-    await add(project, token('add shop --app'));
-    await says(token('list'), 0, /app +shop +per_day=0$/m);
-    await says(token('remove shop.removed'), 0, /No mail of shop waits/);
-    await add(project, 'npx sealpost token add blog --app');
-    await says(
+    await assertCommand(`${suggestedCommand(output, 'purge')} --yes --json`, 0, /"purged": ?2/, /"remaining": ?0/);
+    await addToken(project, tokenCommand('add shop --app'));
+    await assertCommand(tokenCommand('list'), 0, /app +shop +per_day=0$/m);
+    await assertCommand(tokenCommand('remove shop.removed'), 0, /No mail of shop waits/);
+    await addToken(project, 'npx sealpost token add blog --app');
+    await assertCommand(
       'npx sealpost token remove blog',
       0,
       /may still wait: the Worker did not say how many.*purge --app=blog/s,
@@ -222,34 +249,38 @@ suite('sealpost token', { concurrency: 2 }, () => {
         .end(JSON.stringify(isOld ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
     });
     context.after(close);
-    project.set({ PUBLIC_URL: url });
-    await project.says(
+    project.setVars({ PUBLIC_URL: url });
+    await project.assertCommand(
       'npx sealpost token add ada --role viewer --env production',
       1,
       /earlier release.*sealpost deploy` first/,
     );
     isOld = false;
     for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X'])
-      await project.says(`npx sealpost token remove ${name} --env production`, 0);
+      await project.assertCommand(`npx sealpost token remove ${name} --env production`, 0);
     // A lone comma represents an empty list.
     assert.deepEqual(secrets(), { PRODUCER_TOKENS: ',', OPERATOR_TOKENS: `ada:${b},${c}` });
   });
 
   test('changes the tokens of the local stack, which also reloads a changed wrangler.toml', async (context) => {
     const project = await newProject(context, { init: INIT });
-    const { home, says } = project;
+    const { home, assertCommand } = project;
     const devVariables = () => readFileSync(join(home, '.dev.vars'), 'utf8');
-    const before = devVariables();
+    const initialVariables = devVariables();
     // `lead` and `far` have rules but no local token, which must be tolerated. `OPERATOR_ROLES` is a deliberate typo.
-    project.edit(
+    project.editConfig(
       '\n[vars]',
       '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""',
     );
     appendFileSync(join(home, 'wrangler.toml'), '\n[secrets]\nrequired = ["KEY_SECRETS"]\n');
-    await says('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
-    await says('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
-    await says("npx sealpost token add shop --app --rules 'mails=own; app: mails=own'", 1, /--rules must be like/);
-    const ada = await add(project, 'npx sealpost token add ada --role admin');
+    await assertCommand('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
+    await assertCommand('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
+    await assertCommand(
+      "npx sealpost token add shop --app --rules 'mails=own; app: mails=own'",
+      1,
+      /--rules must be like/,
+    );
+    const ada = await addToken(project, 'npx sealpost token add ada --role admin');
 
     const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
     const child = spawn('sealpost', ['dev'], {
@@ -258,20 +289,20 @@ suite('sealpost token', { concurrency: 2 }, () => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     const ended = once(child, 'exit');
-    let said = '';
-    child.stdout.on('data', (text) => (said += text));
-    const hears = (pattern) =>
-      until(() => pattern.test(said), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
+    let output = '';
+    child.stdout.on('data', (text) => (output += text));
+    const waitForOutput = (pattern) =>
+      until(() => pattern.test(output), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
     const status = async (path, token) => (await get(`http://127.0.0.1:${ports.SEALPOST_PORT}${path}`, token)).status;
     try {
-      await hears(/sealpost ready/);
-      assert.match(said, /^warning +OPERATOR_ROLES under \[vars\].*Did you mean OPERATOR_RULES/m);
+      await waitForOutput(/sealpost ready/);
+      assert.match(output, /^warning +OPERATOR_ROLES under \[vars\].*Did you mean OPERATOR_RULES/m);
       assert.doesNotMatch(
         await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/health`)).text(),
         /without_token/,
       );
       assert.equal(await status('/v1/tokens', ada), 200);
-      const shop = await add(project, 'npx sealpost token add shop --app --rules mails=own');
+      const shop = await addToken(project, 'npx sealpost token add shop --app --rules mails=own');
       assert.equal(await status('/v1/events', shop), 200);
       assert.match(
         devVariables(),
@@ -279,49 +310,49 @@ suite('sealpost token', { concurrency: 2 }, () => {
       );
 
       // A name of 33 characters is one too long, so this change is reported as invalid.
-      project.set({ OPERATOR_RULES: `${'a'.repeat(33)}: role=viewer` });
-      await hears(/^settings +wrangler\.toml: OPERATOR_RULES /m);
-      project.set({ OPERATOR_RULES: 'ada: role=viewer' });
-      await hears(/^settings +the Worker has the changed wrangler\.toml/m);
+      project.setVars({ OPERATOR_RULES: `${'a'.repeat(33)}: role=viewer` });
+      await waitForOutput(/^settings +wrangler\.toml: OPERATOR_RULES /m);
+      project.setVars({ OPERATOR_RULES: 'ada: role=viewer' });
+      await waitForOutput(/^settings +the Worker has the changed wrangler\.toml/m);
       assert.equal(await status('/v1/tokens', ada), 403);
-      await says(
+      await assertCommand(
         'npx sealpost token list',
         0,
         /the local stack/,
         /operator +ada +role=viewer$/m,
         /app +shop +mails=own$/m,
       );
-      await says('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
-      await says('npx sealpost token remove ada', 0);
+      await assertCommand('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
+      await assertCommand('npx sealpost token remove ada', 0);
       assert.deepEqual(
         [await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')],
-        [401, before],
+        [401, initialVariables],
       );
 
       // Freeze wrangler, and trigger a reload. The stack must replace it, and `token add` must wait for the new one.
       const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
-      const hanging = pidOfWorker();
-      process.kill(-hanging, 'SIGSTOP');
+      const frozenPid = pidOfWorker();
+      process.kill(-frozenPid, 'SIGSTOP');
       writeFileSync(join(home, 'templates', 'welcome', 'subject.txt'), 'Changed\n');
-      await hears(/is started again/);
-      assert.equal(await status('/v1/events', await add(project, 'npx sealpost token add blog --app')), 200);
-      await hears(/^templates +the Worker has them/m);
-      assert.deepEqual([groupLives(hanging), groupLives(pidOfWorker())], [false, true]);
+      await waitForOutput(/is started again/);
+      assert.equal(await status('/v1/events', await addToken(project, 'npx sealpost token add blog --app')), 200);
+      await waitForOutput(/^templates +the Worker has them/m);
+      assert.deepEqual([groupLives(frozenPid), groupLives(pidOfWorker())], [false, true]);
       // The second word identifies the templates that the Worker has loaded, which must be the newest build.
       const stamps = await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/_/settings`)).text();
       assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
 
-      assert.doesNotMatch(said, /\.dev\.vars/);
+      assert.doesNotMatch(output, /\.dev\.vars/);
       appendFileSync(join(home, '.dev.vars'), 'COMPANY_NAME=Acme\n');
-      project.edit('\n[vars]', '\n[vars]\nFALLBACK_PROVIDER = "smtp"');
-      await hears(/\.dev\.vars is only for a plain/);
-      await hears(/SMTP needs a restart/);
+      project.editConfig('\n[vars]', '\n[vars]\nFALLBACK_PROVIDER = "smtp"');
+      await waitForOutput(/\.dev\.vars is only for a plain/);
+      await waitForOutput(/SMTP needs a restart/);
     } finally {
       child.kill('SIGINT');
       await ended;
     }
-    project.set({ PRODUCER_RULES: 'shop: resend=contacts' });
-    await says(
+    project.setVars({ PRODUCER_RULES: 'shop: resend=contacts' });
+    await assertCommand(
       'npx sealpost token list',
       0,
       /app +shop +resend=contacts$/m,

@@ -1,5 +1,5 @@
 // Test mails full of MIME and SMTP pitfalls: non-ASCII headers, leading dots, bare line ends and very long lines.
-// `assertReadsAs` checks that two independent parsers, mailparser and postal-mime, recover the submitted mail.
+// `assertParsesAs` checks that two independent parsers, mailparser and postal-mime, recover the submitted mail.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { simpleParser } from 'mailparser';
@@ -32,7 +32,7 @@ export const FILES: File[] = [
   { filename: `${'請求書'.repeat(20)}.pdf`, contentType: 'application/pdf', content: randomBytes(700_001) },
 ];
 
-export const HARD = {
+export const TRICKY_MAIL = {
   to: [
     { email: 'yamada@example.org', name: '山田 太郎' },
     { email: 'ada@example.org', name: 'Lovelace, Ada "the first"' },
@@ -51,10 +51,10 @@ export const HARD = {
 };
 
 /** A long subject and body in plain ASCII, which an encoder might wrongly write without folding or encoding. */
-export const LONG = {
-  ...HARD,
+export const LONG_LINES_MAIL = {
+  ...TRICKY_MAIL,
   content: {
-    ...HARD.content,
+    ...TRICKY_MAIL.content,
     subject: 's'.repeat(LINE_BYTES_MAX),
     text: '.first\n.\n..two\r.\rlast',
     html: `<p>${'y'.repeat(5_000)}</p>`,
@@ -63,12 +63,12 @@ export const LONG = {
 };
 
 /** Splits a text for comparison, ignoring the kind of line end and any trailing ones. */
-export const lines = (text: string): string[] => text.replace(/[\r\n]+$/, '').split(/\r\n|\r|\n/);
+export const splitLines = (text: string): string[] => text.replace(/[\r\n]+$/, '').split(/\r\n|\r|\n/);
 
 /** Summarises a file for comparison. A calendar's line ends are normalised, because postal-mime rewrites them. */
-export function summary({ filename, contentType, content, contentId }: File) {
+export function fileSummary({ filename, contentType, content, contentId }: File) {
   const type = contentType.split(';')[0];
-  const bytes = type === 'text/calendar' ? lines(content.toString()).join('\n') : content;
+  const bytes = type === 'text/calendar' ? splitLines(content.toString()).join('\n') : content;
   return {
     filename,
     type,
@@ -77,47 +77,50 @@ export function summary({ filename, contentType, content, contentId }: File) {
   };
 }
 
-const people = (list: { name: string; address?: string }[] = []) =>
+const mailboxes = (list: { name: string; address?: string }[] = []) =>
   list.map(({ name, address }) => ({ email: address, name }));
 
-async function byMailparser(raw: Buffer) {
-  const read = await simpleParser(raw, { keepCidLinks: true });
+async function parseWithMailparser(raw: Buffer) {
+  const parsed = await simpleParser(raw, { keepCidLinks: true });
   const files: (File & { related?: boolean; headers: Map<string, { params: { method?: string } }> })[] =
-    read.attachments;
+    parsed.attachments;
   assert.ok(
     files.every(({ contentId, related }) => !contentId || related),
     'an inline image is in multipart/related',
   );
   return {
-    people: [read.from, read.to, read.cc, read.replyTo].map((header) => people(header?.value)),
-    subject: read.subject,
-    bodies: [read.text, read.html].map(lines),
-    header: decodeWords(read.headers.get('x-long')),
-    files: files.map(summary),
+    mailboxes: [parsed.from, parsed.to, parsed.cc, parsed.replyTo].map((header) => mailboxes(header?.value)),
+    subject: parsed.subject,
+    bodies: [parsed.text, parsed.html].map(splitLines),
+    header: decodeWords(parsed.headers.get('x-long')),
+    files: files.map(fileSummary),
     methods: files.flatMap(({ headers }) => headers.get('content-type')?.params.method ?? []),
   };
 }
 
-async function byPostalMime(raw: Buffer) {
-  const read = await PostalMime.parse(raw);
+async function parseWithPostalMime(raw: Buffer) {
+  const parsed = await PostalMime.parse(raw);
   return {
-    people: [read.from && [read.from], read.to, read.cc, read.replyTo].map(people),
-    subject: read.subject,
-    bodies: [read.text ?? '', read.html ?? ''].map(lines),
-    header: decodeWords(read.headers.find(({ key }) => key === 'x-long')?.value ?? ''),
-    files: read.attachments.map(({ filename, mimeType, content, contentId }) =>
-      summary({
+    mailboxes: [parsed.from && [parsed.from], parsed.to, parsed.cc, parsed.replyTo].map(mailboxes),
+    subject: parsed.subject,
+    bodies: [parsed.text ?? '', parsed.html ?? ''].map(splitLines),
+    header: decodeWords(parsed.headers.find(({ key }) => key === 'x-long')?.value ?? ''),
+    files: parsed.attachments.map(({ filename, mimeType, content, contentId }) =>
+      fileSummary({
         filename: filename ?? '',
         contentType: mimeType,
         content: Buffer.from(content as ArrayBuffer),
         contentId,
       }),
     ),
-    methods: read.attachments.flatMap(({ method }) => method ?? []),
+    methods: parsed.attachments.flatMap(({ method }) => method ?? []),
   };
 }
 
-export async function assertReadsAs(raw: Buffer, { to, cc, content, attachments = [] }: typeof HARD | typeof LONG) {
+export async function assertParsesAs(
+  raw: Buffer,
+  { to, cc, content, attachments = [] }: typeof TRICKY_MAIL | typeof LONG_LINES_MAIL,
+) {
   const wire = raw.toString('latin1');
   const isBad = (line: string) => line.length > LINE_BYTES_MAX || /[^\t -~]/.test(line);
   assert.deepEqual(wire.split('\r\n').filter(isBad), [], 'every line is short, ASCII and ends with CRLF');
@@ -125,14 +128,14 @@ export async function assertReadsAs(raw: Buffer, { to, cc, content, attachments 
   assert.doesNotMatch(wire, /^bcc:|hidden@/im);
   assert.match(wire, /^Date: \w{3}, \d+ \w{3} \d{4} /m);
   const expected = {
-    people: [[content.from], to, cc, content.replyTo],
+    mailboxes: [[content.from], to, cc, content.replyTo],
     subject: content.subject,
-    bodies: [content.text, content.html].map(lines),
+    bodies: [content.text, content.html].map(splitLines),
     header: content.headers['X-Long'],
-    files: attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
+    files: attachments.map((file) => fileSummary({ ...file, content: Buffer.from(file.content, 'base64') })),
     // The calendar attachment must keep the `method` of its content type.
     methods: attachments.length > 0 ? ['REQUEST'] : [],
   };
-  assert.deepEqual(await byMailparser(raw), expected);
-  assert.deepEqual(await byPostalMime(raw), expected);
+  assert.deepEqual(await parseWithMailparser(raw), expected);
+  assert.deepEqual(await parseWithPostalMime(raw), expected);
 }

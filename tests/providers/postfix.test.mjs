@@ -2,15 +2,15 @@
 // each step of the SMTP dialogue, to check that no mail is lost or sent twice. This file needs its own process, because
 // it must set `NODE_EXTRA_CA_CERTS` before Miniflare is loaded.
 //
-// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
-// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
-// - `assertUntold` asserts that secrets appear in no log or response.
-// - `HARD` is a mail full of encoding pitfalls, and `assertReadsAs` parses and compares a received one.
+// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
+// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
+// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - `TRICKY_MAIL` is a mail full of encoding pitfalls, and `assertParsesAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, test } from 'node:test';
 import { smtpUrl } from './account.ts';
-import { assertReadsAs, HARD } from './hard-mail.ts';
+import { assertParsesAs, TRICKY_MAIL } from './hard-mail.ts';
 import { startPostfix } from './postfix.ts';
 import { FINAL_DOT, startProxy } from './proxy.ts';
 
@@ -20,18 +20,18 @@ after(() => postfix.stop());
 // Miniflare reads this variable when it is loaded, so stack.ts is imported only afterwards.
 process.env.NODE_EXTRA_CA_CERTS = postfix.caFile;
 const {
-  assertKept,
+  assertPausedForRetry,
   assertNotRepeated,
-  assertUntold,
+  assertSecretsHidden,
   mail,
   pauses,
-  resume,
-  sent,
-  somebody,
-  soon,
+  resumeSending,
+  waitUntilSent,
+  randomAddress,
+  waitUntil,
   stack,
   suppressions,
-  tried,
+  attemptMails,
 } = await import('./stack.ts');
 
 // The ports by URL scheme, with a certificate that the Worker trusts and with one that it does not.
@@ -45,7 +45,7 @@ function configureSmtp(scheme, port = trusted[scheme], password = undefined) {
 }
 
 async function mailsTo(address) {
-  await soon(postfix.isIdle, 'Postfix has delivered what it took');
+  await waitUntil(postfix.isIdle, 'Postfix has delivered what it took');
   return postfix.mailsTo(address);
 }
 
@@ -53,8 +53,8 @@ async function mailsTo(address) {
 async function assertRecovers(scheme, id, to) {
   assert.equal((await mailsTo(to)).length, 0);
   await configureSmtp(scheme);
-  await resume();
-  await sent(id);
+  await resumeSending();
+  await waitUntilSent(id);
   assert.equal((await mailsTo(to)).length, 1);
 }
 
@@ -68,8 +68,8 @@ async function attemptThroughProxy(context, scheme, fault, intent) {
   });
   context.after(() => proxy.stop());
   await configureSmtp(scheme, proxy.port);
-  const [state] = await tried(intent);
-  await soon(() => proxy.strikes > 0, 'the connection was cut');
+  const [state] = await attemptMails(intent);
+  await waitUntil(() => proxy.faultCount > 0, 'the connection was cut');
   return state;
 }
 
@@ -78,37 +78,37 @@ for (const scheme of ['smtps', 'smtp']) {
 
   test(`${name}: a mail arrives unchanged`, async () => {
     await configureSmtp(scheme);
-    const intent = { ...HARD, to: [{ ...HARD.to[0], email: somebody() }] };
-    const [{ id, status, providerMessageId }] = await tried(mail(intent));
+    const intent = { ...TRICKY_MAIL, to: [{ ...TRICKY_MAIL.to[0], email: randomAddress() }] };
+    const [{ id, status, providerMessageId }] = await attemptMails(mail(intent));
     const mails = await mailsTo(intent.to[0].email);
     assert.deepEqual([status, mails.length], ['sent', 1]);
     // The stored id ends with Postfix's queue id, which is also in the Received header.
     assert.equal(providerMessageId, `${id}.${mails[0].toString().match(/with ESMTPSA id (\w+)/)[1]}`);
-    await assertReadsAs(mails[0], intent);
+    await assertParsesAs(mails[0], intent);
   });
 
   test(`${name}: an untrusted certificate pauses and keeps the mail`, async () => {
     await configureSmtp(scheme, untrusted[scheme]);
     const intent = mail();
-    const [state] = await tried(intent);
-    await assertKept(state, 'tls_failed');
+    const [state] = await attemptMails(intent);
+    await assertPausedForRetry(state, 'tls_failed');
     await assertRecovers(scheme, state.id, intent.to);
   });
 
   test(`${name}: a wrong password pauses and keeps the mail`, async () => {
     await configureSmtp(scheme, trusted[scheme], 'not-the-password');
     const intent = mail();
-    const [state] = await tried(intent);
-    await assertKept(state, 'unauthorized');
-    await assertUntold(state.id, ['not-the-password']);
+    const [state] = await attemptMails(intent);
+    await assertPausedForRetry(state, 'unauthorized');
+    await assertSecretsHidden(state.id, ['not-the-password']);
     await assertRecovers(scheme, state.id, intent.to);
   });
 }
 
 test('a recipient whom Postfix does not know is left out and suppressed', async () => {
   await configureSmtp('smtps');
-  const to = ['nobody@example.org', somebody()];
-  const [{ status, recipientsLeftOut }] = await tried(mail({ to }));
+  const to = ['nobody@example.org', randomAddress()];
+  const [{ status, recipientsLeftOut }] = await attemptMails(mail({ to }));
   assert.deepEqual(
     [status, recipientsLeftOut, await suppressions(to[0]), (await mailsTo(to[1])).length],
     ['sent', 1, ['bounced'], 1],
@@ -135,18 +135,18 @@ const BEFORE_THE_DOT = [
   // For a single recipient, RCPT TO and DATA are pipelined with MAIL FROM, so they cannot be cut separately.
   ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => lossesOf('smtps', command)),
 ];
-for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
-  test(`after a disconnect loses ${step}, the mail is sent once`, async (context) => {
+for (const [lost, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
+  test(`after a disconnect loses ${lost}, the mail is sent once`, async (context) => {
     const intent = mail();
     const state = await attemptThroughProxy(context, scheme, fault, intent);
-    await assertKept(state, reason);
+    await assertPausedForRetry(state, reason);
     await assertRecovers(scheme, state.id, intent.to);
   });
 }
 
-for (const [step, scheme, fault] of lossesOf('smtps', 'DATA')) {
-  test(`after a disconnect loses ${step}, a mail to two recipients is sent once, and nothing pauses`, async (context) => {
-    const intent = mail({ cc: somebody() });
+for (const [lost, scheme, fault] of lossesOf('smtps', 'DATA')) {
+  test(`after a disconnect loses ${lost}, a mail to two recipients is sent once, and nothing pauses`, async (context) => {
+    const intent = mail({ cc: randomAddress() });
     const { id, status, lastError } = await attemptThroughProxy(context, scheme, fault, intent);
     assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
     await assertRecovers(scheme, id, intent.to);
@@ -168,17 +168,17 @@ test('after a cut in the middle of the message, the mail goes out once, and noth
   await assertRecovers('smtps', id, intent.to);
 });
 
-// The Worker cannot tell these two cases apart, so a retry could duplicate the mail. `arrived` counts Postfix's copies.
-for (const [step, loses, arrived] of [
+// The Worker cannot tell these two cases apart, so a retry could duplicate the mail. `deliveredCopies` counts Postfix's copies.
+for (const [lost, loses, deliveredCopies] of [
   ['the final dot', 'command', 0],
   ['the reply to the final dot', 'reply', 1],
 ]) {
-  test(`after a disconnect loses ${step}, the mail is unknown and is not retried`, async (context) => {
+  test(`after a disconnect loses ${lost}, the mail is unknown and is not retried`, async (context) => {
     const intent = mail();
     const state = await attemptThroughProxy(context, 'smtps', { at: FINAL_DOT, loses }, intent);
     await configureSmtp('smtps');
     await assertNotRepeated(state);
-    assert.equal((await mailsTo(intent.to)).length, arrived);
+    assert.equal((await mailsTo(intent.to)).length, deliveredCopies);
   });
 }
 

@@ -70,7 +70,7 @@ smtpd_relay_restrictions = reject_unauth_destination
 `;
 
 /** Creates `name.pem` and `name.key`: a certificate for 127.0.0.1 signed by `issuer`, or without `issuer` a CA. */
-function certify(home: string, name: string, issuer?: string) {
+function createCertificate(home: string, name: string, issuer?: string) {
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', `${name}.key`];
   const leaf = [
     '-CA',
@@ -91,62 +91,62 @@ function certify(home: string, name: string, issuer?: string) {
 
 export async function startPostfix() {
   const home = mkdtempSync(join(tmpdir(), 'sealpost-postfix-'));
-  const at = (...names: string[]) => join(home, ...names);
+  const pathOf = (...names: string[]) => join(home, ...names);
   chmodSync(home, 0o755);
-  for (const folder of ['config/sasl', 'queue', 'mail']) mkdirSync(at(folder), { recursive: true });
-  chownSync(at('mail'), NOBODY, NOBODY);
+  for (const folder of ['config/sasl', 'queue', 'mail']) mkdirSync(pathOf(folder), { recursive: true });
+  chownSync(pathOf('mail'), NOBODY, NOBODY);
 
   let services = SERVICES;
   const ports: Record<string, { smtps: number; smtp: number }> = {};
   // Each certificate gets a port with TLS from the start (`smtps`) and one with STARTTLS. Tests trust only the first
   // CA.
   for (const name of ['trusted', 'untrusted']) {
-    certify(home, `${name}-ca`);
-    certify(home, name, `${name}-ca`);
+    createCertificate(home, `${name}-ca`);
+    createCertificate(home, name, `${name}-ca`);
     ports[name] = { smtps: await freePort(), smtp: await freePort() };
-    const smtpd = `inet n - n - - smtpd -o smtpd_tls_chain_files=${at(name)}.key,${at(name)}.pem`;
+    const smtpd = `inet n - n - - smtpd -o smtpd_tls_chain_files=${pathOf(name)}.key,${pathOf(name)}.pem`;
     services += `127.0.0.1:${ports[name].smtps} ${smtpd} -o smtpd_tls_wrappermode=yes\n127.0.0.1:${ports[name].smtp} ${smtpd}\n`;
   }
-  writeFileSync(at('config/master.cf'), services);
-  writeFileSync(at('config/main.cf'), settings(home));
+  writeFileSync(pathOf('config/master.cf'), services);
+  writeFileSync(pathOf('config/main.cf'), settings(home));
   // Every address exists except nobody@, which tests use as an unknown recipient.
-  writeFileSync(at('config/mailboxes'), '!/^nobody@|^@/ inbox/\n');
+  writeFileSync(pathOf('config/mailboxes'), '!/^nobody@|^@/ inbox/\n');
   writeFileSync(
-    at('config/sasl/smtpd.conf'),
-    `pwcheck_method: auxprop\nauxprop_plugin: sasldb\nsasldb_path: ${at('sasldb')}\nmech_list: PLAIN LOGIN\n`,
+    pathOf('config/sasl/smtpd.conf'),
+    `pwcheck_method: auxprop\nauxprop_plugin: sasldb\nsasldb_path: ${pathOf('sasldb')}\nmech_list: PLAIN LOGIN\n`,
   );
-  execFileSync(SASLPASSWD, ['-f', at('sasldb'), '-c', '-p', USER], { input: PASSWORD });
-  chmodSync(at('sasldb'), 0o644);
+  execFileSync(SASLPASSWD, ['-f', pathOf('sasldb'), '-c', '-p', USER], { input: PASSWORD });
+  chmodSync(pathOf('sasldb'), 0o644);
   // `postfix check` creates the queue's folders.
-  execFileSync('/usr/sbin/postfix', ['-c', at('config'), 'check'], { stdio: 'pipe' });
+  execFileSync('/usr/sbin/postfix', ['-c', pathOf('config'), 'check'], { stdio: 'pipe' });
 
   // A `Part` is a child process with a log file. `ready` polls a condition, here for up to 30 s.
   const master = new Part({
     name: 'Postfix',
     program: MASTER,
-    args: ['-c', at('config'), '-d'],
-    logPath: at('master.log'),
+    args: ['-c', pathOf('config'), '-d'],
+    logPath: pathOf('master.log'),
   });
   await master.ready(
-    () => existsSync(at('mail.log')) && readFileSync(at('mail.log'), 'utf8').includes('daemon started'),
+    () => existsSync(pathOf('mail.log')) && readFileSync(pathOf('mail.log'), 'utf8').includes('daemon started'),
     30_000,
   );
-  const list = (folder: string) => (existsSync(at(folder)) ? readdirSync(at(folder)) : []);
+  const list = (folder: string) => (existsSync(pathOf(folder)) ? readdirSync(pathOf(folder)) : []);
   return {
     ports,
-    caFile: at('trusted-ca.pem'),
+    caFile: pathOf('trusted-ca.pem'),
     /** The TLS credentials with which a test's proxy can decrypt the dialogue. */
     secure: {
-      key: readFileSync(at('trusted.key')),
-      cert: readFileSync(at('trusted.pem')),
-      ca: readFileSync(at('trusted-ca.pem')),
+      key: readFileSync(pathOf('trusted.key')),
+      cert: readFileSync(pathOf('trusted.pem')),
+      ca: readFileSync(pathOf('trusted-ca.pem')),
     },
     /** Whether Postfix has delivered every mail that it accepted. */
     isIdle: () => ['incoming', 'active', 'deferred'].every((queue) => list(`queue/${queue}`).length === 0),
     /** Returns the mails delivered to an address, with the maildir's LF line ends converted back to CRLF. */
     mailsTo: (address: string) =>
       list('mail/inbox/new')
-        .map((name) => readFileSync(at('mail/inbox/new', name), 'latin1'))
+        .map((name) => readFileSync(pathOf('mail/inbox/new', name), 'latin1'))
         .filter((text) => text.includes(`\nDelivered-To: ${address}\n`))
         .map((text) => Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1')),
     async stop() {

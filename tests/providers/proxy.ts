@@ -11,7 +11,7 @@ export interface Fault {
    */
   loses?: 'command' | 'reply';
   /** A reply that the proxy sends itself, instead of forwarding the command or cutting the connection. */
-  answers?: string;
+  fakeReply?: string;
 }
 
 export interface Proxy {
@@ -19,7 +19,7 @@ export interface Proxy {
   /** The fault applies to every new connection until a test removes it. */
   fault?: Fault;
   /** How often the fault has been triggered. */
-  strikes: number;
+  faultCount: number;
   stop(): void;
 }
 
@@ -36,8 +36,8 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
     let written = '';
     let losesReply = false;
     const cut = () => client.destroy();
-    // Also counts each match in `strikes`.
-    const triggersFault = () => Boolean(fault?.at.test(written)) && ++proxy.strikes > 0;
+    // Also counts each match in `faultCount`.
+    const triggersFault = () => Boolean(fault?.at.test(written)) && ++proxy.faultCount > 0;
     for (const socket of [client, server]) sockets.add(socket.setNoDelay().on('error', () => {}));
     client.on('close', () => server.end());
     server.on('close', () => client.end());
@@ -47,7 +47,7 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
     client.on('data', (bytes) => {
       if (fault) written += bytes.toString('latin1');
       if (!triggersFault()) return server.write(bytes);
-      if (fault?.answers) return client.write(`${fault.answers}\r\n`);
+      if (fault?.fakeReply) return client.write(`${fault.fakeReply}\r\n`);
       if (fault?.loses === 'command') return cut();
       losesReply = true;
       server.write(bytes);
@@ -58,7 +58,7 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
   await once(listener.listen(0, '127.0.0.1'), 'listening');
   const proxy: Proxy = {
     port: (listener.address() as net.AddressInfo).port,
-    strikes: 0,
+    faultCount: 0,
     stop() {
       listener.close();
       for (const socket of sockets) socket.destroy();

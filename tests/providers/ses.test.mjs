@@ -2,10 +2,10 @@
 // signer checks the Worker's request signatures. SES reports events through SNS, so the tests also post SNS messages,
 // signed with a test certificate.
 //
-// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
-// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
-// - `assertUntold` asserts that secrets appear in no log or response.
-// - `HARD` is a mail full of encoding pitfalls, and `assertReadsAs` parses and compares a received one.
+// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
+// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
+// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - `TRICKY_MAIL` is a mail full of encoding pitfalls, and `assertParsesAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
@@ -19,20 +19,20 @@ import { SignatureV4 } from '@smithy/signature-v4';
 import emulator from 'aws-ses-v2-local';
 import { request } from '../e2e/control.mjs';
 import { freePort } from '../e2e/ports.mjs';
-import { assertReadsAs, FILES, HARD, lines, summary } from './hard-mail.ts';
+import { assertParsesAs, FILES, fileSummary, splitLines, TRICKY_MAIL } from './hard-mail.ts';
 import {
-  assertKept,
+  asOperator,
   assertNotRepeated,
-  assertUntold,
+  assertPausedForRetry,
+  assertSecretsHidden,
+  attemptMails,
   mail,
-  operator,
   pauses,
-  resume,
-  sent,
-  somebody,
+  randomAddress,
+  resumeSending,
   stack,
   suppressions,
-  tried,
+  waitUntilSent,
 } from './stack.ts';
 
 const REGION = 'eu-west-1';
@@ -49,20 +49,20 @@ const urlOf = (server) => `http://127.0.0.1:${server.address().port}`;
 
 describe('Amazon SES', () => {
   /**
-   * `ses` is the emulator. `front` is a proxy for it that also plays SNS. `stranger` serves the same certificate at an
+   * `ses` is the emulator. `proxy` is a proxy for it that also plays SNS. `untrustedServer` serves the same certificate at an
    * address that the Worker must not trust.
    */
-  let ses, front, stranger;
+  let ses, proxy, untrustedServer;
   /**
    * The SES calls and the GET requests received in the current test, and the fault for the proxy to inject: an error
    * response, 'lost' (drop the emulator's response) or 'no certificate'.
    */
-  let calls, gets, fault;
+  let calls, fetchedUrls, fault;
 
   async function serve(incoming, response) {
     const { method, url, headers } = incoming;
     if (method === 'GET') {
-      gets.push(`http://${headers.host}${url}`);
+      fetchedUrls.push(`http://${headers.host}${url}`);
       if (fault === 'no certificate') return response.writeHead(500).end();
       return response.end(url.endsWith('.pem') ? CERTIFICATE : '<ConfirmSubscriptionResponse/>');
     }
@@ -72,21 +72,22 @@ describe('Amazon SES', () => {
       return response
         .writeHead(fault.status, { 'x-amzn-ErrorType': fault.type })
         .end(JSON.stringify({ message: fault.message }));
-    const answer = await request(urlOf(ses) + url, {
+    const forwarded = await request(urlOf(ses) + url, {
       method,
       headers: { authorization: headers.authorization },
       body: call.body,
     });
-    call.messageId = answer.body.MessageId;
+    call.messageId = forwarded.body.MessageId;
     if (fault === 'lost') response.destroy();
-    else response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
+    else
+      response.writeHead(forwarded.status, { 'content-type': 'application/json' }).end(JSON.stringify(forwarded.body));
   }
 
-  const configureSes = ({ accessKeyId, secretAccessKey, sessionToken }, more) =>
+  const configureSes = ({ accessKeyId, secretAccessKey, sessionToken }, overrides) =>
     stack.configure({
-      ...more,
+      ...overrides,
       PROVIDER: 'ses',
-      SES_URL: urlOf(front),
+      SES_URL: urlOf(proxy),
       SES_REGION: REGION,
       SES_CONFIGURATION_SET: 'events',
       SES_TOPIC_ARN: TOPIC,
@@ -97,15 +98,15 @@ describe('Amazon SES', () => {
 
   before(async () => {
     ses = await emulator.default({ host: '127.0.0.1', port: 0 });
-    [front, stranger] = [createServer(serve), createServer(serve)];
-    for (const server of [front, stranger]) await once(server.listen(0, '127.0.0.1'), 'listening');
+    [proxy, untrustedServer] = [createServer(serve), createServer(serve)];
+    for (const server of [proxy, untrustedServer]) await once(server.listen(0, '127.0.0.1'), 'listening');
   });
   beforeEach(() => {
-    [calls, gets, fault] = [[], [], undefined];
+    [calls, fetchedUrls, fault] = [[], [], undefined];
     return configureSes(CREDENTIALS);
   });
   after(() => {
-    for (const server of [ses, front, stranger]) server.close().closeAllConnections();
+    for (const server of [ses, proxy, untrustedServer]) server.close().closeAllConnections();
   });
 
   async function assertSigned({ method, url, headers, body }, credentials) {
@@ -130,14 +131,14 @@ describe('Amazon SES', () => {
   }
 
   /** Signs and posts a message as SNS does. `forged` overrides fields after signing. */
-  async function post(fields, { key = KEY, forged } = {}) {
+  async function postSnsMessage(fields, { key = KEY, forged } = {}) {
     const message = {
       Type: 'Notification',
       MessageId: randomUUID(),
       TopicArn: TOPIC,
       Timestamp: new Date().toISOString(),
       SignatureVersion: '2',
-      SigningCertURL: `${urlOf(front)}/SimpleNotificationService-test.pem`,
+      SigningCertURL: `${urlOf(proxy)}/SimpleNotificationService-test.pem`,
       ...fields,
     };
     // SNS signs these fields, in this order.
@@ -156,7 +157,7 @@ describe('Amazon SES', () => {
     });
   }
 
-  const subscription = (server = front) => ({
+  const subscription = (server = proxy) => ({
     Type: 'SubscriptionConfirmation',
     Message: 'You have chosen to subscribe.\nTo confirm, visit the SubscribeURL.',
     Token: 'token',
@@ -164,35 +165,35 @@ describe('Amazon SES', () => {
   });
 
   /** Builds an SES event for a recorded call, with that call's recipients and tags. */
-  function event({ body, messageId }, eventType, details) {
+  function sesEvent({ body, messageId }, eventType, details) {
     const { EmailTags, Destination } = JSON.parse(body);
     const timestamp = new Date().toISOString();
-    const about = {
+    const mailFields = {
       timestamp,
       messageId,
       destination: Object.values(Destination).flat(),
       tags: Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, [Value]])),
     };
     return {
-      Message: JSON.stringify({ eventType, mail: about, [eventType.toLowerCase()]: { timestamp, ...details } }),
+      Message: JSON.stringify({ eventType, mail: mailFields, [eventType.toLowerCase()]: { timestamp, ...details } }),
     };
   }
 
   const bounce = (call, ...to) =>
-    event(call, 'Bounce', {
+    sesEvent(call, 'Bounce', {
       bounceType: 'Permanent',
       bounceSubType: 'General',
       bouncedRecipients: to.map((emailAddress) => ({ emailAddress })),
     });
 
   test("a mail with a file from R2 reaches the emulator unchanged, with the signature that AWS's signer computes", async () => {
-    const [{ id, status, provider, providerMessageId }] = await tried(mail(HARD));
+    const [{ id, status, provider, providerMessageId }] = await attemptMails(mail(TRICKY_MAIL));
     const [call] = calls;
     assert.deepEqual([status, provider, providerMessageId, calls.length], ['sent', 'ses', call.messageId, 1]);
     await assertSigned(call, CREDENTIALS);
 
     const { Content, Destination, EmailTags, ConfigurationSetName } = JSON.parse(call.body);
-    const [ToAddresses, CcAddresses, BccAddresses] = [HARD.to, HARD.cc, HARD.bcc].map((list) =>
+    const [ToAddresses, CcAddresses, BccAddresses] = [TRICKY_MAIL.to, TRICKY_MAIL.cc, TRICKY_MAIL.bcc].map((list) =>
       list.map(({ email }) => email),
     );
     assert.deepEqual([Destination, ConfigurationSetName], [{ ToAddresses, CcAddresses, BccAddresses }, 'events']);
@@ -200,15 +201,18 @@ describe('Amazon SES', () => {
       sealpost_env: 'local',
       sealpost_id: id,
     });
-    await assertReadsAs(Buffer.from(Content.Raw.Data, 'base64'), HARD);
+    await assertParsesAs(Buffer.from(Content.Raw.Data, 'base64'), TRICKY_MAIL);
 
     const stored = (await request(`${urlOf(ses)}/store`)).body.emails.find(
       ({ messageId }) => messageId === providerMessageId,
     );
-    assert.deepEqual([stored.subject, lines(stored.body.text)], [HARD.content.subject, lines(HARD.content.text)]);
     assert.deepEqual(
-      stored.attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
-      FILES.map(summary),
+      [stored.subject, splitLines(stored.body.text)],
+      [TRICKY_MAIL.content.subject, splitLines(TRICKY_MAIL.content.text)],
+    );
+    assert.deepEqual(
+      stored.attachments.map((file) => fileSummary({ ...file, content: Buffer.from(file.content, 'base64') })),
+      FILES.map(fileSummary),
     );
   });
 
@@ -218,14 +222,14 @@ describe('Amazon SES', () => {
       type: 'InvalidSignatureException',
       message: 'The request signature we calculated does not match.',
     };
-    const [state] = await tried(mail(HARD));
-    await assertKept(state, 'unauthorized');
-    await assertUntold(state.id, [CREDENTIALS.secretAccessKey]);
+    const [state] = await attemptMails(mail(TRICKY_MAIL));
+    await assertPausedForRetry(state, 'unauthorized');
+    await assertSecretsHidden(state.id, [CREDENTIALS.secretAccessKey]);
     fault = undefined;
     const temporary = { accessKeyId: 'ASIDEXAMPLE', secretAccessKey: 'another', sessionToken: 'a/session+token==' };
     await configureSes(temporary);
-    await resume();
-    await sent(state.id);
+    await resumeSending();
+    await waitUntilSent(state.id);
     assert.equal(calls.length, 2);
     assert.ok(calls[0].body.equals(calls[1].body), 'the same bytes');
     await assertSigned(calls[0], CREDENTIALS);
@@ -235,7 +239,7 @@ describe('Amazon SES', () => {
   test('a health check has no recipients, and ends the pause', async () => {
     await configureSes(CREDENTIALS, { FALLBACK_PROVIDER: 'smtp', SMTP_URL: `smtp://127.0.0.1:${await freePort()}` });
     fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
-    await tried(mail());
+    await attemptMails(mail());
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
     // Run two health checks: requests without recipients, by which the Worker tests a paused provider. The first still
     // gets the 503. The second reaches the emulator, and the changed response ends the pause.
@@ -251,15 +255,15 @@ describe('Amazon SES', () => {
 
   test('the name of an error is read from its header', async () => {
     fault = { status: 400, type: 'SendingPausedException', message: 'No.' };
-    await assertKept((await tried(mail()))[0], 'account_suspended');
+    await assertPausedForRetry((await attemptMails(mail()))[0], 'account_suspended');
   });
 
   for (const SignatureVersion of ['1', '2']) {
     test(`a subscription with a signature of version ${SignatureVersion} is confirmed`, async () => {
-      const { status, body } = await post({ ...subscription(), SignatureVersion });
+      const { status, body } = await postSnsMessage({ ...subscription(), SignatureVersion });
       assert.deepEqual([status, body], [200, { result: 'confirmed' }]);
       assert.deepEqual(
-        gets.filter((url) => !url.endsWith('.pem')),
+        fetchedUrls.filter((url) => !url.endsWith('.pem')),
         [subscription().SubscribeURL],
       );
     });
@@ -267,7 +271,7 @@ describe('Amazon SES', () => {
 
   test('forged and foreign SNS messages are refused, change nothing, and cause no request to another server', async () => {
     const intent = mail();
-    const [{ id }] = await tried(intent);
+    const [{ id }] = await attemptMails(intent);
     const bounced = bounce(calls[0], intent.to);
     const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey;
     const messages = {
@@ -276,18 +280,18 @@ describe('Amazon SES', () => {
       'a changed message': [{ Message: '{}' }, { forged: bounced }],
       'another topic': [{ ...bounced, TopicArn: `${TOPIC}-2` }],
       'a certificate elsewhere': [
-        { ...bounced, SigningCertURL: `${urlOf(stranger)}/SimpleNotificationService-test.pem` },
+        { ...bounced, SigningCertURL: `${urlOf(untrustedServer)}/SimpleNotificationService-test.pem` },
       ],
       'a forged subscription': [subscription(), { key }],
       'a subscription to another topic': [{ ...subscription(), TopicArn: `${TOPIC}-2` }],
-      'a subscription elsewhere': [subscription(stranger)],
+      'a subscription elsewhere': [subscription(untrustedServer)],
     };
     for (const [name, message] of Object.entries(messages)) {
-      const { status, body } = await post(...message);
+      const { status, body } = await postSnsMessage(...message);
       assert.deepEqual([status, body.code], [401, 'signature_invalid'], name);
     }
     assert.deepEqual(
-      gets.filter((url) => url !== `${urlOf(front)}/SimpleNotificationService-test.pem`),
+      fetchedUrls.filter((url) => url !== `${urlOf(proxy)}/SimpleNotificationService-test.pem`),
       [],
     );
     // `receipts` lists the provider events stored for the mail.
@@ -296,20 +300,20 @@ describe('Amazon SES', () => {
 
   test('SNS is asked to repeat a message whose certificate cannot be fetched', async () => {
     fault = 'no certificate';
-    const { status, body } = await post(subscription());
+    const { status, body } = await postSnsMessage(subscription());
     assert.deepEqual([status, body.code], [503, 'provider_not_reached']);
   });
 
   test('an event applies only to the recipients that it names', async () => {
-    const to = Array.from({ length: 4 }, somebody);
-    const [{ id }] = await tried(mail({ to }));
+    const to = Array.from({ length: 4 }, randomAddress);
+    const [{ id }] = await attemptMails(mail({ to }));
     const messages = [
-      { ...event(calls[0], 'Delivery', { recipients: [to[0], to[3]] }), SignatureVersion: '1' },
+      { ...sesEvent(calls[0], 'Delivery', { recipients: [to[0], to[3]] }), SignatureVersion: '1' },
       { ...bounce(calls[0], to[1], to[2]), Subject: 'Amazon SES Email Event Notification' },
-      event(calls[0], 'Complaint', { complainedRecipients: [{ emailAddress: to[3] }] }),
+      sesEvent(calls[0], 'Complaint', { complainedRecipients: [{ emailAddress: to[3] }] }),
     ];
-    for (const message of messages) assert.equal((await post(message)).status, 200);
-    const { recipients } = await operator(`/v1/intents/${id}/timeline`);
+    for (const message of messages) assert.equal((await postSnsMessage(message)).status, 200);
+    const { recipients } = await asOperator(`/v1/intents/${id}/timeline`);
     assert.deepEqual(
       recipients.map(({ state }) => state),
       ['delivered', 'bounced', 'bounced', 'complained'],
@@ -319,11 +323,11 @@ describe('Amazon SES', () => {
 
   test('a mail whose response is lost is unknown and not retried, until an event proves that it was sent', async () => {
     fault = 'lost';
-    const [state] = await tried(mail());
+    const [state] = await attemptMails(mail());
     fault = undefined;
     await assertNotRepeated(state);
-    assert.equal((await post(event(calls[0], 'Send'))).status, 200);
+    assert.equal((await postSnsMessage(sesEvent(calls[0], 'Send'))).status, 200);
     // The second call is another mail, which `assertNotRepeated` sent to show that sending continues.
-    assert.deepEqual([(await sent(state.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
+    assert.deepEqual([(await waitUntilSent(state.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
   });
 });

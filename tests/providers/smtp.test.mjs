@@ -1,10 +1,10 @@
 // Tests sending over SMTP, with the built Worker in workerd and the npm package `smtp-server`. It covers connection
 // reuse, and whether each kind of failure pauses all sending, retries the mail or fails it.
 //
-// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
-// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
-// - `assertUntold` asserts that secrets appear in no log or response.
-// - A `fault` triggers when the client's output matches `at`. The proxy then replies with `answers`, or cuts the
+// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
+// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
+// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - A `fault` triggers when the client's output matches `at`. The proxy then replies with `fakeReply`, or cuts the
 //   connection and so `loses` the command or its reply. "The dot" is the line that ends a message.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -14,29 +14,29 @@ import { SMTPServer } from 'smtp-server';
 import { record } from '../e2e/checks.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { PASSWORD, smtpUrl, USER } from './account.ts';
-import { assertReadsAs, HARD, LONG } from './hard-mail.ts';
+import { assertParsesAs, LONG_LINES_MAIL, TRICKY_MAIL } from './hard-mail.ts';
 import { FINAL_DOT, startProxy } from './proxy.ts';
 import {
-  assertKept,
+  asOperator,
   assertNotRepeated,
-  assertUntold,
+  assertPausedForRetry,
+  assertSecretsHidden,
+  attemptMails,
   mail,
-  operator,
   pauses,
-  resume,
-  sent,
-  somebody,
-  soon,
+  randomAddress,
+  resumeSending,
   stack,
   suppressions,
-  tried,
+  waitUntil,
+  waitUntilSent,
 } from './stack.ts';
 
 /** Settings under which the Worker sends its mails one after another. */
 const SEQUENTIAL = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
 
 /** Converts a reply such as "550 No" into the error with which `smtp-server` sends that reply. */
-const refusal = (reply) =>
+const replyError = (reply) =>
   reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
 
 /**
@@ -54,19 +54,19 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
     ...options,
     onConnect(_session, done) {
       smtp.connections += 1;
-      done(refusal(smtp.replies.greeting));
+      done(replyError(smtp.replies.greeting));
     },
     onAuth({ username, password, method }, _session, done) {
       const isRight = username === USER && password === PASSWORD;
       // Store the authentication method as the session's user, so that `onData` can record it.
-      done(refusal(isRight ? smtp.replies.AUTH : `535 5.7.8 ${password} is not the password`), { user: method });
+      done(replyError(isRight ? smtp.replies.AUTH : `535 5.7.8 ${password} is not the password`), { user: method });
     },
-    onMailFrom: (_from, _session, done) => done(refusal(smtp.replies.MAIL)),
-    onRcptTo: ({ address }, _session, done) => done(refusal(smtp.replies[address] ?? smtp.replies.RCPT)),
+    onMailFrom: (_from, _session, done) => done(replyError(smtp.replies.MAIL)),
+    onRcptTo: ({ address }, _session, done) => done(replyError(smtp.replies[address] ?? smtp.replies.RCPT)),
     async onData(stream, { envelope, user }, done) {
       const raw = await buffer(stream).catch(done);
       if (!raw) return;
-      if (smtp.replies.dot) return done(refusal(smtp.replies.dot));
+      if (smtp.replies.dot) return done(replyError(smtp.replies.dot));
       smtp.mails.push({
         raw,
         from: envelope.mailFrom.address,
@@ -84,8 +84,9 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
     smtp.proxy.stop();
     server.close();
   });
-  smtp.use = (settings) => stack.configure({ PROVIDER: 'smtp', SMTP_URL: smtpUrl(smtp.proxy.port), ...settings });
-  await smtp.use();
+  smtp.configureWorker = (settings) =>
+    stack.configure({ PROVIDER: 'smtp', SMTP_URL: smtpUrl(smtp.proxy.port), ...settings });
+  await smtp.configureWorker();
   return smtp;
 }
 
@@ -94,24 +95,31 @@ async function assertRecovers(smtp, id, to) {
   assert.deepEqual(smtp.mails, []);
   smtp.replies = {};
   smtp.proxy.fault = undefined;
-  await smtp.use();
-  await resume();
-  await sent(id);
+  await smtp.configureWorker();
+  await resumeSending();
+  await waitUntilSent(id);
   assert.deepEqual(smtp.recipients(), [to]);
 }
 
 describe('SMTP', () => {
-  for (const [name, intent] of Object.entries({ 'many scripts and files': HARD, 'a subject of 998 bytes': LONG })) {
+  for (const [name, intent] of Object.entries({
+    'many scripts and files': TRICKY_MAIL,
+    'a subject of 998 bytes': LONG_LINES_MAIL,
+  })) {
     test(`a mail with ${name} arrives unchanged, according to two parsers`, async (context) => {
       const smtp = await startSmtp(context);
       const filesBefore = (await stack.files()).length;
-      const [{ id, status, provider, providerMessageId }] = await tried(mail(intent));
+      const [{ id, status, provider, providerMessageId }] = await attemptMails(mail(intent));
       assert.deepEqual([status, provider, providerMessageId], ['sent', 'smtp', `${id}.Q1`]);
-      assert.equal((await stack.files()).length - filesBefore, intent === HARD ? 1 : 0, 'the large file is in R2');
+      assert.equal(
+        (await stack.files()).length - filesBefore,
+        intent === TRICKY_MAIL ? 1 : 0,
+        'the large file is in R2',
+      );
       const [{ raw, ...envelope }] = smtp.mails;
       const to = [...intent.to, ...intent.cc, ...intent.bcc].map(({ email }) => email);
       assert.deepEqual(envelope, { from: intent.content.from.email, to, method: 'PLAIN' });
-      await assertReadsAs(raw, intent);
+      await assertParsesAs(raw, intent);
     });
   }
 
@@ -119,12 +127,12 @@ describe('SMTP', () => {
     const intents = Array.from({ length: 5 }, () => mail());
     const smtp = await startSmtp(context, {
       replies: { [intents[1].to]: '552 5.2.2 Mailbox full' },
-      // This fault only detects QUIT: the proxy counts its matches in `strikes`.
-      fault: { at: /QUIT\r\n$/, answers: '221 Bye' },
+      // This fault only detects QUIT: the proxy counts its matches in `faultCount`.
+      fault: { at: /QUIT\r\n$/, fakeReply: '221 Bye' },
       options: { hidePIPELINING: false },
     });
-    await smtp.use(SEQUENTIAL);
-    const states = await tried(...intents);
+    await smtp.configureWorker(SEQUENTIAL);
+    const states = await attemptMails(...intents);
     assert.deepEqual(
       states.map(({ status }) => status),
       ['sent', 'failed', 'sent', 'sent', 'sent'],
@@ -137,14 +145,14 @@ describe('SMTP', () => {
         .sort(),
     );
     assert.equal(smtp.connections, 1);
-    await soon(() => smtp.proxy.strikes === 1, 'QUIT has come');
+    await waitUntil(() => smtp.proxy.faultCount === 1, 'QUIT has come');
   });
 
   test('a reused connection that has been closed is replaced immediately', async (context) => {
     // Cut the connection at the first command after a complete message.
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
-    await smtp.use(SEQUENTIAL);
-    const states = await tried(mail(), mail());
+    await smtp.configureWorker(SEQUENTIAL);
+    const states = await attemptMails(mail(), mail());
     assert.deepEqual(
       [states.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()],
       [['sent', 'sent'], 2, 2, {}],
@@ -159,7 +167,7 @@ describe('SMTP', () => {
     test(`a server that allows ${maxClients} connections gets its mails over at most ${connections}, and nothing pauses`, async (context) => {
       const smtp = await startSmtp(context, { options: { maxClients } });
       const intents = Array.from({ length: 20 }, () => mail());
-      const states = await tried(...intents);
+      const states = await attemptMails(...intents);
       assert.deepEqual([new Set(states.map(({ status }) => status)), await pauses()], [new Set(['sent']), {}]);
       assert.deepEqual(smtp.recipients().flat().sort(), intents.map(({ to }) => to).sort());
       assert.ok(smtp.connections > 1 && smtp.connections <= connections, `${smtp.connections} connections`);
@@ -168,25 +176,25 @@ describe('SMTP', () => {
 
   test('AUTH LOGIN is used if PLAIN is not offered, and no provider events are expected', async (context) => {
     const smtp = await startSmtp(context, { options: { authMethods: ['LOGIN'] } });
-    await smtp.use({ WEBHOOK_SECRETS: '' });
-    const [{ id }] = await tried(mail());
+    await smtp.configureWorker({ WEBHOOK_SECRETS: '' });
+    const [{ id }] = await attemptMails(mail());
     assert.equal(smtp.mails[0].method, 'LOGIN');
-    assert.equal((await operator(`/v1/explain/${id}`)).why, 'taken_without_reports');
+    assert.equal((await asOperator(`/v1/explain/${id}`)).why, 'taken_without_reports');
     // SMTP has no webhook, so `/health` must not report the missing webhook secret.
-    assert.ok(!(await operator('/health')).troubles.includes('receipt_door_closed'));
+    assert.ok(!(await asOperator('/health')).troubles.includes('receipt_door_closed'));
   });
 
   // Failures that would affect every mail, and so pause sending. Columns: the title, the pause's reason, the options of
   // `startSmtp`, and optionally a function from the server's port to Worker settings.
-  const PAUSING = [
+  const PAUSING_FAILURES = [
     ['421 as the greeting', 'service_unavailable', { replies: { greeting: '421 4.3.2 Too busy' } }],
-    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
+    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, fakeReply: '451 4.3.0 Try later' } }],
     ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
     ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
     [
       'a server that stays silent',
       'unreachable',
-      { fault: { at: /^EHLO/, answers: '250-more follows' } },
+      { fault: { at: /^EHLO/, fakeReply: '250-more follows' } },
       () => ({ PROVIDER_TIMEOUT_MS: 200 }),
     ],
     ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
@@ -209,12 +217,12 @@ describe('SMTP', () => {
       (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
     ],
   ];
-  for (const [name, reason, behaviour, settings] of PAUSING) {
+  for (const [name, reason, server, settings] of PAUSING_FAILURES) {
     test(`${name} pauses with ${reason} and keeps the mail`, async (context) => {
-      const smtp = await startSmtp(context, behaviour);
-      if (settings) await smtp.use(await settings(smtp.proxy.port));
-      const [state] = await tried(mail());
-      await assertKept(state, reason);
+      const smtp = await startSmtp(context, server);
+      if (settings) await smtp.configureWorker(await settings(smtp.proxy.port));
+      const [state] = await attemptMails(mail());
+      await assertPausedForRetry(state, reason);
       // The failure is not this mail's fault, so it does not count towards its retry limit.
       assert.deepEqual([state.attemptCount, smtp.mails], [0, []]);
     });
@@ -222,10 +230,10 @@ describe('SMTP', () => {
 
   test('a wrong password pauses sending and keeps the mail, and does not leak although the server echoes it', async (context) => {
     const [smtp, intent, password] = [await startSmtp(context), mail(), 'not/the/password'];
-    await smtp.use({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
-    const [state] = await tried(intent);
-    await assertKept(state, 'unauthorized');
-    await assertUntold(state.id, [
+    await smtp.configureWorker({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
+    const [state] = await attemptMails(intent);
+    await assertPausedForRetry(state, 'unauthorized');
+    await assertSecretsHidden(state.id, [
       password,
       encodeURIComponent(password),
       btoa(password),
@@ -236,13 +244,13 @@ describe('SMTP', () => {
 
   // Failures that affect only one mail. Columns: the title, the mail's status, its error code, the options of
   // `startSmtp`, and optionally the recipient's expected suppressions.
-  const ABOUT_ONE_MAIL = [
+  const SINGLE_MAIL_FAILURES = [
     ['421 at RCPT TO', 'retry', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
     ['relaying denied', 'retry', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
     ['a cut at DATA', 'retry', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
-    ['4xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '451 4.7.1 Try later' } }],
+    ['4xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, fakeReply: '451 4.7.1 Try later' } }],
     ['4xx after the dot', 'retry', 'service_unavailable', { replies: { dot: '452 4.3.1 Out of storage' } }],
-    ['5xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
+    ['5xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, fakeReply: '554 5.5.0 No' } }],
     ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
     ['552 after the dot', 'failed', 'request_too_large', { replies: { dot: '552 5.3.4 Message too big' } }],
     [
@@ -253,11 +261,11 @@ describe('SMTP', () => {
       ['bounced'],
     ],
   ];
-  for (const [name, status, code, behaviour, suppressed = []] of ABOUT_ONE_MAIL) {
+  for (const [name, status, code, server, suppressed = []] of SINGLE_MAIL_FAILURES) {
     test(`after ${name} the mail is ${status} with ${code}, and nothing pauses`, async (context) => {
-      await startSmtp(context, behaviour);
+      await startSmtp(context, server);
       const intent = mail();
-      const [state] = await tried(intent);
+      const [state] = await attemptMails(intent);
       assert.deepEqual(
         [state.status, state.lastError, await pauses(), await suppressions(intent.to)],
         [status, code, {}, suppressed],
@@ -268,26 +276,26 @@ describe('SMTP', () => {
   test('an unrecognised quota error pauses sending, and each mail is sent once afterwards', async (context) => {
     const smtp = await startSmtp(context, { replies: { dot: '554 5.7.1 sender is over 300 mails this hour' } });
     // Three unexplained refusals in a row cause a pause.
-    const states = await tried(mail(), mail(), mail());
+    const states = await attemptMails(mail(), mail(), mail());
     assert.deepEqual(Object.values(await pauses()), ['refusal_unexplained']);
     smtp.replies = {};
-    await resume();
-    await soon(async () => {
+    await resumeSending();
+    await waitUntil(async () => {
       await stack.tick();
       return smtp.mails.length === 3;
     }, 'the server has all mails');
-    for (const { id } of states) await sent(id);
+    for (const { id } of states) await waitUntilSent(id);
     assert.equal(new Set(smtp.recipients().flat()).size, smtp.mails.length);
   });
 
   test('refused recipients are left out and named, the unknown one is suppressed, and the others get the mail', async (context) => {
-    const to = Array.from({ length: 4 }, somebody);
+    const to = Array.from({ length: 4 }, randomAddress);
     const smtp = await startSmtp(context, {
       replies: { [to[1]]: '550 5.1.1 Mailbox unavailable', [to[2]]: '550 5.7.1 Refused by policy' },
     });
-    const [{ id, status, recipientsLeftOut }] = await tried(mail({ to }));
+    const [{ id, status, recipientsLeftOut }] = await attemptMails(mail({ to }));
     assert.deepEqual([status, recipientsLeftOut, smtp.recipients()], ['sent', 2, [[to[0], to[3]]]]);
-    const { recipients } = await operator(`/v1/intents/${id}/timeline`);
+    const { recipients } = await asOperator(`/v1/intents/${id}/timeline`);
     assert.deepEqual(
       recipients.map(({ leftOut }) => leftOut),
       [false, true, true, false],
@@ -296,32 +304,32 @@ describe('SMTP', () => {
   });
 
   test('after a 4xx for one recipient nobody has the mail, and later each has it once', async (context) => {
-    const to = [somebody(), somebody()];
+    const to = [randomAddress(), randomAddress()];
     const smtp = await startSmtp(context, { replies: { [to[1]]: '450 4.2.0 Greylisted' } });
-    const [{ id, status, lastError }] = await tried(mail({ to }));
+    const [{ id, status, lastError }] = await attemptMails(mail({ to }));
     assert.deepEqual([status, lastError], ['retry', 'deferred_by_server']);
     await assertRecovers(smtp, id, to);
   });
 
   test('a mail whose last reply is lost is unknown, and is not repeated', async (context) => {
     const [smtp, intent] = [await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } }), mail()];
-    const [state] = await tried(intent);
+    const [state] = await attemptMails(intent);
     smtp.proxy.fault = undefined;
     // The helper sends another mail to show that sending continues, and returns its recipient.
-    const later = await assertNotRepeated(state);
-    assert.deepEqual(smtp.recipients(), [[intent.to], [later]]);
+    const laterRecipient = await assertNotRepeated(state);
+    assert.deepEqual(smtp.recipients(), [[intent.to], [laterRecipient]]);
   });
 
   test('as the fallback, SMTP sends new mails while Resend is down, but not one that Resend may have accepted', async (context) => {
     const [smtp, intent] = [await startSmtp(context), mail()];
-    await smtp.use({ PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp' });
+    await smtp.configureWorker({ PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp' });
     await stack.faults.provider({ kind: 'service_unavailable', count: -1 });
-    const [first] = await tried(mail());
-    const second = await sent((await record(stack, [intent]))[0]);
+    const [first] = await attemptMails(mail());
+    const second = await waitUntilSent((await record(stack, [intent]))[0]);
     assert.deepEqual([second.provider, Object.keys(await pauses())], ['smtp', ['provider:resend']]);
     await stack.provider.clearFaults();
-    await resume();
-    assert.equal((await sent(first.id)).provider, 'resend');
+    await resumeSending();
+    assert.equal((await waitUntilSent(first.id)).provider, 'resend');
     assert.deepEqual([smtp.recipients(), (await stack.accepted()).length], [[[intent.to]], 1]);
   });
 });

@@ -7,7 +7,7 @@ import { record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
 /** The fields of a mail's state that the tests read from `GET /v1/intents/{id}`. */
-export interface Story {
+export interface MailState {
   id: string;
   status: string;
   cause: string;
@@ -15,7 +15,7 @@ export interface Story {
   attempts: { closedAt: string | null }[];
 }
 
-const BUSY = ['pending', 'enqueued', 'processing'];
+const IN_PROGRESS = ['pending', 'enqueued', 'processing'];
 
 // `STEADY` turns off rate limits and delays retries. Pauses last ten minutes, so that none expires during a test.
 export const stack = await startStack({ vars: { ...STEADY, PAUSE_MS: 600_000 }, consumer: { maxBatchTimeout: 0.02 } });
@@ -24,7 +24,7 @@ after(() => stack.stop());
 
 // Remove waiting mails and pauses, which would affect the next test.
 afterEach(async () => {
-  await operator('/v1/queues/main/purge', { scope: 'pending', note: 'The test has ended.' });
+  await asOperator('/v1/queues/main/purge', { scope: 'pending', note: 'The test has ended.' });
   // Delete pauses with SQL, because a pause lifted through the API remains until a trial send has succeeded.
   await stack.sql('DELETE FROM pauses');
   // This table counts consecutive refusals, which lead to a pause.
@@ -32,40 +32,41 @@ afterEach(async () => {
 });
 
 /** Polls until `check` returns a truthy value. An error counts as "not yet", and is shown on a timeout. */
-export const soon = <T>(check: () => T | Promise<T>, what: string): Promise<T> => until(check, { what, pollMs: 25 });
+export const waitUntil = <T>(check: () => T | Promise<T>, what: string): Promise<T> =>
+  until(check, { what, pollMs: 25 });
 
 /** Makes a request with the operator's token: a POST if there is a body, and otherwise a GET. */
-export async function operator(path: string, body?: object) {
+export async function asOperator(path: string, body?: object) {
   const response = await stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
   assert.ok(response.status === 200 || path === '/health', `${path}: ${JSON.stringify(response.body)}`);
   return response.body;
 }
 
-export const somebody = (): string => `${randomUUID()}@example.org`;
+export const randomAddress = (): string => `${randomUUID()}@example.org`;
 
-export function mail(more: object = {}) {
+export function mail(overrides: object = {}) {
   return {
     family: 'report',
     idempotencyKey: randomUUID(),
-    to: somebody(),
+    to: randomAddress(),
     content: { subject: 'Hello', text: 'Good news.' },
-    ...more,
+    ...overrides,
   };
 }
 
-function waitForState(id: string, what: string, matches: (story: Story) => boolean): Promise<Story> {
-  return soon(async () => {
+function waitForState(id: string, what: string, matches: (story: MailState) => boolean): Promise<MailState> {
+  return waitUntil(async () => {
     const state = await stack.intent(id);
     if (matches(state)) return state;
     throw new Error(JSON.stringify(state));
   }, what);
 }
 
-export const sent = (id: string): Promise<Story> =>
+export const waitUntilSent = (id: string): Promise<MailState> =>
   waitForState(id, 'the mail is sent', ({ status }) => status === 'sent');
 
 /** Submits mails, and returns their states once the first attempt of each has an outcome. */
-export async function tried(...intents: object[]): Promise<Story[]> {
+export async function attemptMails(...intents: object[]): Promise<MailState[]> {
   const ids: string[] = await record(stack, intents);
   const states = [];
   for (const id of ids)
@@ -74,7 +75,7 @@ export async function tried(...intents: object[]): Promise<Story[]> {
         id,
         'the mail was tried',
         // A mail can return to `pending` after an attempt. Its error distinguishes it from a new one.
-        ({ status, lastError }) => !BUSY.includes(status) || (status === 'pending' && lastError !== null),
+        ({ status, lastError }) => !IN_PROGRESS.includes(status) || (status === 'pending' && lastError !== null),
       ),
     );
   return states;
@@ -82,19 +83,19 @@ export async function tried(...intents: object[]): Promise<Story[]> {
 
 /** Returns the reason of each pause in sending, by its scope. The scope `*` means all mails. */
 export async function pauses(): Promise<Record<string, string>> {
-  const { items } = await operator('/v1/pauses');
+  const { items } = await asOperator('/v1/pauses');
   return Object.fromEntries(items.map(({ scope, reason }: { scope: string; reason: string }) => [scope, reason]));
 }
 
 /** Lifts all pauses and retries all waiting mails, so that a test need not wait for their timers. */
-export async function resume() {
-  for (const scope of Object.keys(await pauses())) await operator(`/v1/pauses/${scope}/lift`, {});
-  await operator('/v1/queues/main/try-now', {});
+export async function resumeSending() {
+  for (const scope of Object.keys(await pauses())) await asOperator(`/v1/pauses/${scope}/lift`, {});
+  await asOperator('/v1/queues/main/try-now', {});
   await stack.tick();
 }
 
 /** Asserts that the mail is waiting for a retry, and that all sending is paused for this reason. */
-export async function assertKept({ status, lastError }: Story, reason: string) {
+export async function assertPausedForRetry({ status, lastError }: MailState, reason: string) {
   assert.ok(['pending', 'retry'].includes(status), `the mail is ${status}, after ${lastError}`);
   assert.deepEqual([lastError, await pauses()], [reason, { '*': reason }]);
 }
@@ -103,11 +104,11 @@ export async function assertKept({ status, lastError }: Story, reason: string) {
  * Asserts that the mail is `unknown` (the provider may have accepted it), and is not retried while a new mail is sent.
  * Returns the new mail's recipient.
  */
-export async function assertNotRepeated({ id, status }: Story): Promise<string> {
+export async function assertNotRepeated({ id, status }: MailState): Promise<string> {
   assert.equal(status, 'unknown');
-  await resume();
+  await resumeSending();
   const later = mail();
-  await sent((await record(stack, [later]))[0]);
+  await waitUntilSent((await record(stack, [later]))[0]);
   const state = await stack.intent(id);
   assert.deepEqual([state.status, state.attempts.length], ['unknown', 1]);
   return later.to;
@@ -115,12 +116,12 @@ export async function assertNotRepeated({ id, status }: Story): Promise<string> 
 
 /** Returns the reasons, such as "bounced", for which an address is blocked. */
 export async function suppressions(address: string): Promise<string[]> {
-  const { entries } = await operator('/v1/suppressions/look-up', { address });
+  const { entries } = await asOperator('/v1/suppressions/look-up', { address });
   return entries.map(({ reason }: { reason: string }) => reason);
 }
 
 /** Asserts that no secret appears in the Worker's log, or in its responses about this mail and its own health. */
-export async function assertUntold(id: string, secrets: string[]) {
+export async function assertSecretsHidden(id: string, secrets: string[]) {
   const paths = [
     `/v1/intents/${id}`,
     `/v1/intents/${id}/timeline`,
@@ -131,7 +132,7 @@ export async function assertUntold(id: string, secrets: string[]) {
     '/health',
   ];
   const outputs = [
-    ...(await Promise.all(paths.map(async (path) => [path, JSON.stringify(await operator(path))]))),
+    ...(await Promise.all(paths.map(async (path) => [path, JSON.stringify(await asOperator(path))]))),
     ['the log', stack.workerLog()],
   ];
   for (const [place, text] of outputs)

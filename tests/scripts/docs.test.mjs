@@ -12,27 +12,27 @@ import { stages } from '../../scripts/lib/stages.mjs';
 /**
  * Finds the first table after the heading `section` whose first column is `column`, and returns that column's names.
  */
-function listed(document, section, column) {
+function namesInTable(document, section, column) {
   const [, below] = readFileSync(join(root, 'docs', document), 'utf8').split(`${section}\n`);
-  const [rows] = below.slice(below.indexOf(`| ${column} |`)).split('\n\n');
+  const [table] = below.slice(below.indexOf(`| ${column} |`)).split('\n\n');
   // Skip the table's header and separator rows.
-  const cells = rows.trim().split('\n').slice(2);
-  return cells.flatMap((row) => row.split('|')[1].match(/[\w-]+/g)).sort();
+  const bodyRows = table.trim().split('\n').slice(2);
+  return bodyRows.flatMap((row) => row.split('|')[1].match(/[\w-]+/g)).sort();
 }
 
 test('every stage of `npm test` and `npm run lint` is described', () => {
-  assert.deepEqual(listed('testing.md', '## Stages', 'Stage'), stages.map(({ name }) => name).sort());
-  assert.deepEqual(listed('testing.md', '## Linters', 'Stage'), lintStages.map(({ name }) => name).sort());
+  assert.deepEqual(namesInTable('testing.md', '## Stages', 'Stage'), stages.map(({ name }) => name).sort());
+  assert.deepEqual(namesInTable('testing.md', '## Linters', 'Stage'), lintStages.map(({ name }) => name).sort());
 });
 
 test('every fault of the database is described', () => {
-  assert.deepEqual(listed('local-stack.md', '## Faults of the database', 'Kind'), KINDS.toSorted());
+  assert.deepEqual(namesInTable('local-stack.md', '## Faults of the database', 'Kind'), KINDS.toSorted());
 });
 
 test('every setting of the local stack is described', () => {
   // This variable is read outside `readSettings`.
-  const read = new Set(['SEALPOST_HOME']);
+  const variables = new Set(['SEALPOST_HOME']);
   // The proxy records which environment variables `readSettings` reads.
-  readSettings(new Proxy({}, { get: (_, name) => void read.add(name) }));
-  assert.deepEqual(listed('local-stack.md', '# The local stack', 'Variable'), [...read].sort());
+  readSettings(new Proxy({}, { get: (_, name) => void variables.add(name) }));
+  assert.deepEqual(namesInTable('local-stack.md', '# The local stack', 'Variable'), [...variables].sort());
 });

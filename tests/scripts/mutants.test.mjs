@@ -21,28 +21,30 @@ test('cargo resolves the crates, without the database engine', async () => {
 });
 
 test('the copied code refers only to modules and files that the generated crates contain', () => {
-  const lacking = globSync('{src,decisions,smtp}/**/*.rs', { cwd }).flatMap((path) => {
+  const missing = globSync('{src,decisions,smtp}/**/*.rs', { cwd }).flatMap((path) => {
     const code = readFileSync(join(cwd, path), 'utf8').replace(/^\s*\/\/.*/gm, '');
-    const named = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
-    const modules = [...named(/\bcrate::(\w+)::/g), ...named(/\b(sealpost_testkit)::/g)];
-    if (path.startsWith('decisions')) modules.push(...named(/\bsuper::(?!super)([a-z_]+)::/g));
-    const files = named(/include_(?:str|bytes)!\("(.*?)"/g).filter((file) => !existsSync(join(cwd, path, '..', file)));
+    const captures = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
+    const modules = [...captures(/\bcrate::(\w+)::/g), ...captures(/\b(sealpost_testkit)::/g)];
+    if (path.startsWith('decisions')) modules.push(...captures(/\bsuper::(?!super)([a-z_]+)::/g));
+    const files = captures(/include_(?:str|bytes)!\("(.*?)"/g).filter(
+      (file) => !existsSync(join(cwd, path, '..', file)),
+    );
     // The crate `decisions` also exposes the submodules of src/mail at its root.
-    const ofMail = path.startsWith('decisions')
+    const mailModules = path.startsWith('decisions')
       ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', ''))
       : [];
     // `PURE` and `DECISIONS` list the modules that are copied.
-    return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...ofMail].includes(name)), ...files].map(
+    return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...mailModules].includes(name)), ...files].map(
       (name) => `${path}: ${name}`,
     );
   });
-  assert.deepEqual(lacking, []);
+  assert.deepEqual(missing, []);
 });
 
 test('an allowlist entry excuses one survivor on any line, and an unused entry is reported', () => {
   const survivors = ['a.rs:1:2: replace < with <= in f', 'a.rs:7:2: replace < with <= in f'];
   // An entry is a mutant without its position, and why it is harmless. `faultsOf` lists what fails the run.
-  const excused = [['a.rs: replace < with <= in f', 'Both give the same.']];
-  assert.deepEqual(faultsOf(survivors, excused), [`no unit test notices ${survivors[1]}`]);
-  assert.deepEqual(faultsOf([], excused), [`listed, but no survivor: ${excused[0][0]}`]);
+  const allowlist = [['a.rs: replace < with <= in f', 'Both give the same.']];
+  assert.deepEqual(faultsOf(survivors, allowlist), [`no unit test notices ${survivors[1]}`]);
+  assert.deepEqual(faultsOf([], allowlist), [`listed, but no survivor: ${allowlist[0][0]}`]);
 });

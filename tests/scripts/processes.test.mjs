@@ -71,9 +71,9 @@ test('a running stack blocks a second one, and a stale record is removed without
 });
 
 test("stop treats macOS's EPERM as an ended process group, and sends that group no further signal", async (context) => {
-  const [part, real] = [new Part(partOptions(IDLE)), process.kill];
+  const [part, realKill] = [new Part(partOptions(IDLE)), process.kill];
   const { mock } = context.mock.method(process, 'kill', (pid, signal) => {
-    if (signal === 'SIGTERM') return real(pid, signal);
+    if (signal === 'SIGTERM') return realKill(pid, signal);
     throw Object.assign(new Error(), { code: 'EPERM' });
   });
   await part.stop();
@@ -85,10 +85,11 @@ test("stop treats macOS's EPERM as an ended process group, and sends that group 
 
 test('a failed start shows its first error, whatever follows it', async () => {
   // Formats an error as wrangler does, with colour codes.
-  const marked = (text) => `\x1b[31m✘ \x1b[41;31m[\x1b[41;97mERROR\x1b[41;31m]\x1b[0m \x1b[1m${text}\x1b[0m\r\n\r\n`;
-  const rest = `${marked('The runtime failed to start.')}${'trace\n'.repeat(1000)}A newer Wrangler may fix this error.`;
+  const wranglerError = (text) =>
+    `\x1b[31m✘ \x1b[41;31m[\x1b[41;97mERROR\x1b[41;31m]\x1b[0m \x1b[1m${text}\x1b[0m\r\n\r\n`;
+  const laterOutput = `${wranglerError('The runtime failed to start.')}${'trace\n'.repeat(1000)}A newer Wrangler may fix this error.`;
   for (const [output, cause] of [
-    [`${marked('Wrong file:')}  - no name\n${rest}`, /saying: Wrong file: - no name \(log/],
+    [`${wranglerError('Wrong file:')}  - no name\n${laterOutput}`, /saying: Wrong file: - no name \(log/],
     ['Error: no libsql\n    at makeError (a.js)\nNode.js v22\n', /saying: Error: no libsql \(log/],
   ]) {
     const part = new Part(partOptions(`console.error(${JSON.stringify(output)}); process.exitCode = 1`));

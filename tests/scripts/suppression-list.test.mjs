@@ -9,8 +9,8 @@ import { ADDRESSES_MAX } from '../../npm/suppress/rows.ts';
  * Parses a file, and summarises the result in one string: each entry as `local part:reason`, followed by the line or
  * item numbers that were skipped. For example, "a:bounced 3" means that a@x.example was read and line 3 was skipped.
  */
-function read(content, name = 'list.csv', reason = undefined) {
-  const { entries, leftOut } = readList(Buffer.from(content), name, reason);
+function parseSummary(content, fileName = 'list.csv', reason = undefined) {
+  const { entries, leftOut } = readList(Buffer.from(content), fileName, reason);
   return [
     ...entries.map((entry) => `${entry.address.replace('@x.example', '')}:${entry.reason}`),
     ...leftOut.map(({ at }) => at),
@@ -20,11 +20,11 @@ function read(content, name = 'list.csv', reason = undefined) {
 const [A, B, C, D] = [...'abcd'].map((letter) => `${letter}@x.example`);
 /** A's row spans lines 2 and 3. B was refused temporarily (4.2.2) and C by policy (5.7.1), so neither is imported. */
 const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1\n4.2.2,later,${B},1\n5.7.1,listed,${C},1`;
-const ses = (EmailAddress, Reason, NextToken) =>
+const sesPage = (EmailAddress, Reason, NextToken) =>
   JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
 
 /** Columns: the title, the file's content, the expected summary, and optionally the file name and `--reason`. */
-const READ = [
+const READABLE_FILES = [
   [
     'Resend',
     `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`,
@@ -36,7 +36,7 @@ const READ = [
     JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }),
     'a:bounced 2',
   ],
-  ['SES, two pages', ses(A, 'BOUNCE', 'next') + ses(B, 'COMPLAINT'), 'a:bounced b:complained'],
+  ['SES, two pages', sesPage(A, 'BOUNCE', 'next') + sesPage(B, 'COMPLAINT'), 'a:bounced b:complained'],
   ['SES as text', `SUPPRESSEDDESTINATIONSUMMARIES\t${A}\t2026-04-10T21:03:05Z\tCOMPLAINT`, 'a:complained'],
   [
     'SES as a table',
@@ -103,11 +103,11 @@ const READ = [
   ['two stray quotation marks', `email,note\n${A},"x\n${B},y\n${C},z"`, 'a:manual 3 4'],
   ['Windows-1252', Buffer.from('a@bücher.example', 'latin1'), 'a@bücher.example:manual'],
 ];
-for (const [what, content, expected, name, reason] of READ)
-  test(`reads ${what}`, () => assert.equal(read(content, name, reason), expected));
+for (const [title, content, expected, fileName, reason] of READABLE_FILES)
+  test(`reads ${title}`, () => assert.equal(parseSummary(content, fileName, reason), expected));
 
 /** Columns: the title, the file's content, the expected error, and optionally the file name and `--reason`. */
-const REFUSED = [
+const REFUSED_FILES = [
   ['blocks', SENDGRID, /--reason/, 'suppression_blocks.csv'],
   ['an export of an unknown kind', `address,created_at\n${A},1`, /--reason/],
   ['an allowlist by its name', A, /allowlist/, 'whitelists.csv', 'manual'],
@@ -130,8 +130,8 @@ const REFUSED = [
   ],
   ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
 ];
-for (const [what, content, expectedError, name, reason] of REFUSED)
-  test(`refuses ${what}`, () => assert.throws(() => read(content, name, reason), expectedError));
+for (const [title, content, expectedError, fileName, reason] of REFUSED_FILES)
+  test(`refuses ${title}`, () => assert.throws(() => parseSummary(content, fileName, reason), expectedError));
 
 test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
   let seed = 1;
@@ -148,14 +148,14 @@ test('with any delimiter, quoting and encoding, valid rows are read and broken o
       const reason = pick('bounced', 'complained');
       const start = row(`p${person}@x.example`, '', reason) + delimiter;
       // Two rows in five are broken, by an unclosed quotation mark or an invalid address.
-      const fault = pick('', '', '', `${start}"open`, row('nobody', '', reason, D));
-      if (fault) broken.push(lines.length + 1);
+      const brokenRow = pick('', '', '', `${start}"open`, row('nobody', '', reason, D));
+      if (brokenRow) broken.push(lines.length + 1);
       else good.push(`p${person}:${reason}`);
-      lines.push(...(fault || start + pick('', 'né', D, '"two\nlines"', '5" disk', 'x\n')).split('\n'));
+      lines.push(...(brokenRow || start + pick('', 'né', D, '"two\nlines"', '5" disk', 'x\n')).split('\n'));
     }
     const text = lines.join(pick('\n', '\r\n', '\r'));
-    const wide = () => Buffer.from(pick('', '\ufeff') + text, 'utf16le');
-    const bytes = pick(text, `\ufeff${text}`, Buffer.from(text, 'latin1'), wide(), wide().swap16());
-    assert.equal(read(bytes), [...good, ...broken].join(' '), JSON.stringify(text));
+    const utf16 = () => Buffer.from(pick('', '\ufeff') + text, 'utf16le');
+    const bytes = pick(text, `\ufeff${text}`, Buffer.from(text, 'latin1'), utf16(), utf16().swap16());
+    assert.equal(parseSummary(bytes), [...good, ...broken].join(' '), JSON.stringify(text));
   }
 });

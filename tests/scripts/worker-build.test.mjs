@@ -6,17 +6,18 @@ import { WASM_PACKAGES } from '../../scripts/lib/wasm.mjs';
 import { serves } from '../../scripts/lib/worker-build.mjs';
 
 /** Lists the purposes that a build may be reused for. Its stamp is "SOURCE_HASH PURPOSE"; the current hash is "abc". */
-const served = (stamp) => ['development', 'profiling', 'release'].filter((purpose) => serves(stamp, 'abc', purpose));
+const reusableFor = (stamp) =>
+  ['development', 'profiling', 'release'].filter((purpose) => serves(stamp, 'abc', purpose));
 
 test('a build is reused only for its own purpose or for development', () => {
-  assert.deepEqual(served('abc development'), ['development']);
-  assert.deepEqual(served('abc profiling'), ['development', 'profiling']);
-  assert.deepEqual(served('abc release'), ['development', 'release']);
+  assert.deepEqual(reusableFor('abc development'), ['development']);
+  assert.deepEqual(reusableFor('abc profiling'), ['development', 'profiling']);
+  assert.deepEqual(reusableFor('abc release'), ['development', 'release']);
 });
 
 test('a build from different sources is never reused', () => {
-  assert.deepEqual(served('abd release'), []);
-  assert.deepEqual(served(''), []);
+  assert.deepEqual(reusableFor('abd release'), []);
+  assert.deepEqual(reusableFor(''), []);
 });
 
 test('no dependency of the tools changes how the Worker reads and writes JSON', async () => {

@@ -9,24 +9,24 @@ import { pack, unpack } from '../package/tarball.ts';
 /** `SEALPOST_TEST_APP` names a folder with other versions of Vite and of Cloudflare's plugin. */
 const appModules = join(process.env.SEALPOST_TEST_APP ?? exampleApp, 'node_modules');
 
-/** Creates the app with `files` (path to content). `outer` is its parent folder, which is deleted on exit. */
+/** Creates the app with `files` (path to content). `parentFolder` is its parent folder, which is deleted on exit. */
 export async function newApp(files) {
-  const outer = realpathSync(mkdtempSync(join(tmpdir(), 'sealpost-vite-')));
-  process.once('exit', () => rmSync(outer, { recursive: true, force: true }));
-  const folder = join(outer, 'shop');
+  const parentFolder = realpathSync(mkdtempSync(join(tmpdir(), 'sealpost-vite-')));
+  process.once('exit', () => rmSync(parentFolder, { recursive: true, force: true }));
+  const folder = join(parentFolder, 'shop');
   const path = (name) => join(folder, name);
   const write = (name, content) => {
     mkdirSync(dirname(path(name)), { recursive: true });
     writeFileSync(path(name), content);
   };
-  await unpack(await pack(outer), path('node_modules'));
+  await unpack(await pack(parentFolder), path('node_modules'));
   for (const name of ['vite', '@cloudflare']) symlinkSync(join(appModules, name), path(`node_modules/${name}`));
   for (const name of ['wrangler', 'chokidar', 'libsql']) symlinkSync(nodeModule(name), path(`node_modules/${name}`));
   for (const [name, content] of Object.entries({ 'package.json': '{ "type": "module" }', ...files }))
     write(name, content);
   const read = (name) => readFileSync(path(name), 'utf8');
   return {
-    outer,
+    parentFolder,
     folder,
     path,
     read,

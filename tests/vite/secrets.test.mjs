@@ -26,12 +26,12 @@ const app = await newApp({
 });
 const vite = await import(app.path('node_modules/vite/dist/node/index.js'));
 const { sealpost } = await import(app.path('node_modules/sealpost/dist/vite.mjs'));
-const configWith = (more) => ({
+const configWith = (overrides) => ({
   root: app.folder,
   configFile: false,
   logLevel: 'silent',
   plugins: [sealpost()],
-  ...more,
+  ...overrides,
 });
 
 // Create a real backup named "monday". It has no extension, so the plugin must recognise it by its content.
@@ -49,7 +49,7 @@ new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
 symlinkSync(app.path(SECRETS_FILE), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
 /** The files that contain the secret, or link to one that does. */
-const FILES = [
+const PRIVATE_FILES = [
   SECRETS_FILE,
   'mail/.dev.vars',
   'mail/old.db.gz',
@@ -60,25 +60,25 @@ const FILES = [
   'linked/deployed.json',
 ];
 
-/** Starts Vite. `ask` requests a raw path, and its result's `tells` is true if the response contains the secret. */
-async function serve(context, { base, fs, ...more }) {
+/** Starts Vite. `request` requests a raw path, and its result's `leaksSecret` is true if the response contains the secret. */
+async function startVite(context, { base, fs, ...overrides }) {
   const server = await vite.createServer(
-    configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...more }),
+    configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...overrides }),
   );
   const http = createServer(server.middlewares).listen(0, '127.0.0.1');
   await once(http, 'listening');
   context.after(() => Promise.all([server.close(), http.close()]));
-  const ask = async (path) => {
+  const request = async (path) => {
     const [response] = await once(get({ host: '127.0.0.1', port: http.address().port, path }), 'response');
     const body = await text(response);
     const inlined = Buffer.from(/;base64,([\w+/]+)/.exec(body)?.[1] ?? '', 'base64');
-    return { status: response.statusCode, tells: `${body}${inlined}`.includes(SECRET) };
+    return { status: response.statusCode, leaksSecret: `${body}${inlined}`.includes(SECRET) };
   };
-  return { server, ask };
+  return { server, request };
 }
 
-/** Generates URLs that spell the paths of `FILES` in many ways. The seed is fixed, so each run gets the same URLs. */
-function spellings(count) {
+/** Generates URLs that spell the paths of `PRIVATE_FILES` in many ways. The seed is fixed, so each run gets the same URLs. */
+function urlVariants(count) {
   let seed = 1;
   // A Lehmer random number generator. Repeating a choice makes it more likely.
   const pick = (...choices) => {
@@ -86,18 +86,18 @@ function spellings(count) {
     return choices[seed % choices.length];
   };
   // `/@fs` and `/@id` are Vite's prefixes for absolute paths and module ids.
-  const starts = [
+  const prefixes = [
     '',
     '',
     '/@id',
     '/@id/',
-    ...['', '/@fs', '/@fs/', '/@id/', '/@id/file://', '/@id/__x00__', '/@id//@fs'].map((start) => start + app.folder),
+    ...['', '/@fs', '/@fs/', '/@id/', '/@id/file://', '/@id/__x00__', '/@id//@fs'].map((prefix) => prefix + app.folder),
   ];
   return Array.from({ length: count }, () => {
-    const path = `/${pick(...FILES)}`.replace(/./g, (each) => {
-      const encoded = `%${each.charCodeAt(0).toString(16)}`;
-      if (each === '/') return pick('/', '/', '/', '/', '//', '/./', '/x/../', '/x/%2e%2e/', '\\', encoded);
-      return pick(...each.repeat(60), encoded, encoded, encoded, encodeURI(encoded), each.toUpperCase());
+    const path = `/${pick(...PRIVATE_FILES)}`.replace(/./g, (character) => {
+      const encoded = `%${character.charCodeAt(0).toString(16)}`;
+      if (character === '/') return pick('/', '/', '/', '/', '//', '/./', '/x/../', '/x/%2e%2e/', '\\', encoded);
+      return pick(...character.repeat(60), encoded, encoded, encoded, encodeURI(encoded), character.toUpperCase());
     });
     const query = pick(
       '',
@@ -112,39 +112,45 @@ function spellings(count) {
       '#x',
       '%3Fraw',
     );
-    return `${pick(...starts)}${path}${pick('', '', '', '', '/', '/.', '.map', '%20')}${query}`.replace(/^(?!\/)/, '/');
+    return `${pick(...prefixes)}${path}${pick('', '', '', '', '/', '/.', '.map', '%20')}${query}`.replace(
+      /^(?!\/)/,
+      '/',
+    );
   });
 }
 
 test('no URL serves a secret or a backup, even without fs.strict or under a base path', async (context) => {
-  const urls = spellings(400);
-  const leakingUrls = async ({ ask }, base = '') => {
+  const urls = urlVariants(400);
+  const leakingUrls = async ({ request }, base = '') => {
     const found = [];
-    for (const url of urls) if ((await ask(base + url)).tells) found.push(url);
+    for (const url of urls) if ((await request(base + url)).leaksSecret) found.push(url);
     return found;
   };
   const fs = { strict: false };
-  assert.ok((await leakingUrls(await serve(context, { fs, plugins: [] }))).length > 20, 'without the plugin, many do');
-  assert.deepEqual(await leakingUrls(await serve(context, { fs })), []);
-  assert.deepEqual(await leakingUrls(await serve(context, { fs, base: '/shop/' }), '/shop'), []);
+  assert.ok(
+    (await leakingUrls(await startVite(context, { fs, plugins: [] }))).length > 20,
+    'without the plugin, many do',
+  );
+  assert.deepEqual(await leakingUrls(await startVite(context, { fs })), []);
+  assert.deepEqual(await leakingUrls(await startVite(context, { fs, base: '/shop/' }), '/shop'), []);
 });
 
 test("the app's files are still served, Vite's deny list still applies, and secrets cannot be loaded as modules", async (context) => {
-  const { server, ask } = await serve(context, {});
+  const { server, request } = await startVite(context, {});
   for (const url of ['/open.json', '/open.txt', '/own.db', '/open.json?next=/.sealpost/'])
-    assert.equal((await ask(url)).status, 200, url);
-  for (const file of [...FILES, '.env', 'MAIL/.SEALPOST/deployed.json'])
-    assert.equal((await ask(`/${file}`)).status, 403, file);
+    assert.equal((await request(url)).status, 200, url);
+  for (const file of [...PRIVATE_FILES, '.env', 'MAIL/.SEALPOST/deployed.json'])
+    assert.equal((await request(`/${file}`)).status, 403, file);
   // Malformed paths must not be mistaken for secrets.
   for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`])
-    assert.notEqual((await ask(url)).status, 403, url);
+    assert.notEqual((await request(url)).status, 403, url);
   // `fetchModule` is reachable through Vite's WebSocket, which bypasses the HTTP middleware.
   for (const environment of Object.values(server.environments)) {
-    for (const file of FILES)
+    for (const file of PRIVATE_FILES)
       await assert.rejects(environment.fetchModule(`file://${app.path(file)}?raw`), /holds Sealpost's secrets/, file);
   }
   app.write('style.css', `a { background: url(./${SECRETS_FILE}?inline) }`);
-  assert.equal((await ask('/style.css')).tells, false);
+  assert.equal((await request('/style.css')).leaksSecret, false);
   assert.ok(!existsSync(app.path('mail/build')), 'a server that does not listen starts no stack');
 });
 
@@ -153,12 +159,12 @@ test('a build fails if its output would contain a secret or a backup', async (co
     app.write(input, code);
     return vite.build(configWith({ build: { write: false, rollupOptions: { input: app.path(input) } } }));
   };
-  const imported = (source) => `import value from './${source}'; console.log(value);`;
-  await build(imported('open.json'));
-  app.write('thread.js', imported(SECRETS_FILE));
+  const importOf = (source) => `import value from './${source}'; console.log(value);`;
+  await build(importOf('open.json'));
+  app.write('thread.js', importOf(SECRETS_FILE));
   for (const code of [
     ...[SECRETS_FILE, `${SECRETS_FILE}?raw`, 'linked/deployed', 'monday?url', 'monday?inline', 'thread.js?worker'].map(
-      imported,
+      importOf,
     ),
     ...[SECRETS_FILE, 'monday'].map((file) => `console.log(new URL('./${file}', import.meta.url));`),
     "console.log(import.meta.glob('./mail/**/*.json', { eager: true, exhaustive: true }));",
@@ -170,7 +176,7 @@ test('a build fails if its output would contain a secret or a backup', async (co
   copyFileSync(app.path('monday'), app.path('public/copy.bin'));
   context.after(() => rmSync(app.path('public/copy.bin')));
   await assert.rejects(build(''), /copy\.bin .* Move it out of the public folder/);
-  assert.equal((await (await serve(context, {})).ask('/copy.bin')).status, 403);
+  assert.equal((await (await startVite(context, {})).request('/copy.bin')).status, 403);
 });
 
 test('another Vite app causes a warning only if it shares the workspace and lacks the plugin', () => {

@@ -18,18 +18,18 @@ const WAIT_MS_MAX = 120_000;
 const POLL_MS = 50;
 
 /** Returns the wrangler.json of a Worker that has a service binding to the Worker `other`. */
-const worker = (name, other, more) =>
+const workerConfig = (name, other, overrides) =>
   JSON.stringify({
     name,
     main: 'main.js',
     compatibility_date: '2026-03-01',
     services: [{ binding: 'OTHER', service: other }],
-    ...more,
+    ...overrides,
   });
 const app = await newApp({
   'vite.config.js': `import { cloudflare } from '@cloudflare/vite-plugin';
 export default { plugins: [cloudflare({ inspectorPort: false })] };`,
-  'wrangler.json': worker('shop', 'stock', { env: { staging: {} } }),
+  'wrangler.json': workerConfig('shop', 'stock', { env: { staging: {} } }),
   'main.js': `import { createClient } from 'sealpost';
 export default {
   async fetch(request, env) {
@@ -40,15 +40,15 @@ export default {
     return Response.json(await createClient({ fetcher: env.SEALPOST }).recordIntents([intent]));
   },
 };`,
-  '../stock/wrangler.json': worker('stock', 'shop'),
+  '../stock/wrangler.json': workerConfig('stock', 'shop'),
   '../stock/main.js':
     "export default { fetch: async (_, env) => new Response('stock of ' + (await (await env.OTHER.fetch('http://localhost/')).text())) };",
 });
 const [SEALPOST, VITE] = ['.bin/sealpost', 'vite/bin/vite.js'].map((name) => app.path(`node_modules/${name}`));
 const port = await freePort();
 const env = {
-  ...wranglerEnv(app.outer),
-  MINIFLARE_REGISTRY_PATH: registryOf(app.outer),
+  ...wranglerEnv(app.parentFolder),
+  MINIFLARE_REGISTRY_PATH: registryOf(app.parentFolder),
   SEALPOST_PORT: await freePort(),
   SEALPOST_PROVIDER_PORT: await freePort(),
 };
@@ -65,10 +65,16 @@ after(() => Promise.all(parts.map((part) => part.stop())));
 let vite;
 
 /** Starts a Node program in the app's folder. The result's `tail` is its recent output, which tests may clear. */
-function start(name, words, more = {}) {
-  const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
+function start(name, nodeArgs, extraEnv = {}) {
+  const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...nodeArgs];
   parts.push(
-    new Part({ name, program: 'sh', args, env: { ...env, ...more }, logPath: join(app.outer, `${name}.log`) }),
+    new Part({
+      name,
+      program: 'sh',
+      args,
+      env: { ...env, ...extraEnv },
+      logPath: join(app.parentFolder, `${name}.log`),
+    }),
   );
   return parts.at(-1);
 }
@@ -84,14 +90,14 @@ async function until(condition, part = vite) {
 /** Waits until a process has printed `text`. Fails if the process has ended (`part.how` is set) without doing so. */
 const waitForOutput = (text, part = vite) =>
   until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
-const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
+const fetchPage = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
 /** Reads the URLs, tokens and process ids of the running stack. */
 const stackRecord = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
 
 /** Sends a mail that bounces and waits for the app's event handler, which exercises both service bindings. */
 async function sendAndAwaitBounce(name) {
   vite.tail = '';
-  assert.match(await page(`send/${name}`), /"id":/);
+  assert.match(await fetchPage(`send/${name}`), /"id":/);
   await waitForOutput('A mail bounced:');
 }
 
@@ -108,7 +114,7 @@ test('a broken families.toml leaves the app running, and after the fix a request
   vite = startVite('dev');
   await waitForOutput('Sealpost is not running');
   assert.match(vite.tail, /families\.toml/);
-  assert.equal(await page(''), 'shop');
+  assert.equal(await fetchPage(''), 'shop');
   vite.tail = '';
   app.edit('mail/families.toml', '[broken\n', '');
   await waitForOutput('Sealpost is starting');
@@ -116,7 +122,7 @@ test('a broken families.toml leaves the app running, and after the fix a request
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
   assert.doesNotMatch(vite.tail, /does not run here/);
   // The app's local explorer must not list Sealpost's database.
-  assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
+  assert.doesNotMatch(await fetchPage('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
 
 test('Vite reports a code over the recipient limit, and the inbox resets the count in the Durable Object', async () => {
@@ -140,7 +146,7 @@ test('the app and another local Worker still reach each other', async () => {
     '--inspector-port',
     '0',
   ]);
-  await until(async () => (await page('stock')) === 'stock of shop', stock);
+  await until(async () => (await fetchPage('stock')) === 'stock of shop', stock);
   await stock.stop();
 });
 
@@ -164,7 +170,7 @@ test("Ctrl-C leaves no process and no entry in wrangler's registry", async () =>
   await vite.kill('SIGINT');
   // `groupLives` tests whether a process group still exists. The supervisor, which stops the others, may exit later.
   assert.deepEqual(Object.values(others).filter(groupLives), []);
-  assert.ok(!readdirSync(registryOf(app.outer)).some((name) => name.startsWith('shop')));
+  assert.ok(!readdirSync(registryOf(app.parentFolder)).some((name) => name.startsWith('shop')));
   await until(() => !groupLives(supervisor));
 });
 

@@ -24,27 +24,27 @@ export default { fetch: async (_, env) => Response.json(await createClient({ fet
 
 test('a plain Worker sends and gets events, with no secret in its folder', async (context) => {
   const env = {
-    ...wranglerEnv(app.outer),
+    ...wranglerEnv(app.parentFolder),
     // Sealpost and the app must both use wrangler's default registry, but under a temporary home folder.
     WRANGLER_REGISTRY_PATH: undefined,
     CLOUDFLARE_DEV_REGISTRY_PATH: undefined,
-    HOME: app.outer,
+    HOME: app.parentFolder,
     XDG_CONFIG_HOME: undefined,
-    XDG_STATE_HOME: join(app.outer, 'state'),
+    XDG_STATE_HOME: join(app.parentFolder, 'state'),
     SEALPOST_PORT: await freePort(),
     SEALPOST_PROVIDER_PORT: await freePort(),
   };
   const sealpost = app.path('node_modules/.bin/sealpost');
-  const command = (...words) => mustRun('sealpost', pinnedNode, [sealpost, ...words], { cwd: app.folder, env });
+  const runCommand = (...args) => mustRun('sealpost', pinnedNode, [sealpost, ...args], { cwd: app.folder, env });
   // A `Part` is a child process. `tail` is its recent output, and `ready` polls a condition.
   const waitForOutput = (part, text) => part.ready(() => part.tail.includes(text), WAIT_MS_MAX);
-  const start = (name, ...words) => {
-    const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
-    const part = new Part({ name, program: 'sh', args, env, logPath: join(app.outer, `${name}.log`) });
+  const start = (name, ...nodeArgs) => {
+    const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...nodeArgs];
+    const part = new Part({ name, program: 'sh', args, env, logPath: join(app.parentFolder, `${name}.log`) });
     context.after(() => part.stop());
     return part;
   };
-  await command('init', '--in-app');
+  await runCommand('init', '--in-app');
   const port = String(await freePort());
   const worker = start('app', wranglerProgram, 'dev', '--ip', '127.0.0.1', '--port', port, '--inspector-port', '0');
   await waitForOutput(start('stack', sealpost, 'dev'), 'sealpost ready');
@@ -53,7 +53,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   const { id } = await (await fetch(`http://127.0.0.1:${port}/`)).json();
   // The event handler that `init` added to the app prints this line.
   await waitForOutput(worker, 'A mail bounced:');
-  assert.match((await command('intent', id)).stdout, /bounced/);
+  assert.match((await runCommand('intent', id)).stdout, /bounced/);
   assert.deepEqual(['mail/.sealpost', 'mail/.dev.vars'].map(app.path).filter(existsSync), []);
 });
 

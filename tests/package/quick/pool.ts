@@ -29,7 +29,7 @@ function startRunner() {
     env,
     stdio: ['pipe', 'pipe', 'inherit'],
   });
-  for (const each of [child, child.stdout as Socket]) each.unref();
+  for (const handle of [child, child.stdout as Socket]) handle.unref();
   return { commands: child.stdin, messages: createInterface(child.stdout) };
 }
 

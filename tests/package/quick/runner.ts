@@ -22,10 +22,10 @@ const variables = process.env;
 process.setMaxListeners(0);
 
 for (const stream of ['stdout', 'stderr'] as const) {
-  process[stream].setMaxListeners(0).write = (text: string | Uint8Array, ...more: unknown[]) => {
+  process[stream].setMaxListeners(0).write = (text: string | Uint8Array, ...rest: unknown[]) => {
     send({ stream, text: Buffer.from(text).toString() });
     // Call the write's completion callback, if it has one.
-    more.find((each) => typeof each === 'function')?.();
+    rest.find((argument) => typeof argument === 'function')?.();
     return true;
   };
 }
@@ -37,8 +37,10 @@ async function sealpost({ program }: Command): Promise<number> {
   const search = `?run=${++runs}`;
   const hooks = registerHooks({
     resolve(specifier, context, next) {
-      const found = next(specifier, context);
-      return /\/node_modules\/sealpost\/.*\.mjs$/.test(found.url) ? { ...found, url: found.url + search } : found;
+      const resolved = next(specifier, context);
+      return /\/node_modules\/sealpost\/.*\.mjs$/.test(resolved.url)
+        ? { ...resolved, url: resolved.url + search }
+        : resolved;
     },
   });
   // Replace `process.exit`, so that it ends only the command.

@@ -1,6 +1,6 @@
 // The cases that resend.test.mjs runs with each of Resend's SDKs. Most make the same call twice and compare the
-// results: `direct` calls the provider model (our mock of Resend), and `through` calls Sealpost, which then sends to
-// that model. `stranger` calls Sealpost with a wrong key.
+// results: `direct` calls the provider model (our mock of Resend), and `viaSealpost` calls Sealpost, which then sends to
+// that model. `withWrongKey` calls Sealpost with a wrong key.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { until } from '../../e2e/harness.mjs';
@@ -43,14 +43,14 @@ const MAILS = [
 ];
 
 /** The data of a call that must succeed. */
-async function ok(response) {
+async function dataOf(response) {
   const { data, error } = await response;
   assert.equal(error, null);
   return data;
 }
 
 /** Status and name of a call that must fail. */
-async function refusal(response) {
+async function errorOf(response) {
   const { data, error } = await response;
   assert.equal(data, null);
   assert.match(error.message, /\S/);
@@ -86,47 +86,51 @@ function comparableResult({ id, message_id, created_at, last_event, sealpost, ta
 
 /** Asserts that the provider received the same mail directly and through Sealpost, and returns the latter. */
 async function assertSame(project, directId, ourId) {
-  const wanted = await project.arrived(withId(directId));
-  const got = await project.arrived(withId(ourId));
-  assert.deepEqual(comparableMail(got), comparableMail(wanted));
-  return got;
+  const expected = await project.waitForMail(withId(directId));
+  const actual = await project.waitForMail(withId(ourId));
+  assert.deepEqual(comparableMail(actual), comparableMail(expected));
+  return actual;
 }
 
-const lastEvent = async (sdk, id) => (await ok(sdk('emails.get', id))).last_event;
+const lastEvent = async (sdk, id) => (await dataOf(sdk('emails.get', id))).last_event;
 
 export const CALLS = {
-  async 'a mail over max_per_recipient is accepted with the cause recipient_limit'({ through }) {
+  async 'a mail over max_per_recipient is accepted with the cause recipient_limit'({ viaSealpost }) {
     // This tag selects the family (kind of mail) `account`, which has a limit per recipient.
     const tags = [{ name: 'sealpost_family', value: 'account' }];
     // Scheduled mails count towards the limit of ten without being sent during the test.
     const mail = { ...PLAIN, to: `${randomUUID()}@example.org`, tags, scheduledAt: 'in 2 days' };
-    const { data } = await ok(through('batch.send', Array(11).fill(mail)));
-    const causes = [...data, await ok(through('emails.send', mail))].map(({ cause }) => cause);
+    const { data } = await dataOf(viaSealpost('batch.send', Array(11).fill(mail)));
+    const causes = [...data, await dataOf(viaSealpost('emails.send', mail))].map(({ cause }) => cause);
     assert.deepEqual(causes, [...Array(10), 'recipient_limit', 'recipient_limit']);
   },
 
-  async 'send and get: the provider gets the same message, and the app reads the same'({ project, direct, through }) {
+  async 'send and get: the provider gets the same message, and the app reads the same'({
+    project,
+    direct,
+    viaSealpost,
+  }) {
     const ids = [];
     for (const mail of MAILS)
-      ids.push([(await ok(direct('emails.send', mail))).id, (await ok(through('emails.send', mail))).id]);
-    let got;
+      ids.push([(await dataOf(direct('emails.send', mail))).id, (await dataOf(viaSealpost('emails.send', mail))).id]);
+    let actual;
     for (const [theirs, ours] of ids) {
-      got = await assertSame(project, theirs, ours);
+      actual = await assertSame(project, theirs, ours);
       assert.deepEqual(
-        comparableResult(await ok(through('emails.get', ours))),
-        comparableResult(await ok(direct('emails.get', theirs))),
+        comparableResult(await dataOf(viaSealpost('emails.get', ours))),
+        comparableResult(await dataOf(direct('emails.get', theirs))),
       );
-      await until(async () => (await lastEvent(through, ours)) === 'sent', { what: 'the mail is sent' });
+      await until(async () => (await lastEvent(viaSealpost, ours)) === 'sent', { what: 'the mail is sent' });
     }
     const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
-    // `got` is the last mail. Its third attachment is only a URL, and so has no hash.
+    // `actual` is the last mail. Its third attachment is only a URL, and so has no hash.
     assert.deepEqual(
-      got.attachments.map((file) => file.sha256),
+      actual.attachments.map((file) => file.sha256),
       [sha256(LOGO), sha256(PDF), null],
     );
   },
 
-  async 'a batch of 100 keeps its order, and is one call to the provider'({ project, direct, through }) {
+  async 'a batch of 100 keeps its order, and is one call to the provider'({ project, direct, viaSealpost }) {
     // Each mail goes to a different domain, so that the rate limit per domain does not delay any.
     const mails = Array.from({ length: 100 }, (_, index) => ({
       ...PLAIN,
@@ -134,15 +138,15 @@ export const CALLS = {
       cc: index % 2 ? [] : [`copy@d${index}.example`],
     }));
     const idempotencyKey = randomUUID();
-    const theirs = (await ok(direct('batch.send', mails))).data;
-    const ours = (await ok(through('batch.send', mails, { idempotencyKey }))).data;
+    const theirs = (await dataOf(direct('batch.send', mails))).data;
+    const ours = (await dataOf(viaSealpost('batch.send', mails, { idempotencyKey }))).data;
     // Repeating the batch must return the same ids.
-    assert.deepEqual((await ok(through('batch.send', mails, { idempotencyKey }))).data, ours);
+    assert.deepEqual((await dataOf(viaSealpost('batch.send', mails, { idempotencyKey }))).data, ours);
     await assertSame(project, theirs[99].id, ours[99].id);
     const accepted = await project.provider.accepted();
-    const [wanted, got] = [theirs, ours].map((list) => list.map(({ id }) => accepted.find(withId(id))));
-    assert.deepEqual(got.map(comparableMail), wanted.map(comparableMail));
-    const keys = new Set(got.map((mail) => mail.idempotencyKey));
+    const [expected, actual] = [theirs, ours].map((list) => list.map(({ id }) => accepted.find(withId(id))));
+    assert.deepEqual(actual.map(comparableMail), expected.map(comparableMail));
+    const keys = new Set(actual.map((mail) => mail.idempotencyKey));
     const calls = (await project.provider.requests()).filter((call) => keys.has(call.idempotencyKey));
     assert.deepEqual(
       calls.map(({ path }) => path),
@@ -150,36 +154,37 @@ export const CALLS = {
     );
   },
 
-  async 'one bad mail refuses a strict batch, and is left out of a permissive one'({ project, direct, through }) {
+  async 'one bad mail refuses a strict batch, and is left out of a permissive one'({ project, direct, viaSealpost }) {
     const subject = randomUUID();
     const mails = ['ada@example.org', 'nobody', 'grace@example.net'].map((to) => ({ ...PLAIN, subject, to }));
-    assert.deepEqual(await refusal(through('batch.send', mails)), await refusal(direct('batch.send', mails)));
+    assert.deepEqual(await errorOf(viaSealpost('batch.send', mails)), await errorOf(direct('batch.send', mails)));
     // The refused batch must not have stored its valid mails.
-    assert.notEqual((await ok(through('emails.list', { limit: 1 }))).data[0].subject, subject);
+    assert.notEqual((await dataOf(viaSealpost('emails.list', { limit: 1 }))).data[0].subject, subject);
     const [theirs, ours] = await Promise.all(
-      [direct, through].map((sdk) => ok(sdk('batch.send', mails, { batchValidation: 'permissive' }))),
+      [direct, viaSealpost].map((sdk) => dataOf(sdk('batch.send', mails, { batchValidation: 'permissive' }))),
     );
     assert.deepEqual([ours.data.length, ours.errors.map(({ index }) => index)], [2, [1]]);
     assert.match(ours.errors[0].message, /^`to/);
     for (const index of [0, 1]) await assertSame(project, theirs.data[index].id, ours.data[index].id);
   },
 
-  async 'a repeated idempotency key returns the same mail, and list paginates'({ direct, through }) {
-    for (const sdk of [direct, through]) {
+  async 'a repeated idempotency key returns the same mail, and list paginates'({ direct, viaSealpost }) {
+    for (const sdk of [direct, viaSealpost]) {
       const options = { idempotencyKey: `welcome/${randomUUID()}` };
       // Scheduled, so that Sealpost adds nothing to the model's list meanwhile.
       const mail = { ...PLAIN, scheduledAt: 'in 3 days' };
       const ids = [];
       // Send twice with the same key, then twice without a key.
-      for (const more of [[options], [options], [], []]) ids.push((await ok(sdk('emails.send', mail, ...more))).id);
-      const [first, again, second, third] = ids;
-      assert.equal(again, first);
-      assert.deepEqual(await refusal(sdk('emails.send', { ...mail, subject: 'Other' }, options)), [
+      for (const extraArgs of [[options], [options], [], []])
+        ids.push((await dataOf(sdk('emails.send', mail, ...extraArgs))).id);
+      const [first, repeated, second, third] = ids;
+      assert.equal(repeated, first);
+      assert.deepEqual(await errorOf(sdk('emails.send', { ...mail, subject: 'Other' }, options)), [
         409,
         'invalid_idempotent_request',
       ]);
       const page = async (query) => {
-        const { object, has_more, data } = await ok(sdk('emails.list', query));
+        const { object, has_more, data } = await dataOf(sdk('emails.list', query));
         return [object, has_more, ...data.map(({ id }) => id)];
       };
       assert.deepEqual(await page({ limit: 2 }), ['list', true, third, second]);
@@ -192,45 +197,45 @@ export const CALLS = {
   async 'a scheduled mail can be rescheduled or canceled, and template.id selects a family'({
     project,
     direct,
-    through,
+    viaSealpost,
   }) {
     const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
     const [tomorrow, later] = [inDays(1), inDays(2)];
-    const moved = await ok(through('emails.send', { ...PLAIN, scheduledAt: tomorrow }));
-    const canceled = await ok(through('emails.send', { ...PLAIN, scheduledAt: 'in 1 hour' }));
+    const moved = await dataOf(viaSealpost('emails.send', { ...PLAIN, scheduledAt: tomorrow }));
+    const canceled = await dataOf(viaSealpost('emails.send', { ...PLAIN, scheduledAt: 'in 1 hour' }));
     const stateOf = async ({ id }) => {
-      const mail = await ok(through('emails.get', id));
+      const mail = await dataOf(viaSealpost('emails.get', id));
       return [mail.last_event, mail.scheduled_at];
     };
     assert.deepEqual(await stateOf(moved), ['scheduled', tomorrow]);
-    assert.deepEqual(await ok(through('emails.update', { ...moved, scheduledAt: later })), {
+    assert.deepEqual(await dataOf(viaSealpost('emails.update', { ...moved, scheduledAt: later })), {
       object: 'email',
       ...moved,
     });
     assert.deepEqual(await stateOf(moved), ['scheduled', later]);
-    assert.deepEqual(await ok(through('emails.cancel', canceled.id)), { object: 'email', ...canceled });
-    assert.deepEqual(await refusal(through('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [
+    assert.deepEqual(await dataOf(viaSealpost('emails.cancel', canceled.id)), { object: 'email', ...canceled });
+    assert.deepEqual(await errorOf(viaSealpost('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [
       422,
       'validation_error',
     ]);
     // A time in the past sends the mail at once.
-    await ok(through('emails.update', { ...moved, scheduledAt: inDays(-1) }));
+    await dataOf(viaSealpost('emails.update', { ...moved, scheduledAt: inDays(-1) }));
 
     const variables = { name: 'Ada', company: 'Acme', startUrl: 'https://acme.test/start' };
-    const { id } = await ok(through('emails.send', { to: PLAIN.to, template: { id: 'welcome', variables } }));
-    const welcome = await project.arrived(withId(id));
+    const { id } = await dataOf(viaSealpost('emails.send', { to: PLAIN.to, template: { id: 'welcome', variables } }));
+    const welcome = await project.waitForMail(withId(id));
     assert.deepEqual([welcome.subject, welcome.html.includes(variables.startUrl)], ['Welcome to Acme, Ada', true]);
 
-    await assertSame(project, (await ok(direct('emails.send', PLAIN))).id, moved.id);
-    await until(async () => (await lastEvent(through, moved.id)) === 'sent', { what: 'the moved mail is sent' });
-    assert.deepEqual(await refusal(through('emails.cancel', moved.id)), [422, 'validation_error']);
+    await assertSame(project, (await dataOf(direct('emails.send', PLAIN))).id, moved.id);
+    await until(async () => (await lastEvent(viaSealpost, moved.id)) === 'sent', { what: 'the moved mail is sent' });
+    assert.deepEqual(await errorOf(viaSealpost('emails.cancel', moved.id)), [422, 'validation_error']);
     assert.deepEqual(
-      [await lastEvent(through, canceled.id), (await project.provider.accepted()).some(withId(canceled.id))],
+      [await lastEvent(viaSealpost, canceled.id), (await project.provider.accepted()).some(withId(canceled.id))],
       ['canceled', false],
     );
   },
 
-  async "errors have Resend's status and name"({ direct, through, stranger }) {
+  async "errors have Resend's status and name"({ direct, viaSealpost, withWrongKey }) {
     for (const call of [
       ['emails.send', { ...PLAIN, subject: undefined }],
       ['emails.send', { ...PLAIN, text: undefined }],
@@ -246,9 +251,9 @@ export const CALLS = {
       ['emails.get', randomUUID()],
       ['emails.list', { limit: 101 }],
     ]) {
-      assert.deepEqual(await refusal(through(...call)), await refusal(direct(...call)), JSON.stringify(call));
+      assert.deepEqual(await errorOf(viaSealpost(...call)), await errorOf(direct(...call)), JSON.stringify(call));
     }
-    assert.deepEqual(await refusal(stranger('emails.send', PLAIN)), [403, 'invalid_api_key']);
-    assert.deepEqual(await refusal(through('domains.list')), [401, 'restricted_api_key']);
+    assert.deepEqual(await errorOf(withWrongKey('emails.send', PLAIN)), [403, 'invalid_api_key']);
+    assert.deepEqual(await errorOf(viaSealpost('domains.list')), [401, 'restricted_api_key']);
   },
 };

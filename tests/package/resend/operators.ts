@@ -12,7 +12,7 @@ const { paths }: { paths: Record<string, Record<string, Operation>> } = JSON.par
   readFileSync(new URL('../../../docs/openapi.json', import.meta.url), 'utf8'),
 );
 /** The operations for operators, which are those marked with `x-effect`. */
-const CATALOGUE = Object.entries(paths)
+const OPERATIONS = Object.entries(paths)
   .flatMap(([path, methods]) => Object.entries(methods).map(([method, operation]) => ({ path, method, ...operation })))
   .filter((operation) => 'x-effect' in operation);
 
@@ -20,11 +20,11 @@ const CATALOGUE = Object.entries(paths)
 async function signIn(url: string, token: string) {
   const cookies: string[] = [];
   async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
-    const posted = form && { method: 'POST', body: new URLSearchParams(form) };
+    const postOptions = form && { method: 'POST', body: new URLSearchParams(form) };
     const response = await fetch(`${url}/dashboard${path}`, {
       redirect: 'manual',
       headers: { origin: url, cookie: cookies.join('; ') },
-      ...posted,
+      ...postOptions,
     });
     cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
     const [text, next] = [await response.text(), response.headers.get('location')];
@@ -44,12 +44,12 @@ async function signIn(url: string, token: string) {
  * Returns each response body under the key "request|tool|page OPERATION MAIL_ID". Changes are only dry runs. `address`
  * is the mails' recipient, and `hash` identifies an unreadable provider event that Sealpost has stored.
  */
-export async function seenBy(
+export async function collectOperatorViews(
   url: string,
   token: string,
   { ids, address, hash }: { ids: string[]; address: string; hash: string },
 ) {
-  const [seen, requested, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
+  const [views, requested, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
   async function request(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
     const headers = {
       authorization: `Bearer ${token}`,
@@ -76,37 +76,38 @@ export async function seenBy(
       note: 'a test',
       dryRun: true,
     };
-    const valuesWhere = (has: (name: string) => boolean) =>
-      Object.fromEntries(Object.entries(values).filter(([name]) => has(name)));
-    for (const { path, method, operationId: name, requestBody } of CATALOGUE) {
-      const inPath = valuesWhere((one) => path.includes(`{${one}}`));
+    const valuesWhere = (isWanted: (name: string) => boolean) =>
+      Object.fromEntries(Object.entries(values).filter(([name]) => isWanted(name)));
+    for (const { path, method, operationId: name, requestBody } of OPERATIONS) {
+      const inPath = valuesWhere((parameter) => path.includes(`{${parameter}}`));
       const body =
-        requestBody && valuesWhere((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
+        requestBody &&
+        valuesWhere((parameter) => parameter in (requestBody.content['application/json']?.schema.properties ?? {}));
       // A path parameter without a sample value gets "account", the name of the kind of mail under test.
-      const filled = path.replace(/\{(\w+)\}/, (_, one) => String(inPath[one] ?? 'account'));
+      const filledPath = path.replace(/\{(\w+)\}/, (_, parameter) => String(inPath[parameter] ?? 'account'));
       // Call an operation only once if its path does not depend on the mail.
-      if (requested.has(name + filled)) continue;
-      requested.add(name + filled);
-      const { dryRun: _, ...given } = { ...inPath, ...body };
+      if (requested.has(name + filledPath)) continue;
+      requested.add(name + filledPath);
+      const { dryRun: _, ...args } = { ...inPath, ...body };
       const query = new URLSearchParams(
-        Object.entries(given).map(([one, value]): [string, string] => [one, String(value)]),
+        Object.entries(args).map(([parameter, value]): [string, string] => [parameter, String(value)]),
       );
-      const { ok, text } = await request(method, filled, body);
-      seen.set(`request ${name} ${id}`, text);
-      seen.set(
+      const { ok, text } = await request(method, filledPath, body);
+      views.set(`request ${name} ${id}`, text);
+      views.set(
         `tool ${name} ${id}`,
         (
           await request('POST', '/mcp', {
             jsonrpc: '2.0',
             id: 1,
             method: 'tools/call',
-            params: { name, arguments: given },
+            params: { name, arguments: args },
           })
         ).text,
       );
       // The dashboard may refuse an operation only if the HTTP API refused it too.
-      seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
+      views.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
     }
   }
-  return seen;
+  return views;
 }

@@ -70,11 +70,11 @@ export async function startProject() {
     provider,
     providerKey,
     /** Returns the output of `sealpost dev` so far. */
-    said: () => output,
+    readOutput: () => output,
     supportToken: added.stdout.trim(),
 
     /** Waits for the first mail at the provider that `matches`, and returns it with its HTML and text. */
-    async arrived(matches) {
+    async waitForMail(matches) {
       const mail = await until(async () => (await provider.accepted()).find(matches), {
         what: `a mail arrives: ${matches}`,
       });

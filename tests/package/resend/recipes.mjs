@@ -11,7 +11,7 @@ import { nodeModule, pinnedNode, root } from '../../../npm/lib/paths.mjs';
 import { run } from '../../../npm/lib/run.mjs';
 import { request } from '../../e2e/control.mjs';
 import { until } from '../../e2e/harness.mjs';
-import { seenBy } from './operators.ts';
+import { collectOperatorViews } from './operators.ts';
 import { withId } from './project.mjs';
 
 const FOLDER = join(root, 'examples', 'recipes');
@@ -28,7 +28,7 @@ async function afterComplaint(project) {
   const waitForEvent = (id, event) =>
     until(async () => (await resend.emails.get(id)).data.last_event === event, { what: `the mail is ${event}` });
   const first = await sendNewsletter();
-  await project.provider.deliver({ id: (await project.arrived(withId(first))).id, type: 'email.complained' });
+  await project.provider.deliver({ id: (await project.waitForMail(withId(first))).id, type: 'email.complained' });
   await waitForEvent(first, 'complained');
   await waitForEvent(await sendNewsletter(), 'suppressed');
   return { resend, email };
@@ -49,7 +49,7 @@ async function assertSecretsHidden(project, address) {
     ).body;
   const [ids, secrets] = [[], []];
   for (const subject of ['Reset your password', 'Your sign-in link', 'Your code']) {
-    const { id, text, tags } = await project.arrived((mail) => mail.to[0] === address && mail.subject === subject);
+    const { id, text, tags } = await project.waitForMail((mail) => mail.to[0] === address && mail.subject === subject);
     // The second line is a link with a long token, or a six-digit code.
     const [, link] = text.split('\n');
     const [secret] = /[\w-]{20,}|^\d{6}$/.exec(link);
@@ -64,21 +64,22 @@ async function assertSecretsHidden(project, address) {
   const anySecret = new RegExp(`\\b(${secrets.join('|')})\\b`);
   const [{ hash }] = (await call(project.operatorToken, '/v1/parking')).items;
   for (const token of [project.supportToken, project.operatorToken]) {
-    const seen = await seenBy(project.workerUrl, token, { ids, address, hash });
-    for (const [where, response] of seen) assert.doesNotMatch(response, anySecret, where);
+    const views = await collectOperatorViews(project.workerUrl, token, { ids, address, hash });
+    for (const [where, response] of views) assert.doesNotMatch(response, anySecret, where);
     // Check that the responses do describe these mails, so that the search above was meaningful. Each is stored under
     // how it was fetched (HTTP `request`, dashboard `page` or MCP `tool`), the operation and the mail's id.
     for (const id of ids) {
       for (const surface of ['request', 'page'])
-        assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
-      assert.match(seen.get(`tool timeline ${id}`), /bounced/);
-      assert.match(seen.get(`request send_again ${id}`), /secret_for_other_recipient/);
+        assert.match(views.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
+      assert.match(views.get(`tool timeline ${id}`), /bounced/);
+      assert.match(views.get(`request send_again ${id}`), /secret_for_other_recipient/);
     }
     // Searching for the address finds the mails, and searching for a secret finds none.
     for (const path of ['/v1/mails/search', '/v1/mails/find']) {
-      const found = async (q) => (await call(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
+      const countMatches = async (q) =>
+        (await call(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
       assert.deepEqual(
-        await Promise.all([address, ...secrets].map(found)),
+        await Promise.all([address, ...secrets].map(countMatches)),
         [ids.length, ...secrets.map(() => 0)],
         path,
       );
@@ -117,7 +118,7 @@ export const RECIPES = {
     const send = async () => (await resend.emails.send({ ...mail }, { idempotencyKey: 'download/d1' })).data.id;
     const id = await send();
     assert.equal(await send(), id);
-    const { html, text } = await project.arrived(withId(id));
+    const { html, text } = await project.waitForMail(withId(id));
     assert.match(text, /^Hello Zoë <3, .*https:\/\/acme\.test\/d1\?a=1&b=2$/s);
     assert.match(html, /^<!DOCTYPE html.*Zoë &lt;3.*href="https:\/\/acme\.test\/d1\?a=1&amp;b=2"/s);
   },
@@ -149,15 +150,15 @@ export const RECIPES = {
         }),
       );
     /** Waits for a mail, and returns its second line, which is the link or code. */
-    const inInbox = async (subject) =>
-      (await project.arrived((mail) => mail.to[0] === email && mail.subject === subject)).text.split('\n')[1];
-    const follow = async (subject) => auth.handler(new Request(await inInbox(subject)));
+    const waitForLinkOrCode = async (subject) =>
+      (await project.waitForMail((mail) => mail.to[0] === email && mail.subject === subject)).text.split('\n')[1];
+    const followLink = async (subject) => auth.handler(new Request(await waitForLinkOrCode(subject)));
     /** Returns the address of the user whom a response has signed in, if any. */
-    const signedIn = async ({ headers }) => {
-      const cookie = headers.getSetCookie().map((each) => each.split(';')[0]);
+    const signedInEmail = async ({ headers }) => {
+      const cookie = headers.getSetCookie().map((header) => header.split(';')[0]);
       return (await auth.api.getSession({ headers: new Headers({ cookie: cookie.join('; ') }) }))?.user.email;
     };
-    const signIn = async (password) => signedIn(await post('/sign-in/email', { email, password }));
+    const signIn = async (password) => signedInEmail(await post('/sign-in/email', { email, password }));
 
     // Drop the response to the first call, so that the recipe has to retry.
     const fetchRequest = resend.fetchRequest;
@@ -170,21 +171,24 @@ export const RECIPES = {
     await post('/sign-up/email', { email, name: 'Ada', password: 'first password' });
     // The recipe has retried once, and the user cannot sign in before confirming the address.
     assert.deepEqual([calls, await signIn('first password')], [2, undefined]);
-    await follow('Confirm your address');
+    await followLink('Confirm your address');
     assert.equal(await signIn('first password'), email);
 
     await post('/request-password-reset', { email, redirectTo: '/reset' });
-    const token = new URL((await follow('Reset your password')).headers.get('location'), APP_URL).searchParams.get(
+    const token = new URL((await followLink('Reset your password')).headers.get('location'), APP_URL).searchParams.get(
       'token',
     );
     await post('/reset-password', { token, newPassword: 'second password' });
     assert.deepEqual([await signIn('first password'), await signIn('second password')], [undefined, email]);
 
     await post('/sign-in/magic-link', { email });
-    assert.equal(await signedIn(await follow('Your sign-in link')), email);
+    assert.equal(await signedInEmail(await followLink('Your sign-in link')), email);
 
     await post('/email-otp/send-verification-otp', { email, type: 'sign-in' });
-    assert.equal(await signedIn(await post('/sign-in/email-otp', { email, otp: await inInbox('Your code') })), email);
+    assert.equal(
+      await signedInEmail(await post('/sign-in/email-otp', { email, otp: await waitForLinkOrCode('Your code') })),
+      email,
+    );
 
     const subjects = (await resend.emails.list({ limit: 5 })).data.data.map(({ subject }) => subject);
     // The subjects of the four authentication mails are masked.
@@ -193,21 +197,27 @@ export const RECIPES = {
 
     // Request twelve mails. The first ten arrive, and the recipient limit stops the last code and the last link. The
     // newest code and link that did arrive must still work.
-    const eager = `${randomUUID()}@example.org`;
-    const requestLink = () => post('/sign-in/magic-link', { email: eager });
-    const requestCode = () => post('/email-otp/send-verification-otp', { email: eager, type: 'sign-in' });
+    const limitedEmail = `${randomUUID()}@example.org`;
+    const requestLink = () => post('/sign-in/magic-link', { email: limitedEmail });
+    const requestCode = () => post('/email-otp/send-verification-otp', { email: limitedEmail, type: 'sign-in' });
     for (const call of [requestLink, ...Array(10).fill(requestCode), requestLink]) await call();
     const stopped = (await resend.emails.list({ limit: 3 })).data.data.map((mail) => mail.last_event === 'suppressed');
     assert.deepEqual(stopped, [true, true, false]);
-    const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${eager}`)).body;
+    const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${limitedEmail}`)).body;
     await until(async () => (await arrived()).length === 10);
     // The mock provider lists the newest mail first.
-    const last = async (subject) => (await arrived()).find((mail) => mail.subject === subject).text.split('\n')[1];
+    const newestLinkOrCode = async (subject) =>
+      (await arrived()).find((mail) => mail.subject === subject).text.split('\n')[1];
     assert.equal(
-      await signedIn(await post('/sign-in/email-otp', { email: eager, otp: await last('Your code') })),
-      eager,
+      await signedInEmail(
+        await post('/sign-in/email-otp', { email: limitedEmail, otp: await newestLinkOrCode('Your code') }),
+      ),
+      limitedEmail,
     );
-    assert.equal(await signedIn(await auth.handler(new Request(await last('Your sign-in link')))), eager);
+    assert.equal(
+      await signedInEmail(await auth.handler(new Request(await newestLinkOrCode('Your sign-in link')))),
+      limitedEmail,
+    );
   },
 
   async 'the recipes have the right types, and the docs quote the one for a service binding'() {

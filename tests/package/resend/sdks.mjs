@@ -29,10 +29,10 @@ const sdkOf =
 const inNode = (resend) => sdkOf((json) => call(resend, json, Buffer.from));
 
 /** `connect` for the newest Node SDK. */
-export const newest = (baseUrl, key) => inNode(new Resend(key, { baseUrl }));
+export const connectNewest = (baseUrl, key) => inNode(new Resend(key, { baseUrl }));
 
 /** Version 6.6 reads `RESEND_BASE_URL` only while it loads, so each base URL needs its own copy of the module. */
-export async function old(baseUrl, key) {
+export async function connectVersion66(baseUrl, key) {
   process.env.RESEND_BASE_URL = baseUrl;
   const { Resend } = await import(`${import.meta.resolve('resend-6.6')}?${baseUrl}`);
   delete process.env.RESEND_BASE_URL;
@@ -42,7 +42,7 @@ export async function old(baseUrl, key) {
 /**
  * Returns `connect` for the Python SDK, whose processes end with the test. Throws `Unavailable` without Python or pip.
  */
-export async function python(context) {
+export async function pythonConnector(context) {
   const PYTHONPATH = await pythonPackages();
   return (baseUrl, key) => {
     const env = { ...process.env, PYTHONPATH, RESEND_API_URL: baseUrl, RESEND_API_KEY: key, no_proxy: '127.0.0.1' };
