@@ -72,16 +72,10 @@ test("the event handler's export follows the code style of the main module", () 
   const marked = 'import a from "./a.js"\nexport default <p /> // End.«\n\nexport { Events } from "./events.js"\n»';
   assertInserts(marked, (text) => withExport(text, 'Events', './events'));
   assert.match(withExport('export default {};', 'Events', './events', '.js'), /\.\/events\.js/);
-  const texts = [
-    'export class Events {}',
-    'export const Events = a();',
-    'export { A as Events } from "a";',
-    'class Events {}',
-  ];
-  assert.deepEqual(
-    texts.map((text) => hasExport(text, 'Events')),
-    [true, true, true, false],
-  );
+  assert.equal(hasExport('export class Events {}', 'Events'), true);
+  assert.equal(hasExport('export const Events = a();', 'Events'), true);
+  assert.equal(hasExport('export { A as Events } from "a";', 'Events'), true);
+  assert.equal(hasExport('class Events {}', 'Events'), false);
 });
 
 test("the handler's import has a file extension only under Node's module resolution", (context) => {
@@ -165,10 +159,9 @@ test('any spaces and comments between the tokens of JSON are kept', () => {
     const changed = withItem('a.jsonc', text, ['list'], 'new') ?? assert.fail(text);
     assert.equal(parseConfig('a.jsonc', changed).list.at(-1), 'new');
     // The original text must be a subsequence of the result, which means that the edit only inserted.
-    assert.equal(
-      [...changed].reduce((matchedLength, character) => matchedLength + Number(character === text[matchedLength]), 0),
-      text.length,
-    );
+    let matchedLength = 0;
+    for (const character of changed) if (character === text[matchedLength]) matchedLength += 1;
+    assert.equal(matchedLength, text.length);
   }
 });
 

@@ -71,9 +71,9 @@ function bindingTest(title, bind, run, { hasSentEndpoint = true } = {}) {
   });
 }
 
-/** Returns a `bind` function that adds the mail binding `EMAIL`, with `overrides` as its restrictions. */
+/** Returns a `bind` function that adds the mail binding `EMAIL`, with these restrictions. */
 const withEmailBinding = (restrictions) => () => ({ email: { send_email: [{ name: 'EMAIL', ...restrictions }] } });
-/** Builds an app's request for a mail (an intent) of the kind `reportMail`. */
+/** Builds an app's request for a mail (an intent) of the kind `report`. */
 const reportMail = (content, overrides) => ({
   family: 'report',
   idempotencyKey: randomUUID(),
@@ -85,7 +85,7 @@ const reportMail = (content, overrides) => ({
 /** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
 async function attemptMail(intent) {
   const [id] = await record(stack, [intent]);
-  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
+  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the attempt has an outcome' });
   return stack.intent(id);
 }
 
@@ -142,29 +142,32 @@ suite("Miniflare's own binding", () => {
     },
   );
 
-  // Columns: the misconfiguration, the Miniflare options that cause it, and the attempt's expected error code.
-  for (const [mistake, bind, code] of [
-    [
-      'a binding that excludes the recipient',
-      withEmailBinding({ allowed_destination_addresses: ['bob@example.org'] }),
-      'testing_recipient',
-    ],
-    [
-      'a binding that excludes our sender',
-      withEmailBinding({ allowed_sender_addresses: ['other@example.net'] }),
-      'domain_not_verified',
-    ],
-    [
-      'a variable named EMAIL',
-      ({ bindings }) => ({ bindings: { ...bindings, EMAIL: 'post@example.com' } }),
-      'endpoint_wrong',
-    ],
-    [
-      'a queue named EMAIL',
-      ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }),
-      'endpoint_wrong',
-    ],
-    ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: UNRELATED_WORKER.name } }), 'endpoint_wrong'],
+  for (const { mistake, bind, code } of [
+    {
+      mistake: 'a binding that excludes the recipient',
+      bind: withEmailBinding({ allowed_destination_addresses: ['bob@example.org'] }),
+      code: 'testing_recipient',
+    },
+    {
+      mistake: 'a binding that excludes our sender',
+      bind: withEmailBinding({ allowed_sender_addresses: ['other@example.net'] }),
+      code: 'domain_not_verified',
+    },
+    {
+      mistake: 'a variable named EMAIL',
+      bind: ({ bindings }) => ({ bindings: { ...bindings, EMAIL: 'post@example.com' } }),
+      code: 'endpoint_wrong',
+    },
+    {
+      mistake: 'a queue named EMAIL',
+      bind: ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }),
+      code: 'endpoint_wrong',
+    },
+    {
+      mistake: 'a service named EMAIL',
+      bind: () => ({ serviceBindings: { EMAIL: UNRELATED_WORKER.name } }),
+      code: 'endpoint_wrong',
+    },
   ]) {
     bindingTest(
       `${mistake} leaves the mail waiting for a retry`,

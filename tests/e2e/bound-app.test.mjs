@@ -9,7 +9,7 @@ import { startStack, until } from './harness.mjs';
 await buildClient();
 const { createClient } = await import(clientModule);
 
-/** The app forwards a request to the binding named in its `bindingName` header, or else returns the events received. */
+/** The app forwards a request to the binding named in its `through` header, or else returns the events received. */
 const APP = `import { WorkerEntrypoint } from 'cloudflare:workers';
 const heard = [];
 export class MailEvents extends WorkerEntrypoint {

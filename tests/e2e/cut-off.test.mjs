@@ -91,9 +91,9 @@ const INTERRUPTIONS = {
     startAndInterrupt(invoke, new Proxy({}, { get: terminate }), (task, realQueueMicrotask, done) =>
       realQueueMicrotask(() => isTerminated(task) && done()),
     ),
-  'while its next step waits among the microtasks, which are dropped': (invoke) =>
+  'by dropping the microtask of its next step': (invoke) =>
     startAndInterrupt(invoke, {}, (_task, _realQueueMicrotask, done) => done()),
-  async 'by a trap, which is what a panic ends in'(invoke) {
+  async 'by a Wasm trap, as after a panic'(invoke) {
     // Rust's heap and statics become garbage, so the next call into this instance traps.
     const memory = new Uint8Array(wasmExports.memory.buffer);
     for (let offset = 0; offset < memory.length; offset += 1) if (memory[offset] !== 0) memory[offset] = 255;
@@ -144,7 +144,7 @@ for (const [interruption, interrupt] of Object.entries(INTERRUPTIONS)) {
 
 test('a replacement instance does not repeat the warm-up', async () => {
   const before = countReplacements();
-  await Object.values(INTERRUPTIONS)[0](HANDLERS.fetch);
+  await INTERRUPTIONS['while Rust runs'](HANDLERS.fetch);
   // The warm-up is sample work that the Worker runs at start-up. It calls `Date.now`, whereas a request without
   // settings does not.
   const now = mock.method(Date, 'now');

@@ -16,7 +16,6 @@ after(() => stack.stop());
 /** Signs in, and returns a function that gets a page in this session, or posts a form if it is given fields. */
 async function signIn() {
   const cookies = [];
-  // The dashboard's CSRF token, which is sent with every form.
   let csrfToken = '';
   async function request(path, fields) {
     const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord: csrfToken })) };
@@ -46,7 +45,8 @@ async function runFileCommand(id, position, ...extraArgs) {
     variable: (name) => variables[name],
     write: (_, text) => output.push(text) > 0,
   });
-  return [await sealpost(machine, ['file', id, '--position', String(position), ...extraArgs]), output.join('')];
+  const code = await sealpost(machine, ['file', id, '--position', String(position), ...extraArgs]);
+  return { code, output: output.join('') };
 }
 
 test('attachments download byte for byte from R2 and the database, with headers that prevent rendering', async () => {
@@ -92,22 +92,22 @@ test('attachments download byte for byte from R2 and the database, with headers 
     const path = join(stack.home, name);
     // The second run must fail, because the output file already exists.
     for (const code of [0, 1])
-      assert.equal((await runFileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
+      assert.equal((await runFileCommand(id, position, '--output', path)).code, code, 'it replaces no file');
     assert.ok(readFileSync(path).equals(bytes), name);
   }
   for (const extraArgs of [[], ['--json']])
-    assert.ok((await runFileCommand(id, 0, ...extraArgs))[1].includes(attachments[0].content));
+    assert.ok((await runFileCommand(id, 0, ...extraArgs)).output.includes(attachments[0].content));
 
   // Simulate that R2 has lost its two files.
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
-  assert.equal((await runFileCommand(id, 0))[0], 1);
+  assert.equal((await runFileCommand(id, 0)).code, 1);
   for (const link of links.slice(0, 2)) {
     const { status, headers } = await request(link);
     assert.deepEqual(
       [status, headers.get('content-disposition')],
       [404, null],
-      'a file that R2 has lost is no empty download',
+      'a lost file must not download as an empty one',
     );
   }
 });
@@ -115,25 +115,16 @@ test('attachments download byte for byte from R2 and the database, with headers 
 test('a search that also asks for personal data sets both cookies', async () => {
   // Submit a mail to lovelace-0@example.org, for the search to find.
   await record(stack, notices('lovelace', 1, { notBefore: '2099-01-01T00:00:00Z' }));
-  // Columns: the form's checkbox, the expected cookies, and whether the result shows the address.
-  for (const [checkbox, cookies, isShown] of [
-    [{}, ['sealpost_words'], false],
-    [{ reveal: 'on' }, ['sealpost_reveal', 'sealpost_words'], true],
+  for (const { checkbox, cookies, showsAddress } of [
+    { checkbox: {}, cookies: ['sealpost_words'], showsAddress: false },
+    { checkbox: { reveal: 'on' }, cookies: ['sealpost_reveal', 'sealpost_words'], showsAddress: true },
   ]) {
     const request = await signIn();
     const { status, headers } = await request('/dashboard/search', { q: 'lovel', ...checkbox });
-    assert.deepEqual(
-      [
-        status,
-        headers
-          .getSetCookie()
-          .map((cookie) => cookie.split('=')[0])
-          .sort(),
-      ],
-      [303, cookies],
-    );
+    const cookieNames = headers.getSetCookie().map((cookie) => cookie.split('=')[0]);
+    assert.deepEqual([status, cookieNames.sort()], [303, cookies]);
     const { text } = await request(headers.get('location'));
     assert.match(text, /href="\/dashboard\/mail\/ntc_/);
-    assert.equal(text.includes('lovelace-0@example.org'), isShown);
+    assert.equal(text.includes('lovelace-0@example.org'), showsAddress);
   }
 });

@@ -49,10 +49,8 @@ function plan({
   hasCloudflarePlugin = true,
   ...app
 } = {}) {
-  const [world, machine] = [
-    new World(),
-    { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...deployedVars } },
-  ];
+  const world = new World();
+  const machine = { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...deployedVars } };
   if (deployed) {
     world.deploy(machine);
     world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployed }]);
@@ -76,10 +74,8 @@ function plan({
 }
 
 // The two forms of a deployed `APP_EVENTS`: a placeholder while the app does not exist, and the real binding.
-const [PLACEHOLDER_BINDING, REAL_BINDING] = [
-  { type: 'plain_text', text: 'waits for shop' },
-  { type: 'service', service: 'shop' },
-];
+const PLACEHOLDER_BINDING = { type: 'plain_text', text: 'waits for shop' };
+const REAL_BINDING = { type: 'service', service: 'shop' };
 
 /**
  * Summarises a plan. `bound` and `unbound` are uploads of Sealpost with and without its binding to the app. `run`,
@@ -96,7 +92,7 @@ function stepSummary(options) {
   return steps.flatMap(([step]) => labels[step] ?? []).join(' ');
 }
 
-test('a first deployment goes on from wherever it was stopped, and a later one keeps the binding', () => {
+test('a first deployment resumes where it was interrupted, and a later one keeps the binding', () => {
   assert.equal(stepSummary(), 'unbound run bound');
   assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING }), 'unbound run bound retry');
   assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING, shop: DEPLOYED_APP }), 'bound retry');

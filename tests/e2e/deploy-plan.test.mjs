@@ -17,29 +17,41 @@ import { serve } from '../../npm/local/serve.ts';
 import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
-const [SEEDS, EVENTS_PER_SEED] = [Number(process.env.SEALPOST_PLAN_SEEDS ?? 400), 80];
-const DATABASES = [
-  {},
-  { DATABASE_JURISDICTION: 'eu' },
-  { DATABASE_URL: 'libsql://one.turso.io' },
-  { DATABASE_URL: 'libsql://two.turso.io' },
-];
+const SEEDS = Number(process.env.SEALPOST_PLAN_SEEDS ?? 400);
+const EVENTS_PER_SEED = 80;
+const TURSO_ONE = { DATABASE_URL: 'libsql://one.turso.io' };
+const TURSO_TWO = { DATABASE_URL: 'libsql://two.turso.io' };
+/** The variables that select each database. The first two are Durable Objects. */
+const DATABASES = [{}, { DATABASE_JURISDICTION: 'eu' }, TURSO_ONE, TURSO_TWO];
 const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:https://shop.example/'];
 /** The secrets that the user passes to a first deployment. */
 const PASSED_SECRETS = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
-/** Simulates two laptops and CI acting in random order. `outcomes` collects the outcomes, to prove that each is reached. */
+function outcomeOf(databasePlan, running) {
+  if (databasePlan.loss) return 'loss';
+  if (databasePlan.retire?.backup) return 'move';
+  // This deployment replaces a version whose database has already been moved elsewhere.
+  if (running?.state?.move) return 'forward';
+  return 'deployed';
+}
+
+/** Simulates two laptops and CI acting in random order, and adds each outcome that it reaches to `outcomes`. */
 function simulate(seed, outcomes, trace) {
   let draws = 0;
-  // Picks a seeded random element, so `pick([0, 0, 1])` is true one time in three.
+  // Picks a seeded random element.
   const pick = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
-  const [world, backups] = [new World(), []];
+  const oneTimeIn = (count) => pick([...Array(count - 1).fill(false), true]);
+  const world = new World();
+  const backups = [];
   const machines = [
     newMachine({ ...PASSED_SECRETS }),
     newMachine({ DATABASE_TOKEN: 'token' }),
     newMachine({ CI: 'true', DATABASE_TOKEN: 'token' }),
   ];
-  const recordOutcome = (outcome) => trace.push(outcome) && outcomes.add(outcome);
+  const recordOutcome = (outcome) => {
+    trace.push(outcome);
+    outcomes.add(outcome);
+  };
   /** The mails that must survive: all since the last `--leave-mails` or restore of an outdated backup. */
   let acceptedMails = [];
   const openDatabases = () => [
@@ -51,18 +63,19 @@ function simulate(seed, outcomes, trace) {
   const pickRespondingVersion = () => pick([world.deployed, world.deployed, pick(world.versions)]);
 
   function deploy(machine) {
-    // `respondingVersion` is the version that responds, `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
+    // `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
     const options = {
       respondingVersion: pickRespondingVersion(),
-      isDown: pick([0, 0, 0, 0, 0, 0, 0, 1]),
-      crashesAt: pick([0, 0, 0, 0, 0, 'queues', 'upload']),
+      isDown: oneTimeIn(8),
+      crashesAt: pick([...Array(5).fill(undefined), 'queues', 'upload']),
     };
     const { running } = world.facts(machine, options);
     // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
-    if (running?.state && pick([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
+    if (running?.state && oneTimeIn(8)) options.flag = 'leave-mails';
     const secretsBefore = world.versions.at(-1)?.secrets;
     // `branch` is a version that was uploaded but not deployed. `hasMoved` means a rollback to before a move.
-    const [newestVersion, { branch }] = [world.versions.at(-1), world];
+    const newestVersion = world.versions.at(-1);
+    const { branch } = world;
     const hasMoved = running && world.state(world.deployed).move;
     try {
       const { databasePlan, running: startingVersion } = world.deploy(machine, options);
@@ -81,17 +94,7 @@ function simulate(seed, outcomes, trace) {
           'the plan starts from a former database',
         );
       if (branch) assert.ok(!startingVersion.isRolledBack, 'the plan starts from a branch');
-      // Name the outcome. 'forward' is a deployment over a version whose database has already been moved elsewhere.
-      recordOutcome(
-        options.flag ??
-          (databasePlan.loss
-            ? 'loss'
-            : databasePlan.retire?.backup
-              ? 'move'
-              : running?.state?.move
-                ? 'forward'
-                : 'deployed'),
-      );
+      recordOutcome(options.flag ?? outcomeOf(databasePlan, running));
       if (options.flag) acceptedMails = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
@@ -100,17 +103,15 @@ function simulate(seed, outcomes, trace) {
     }
     // CI keeps no files between runs.
     if (machine.shell.CI) machine.saved = {};
-    const secretsAfter = world.versions.at(-1)?.secrets;
-    // A secret may change only if the user passed the new value, or if a webhook secret was appended to the list.
-    for (const name of secretsBefore ? Object.keys({ ...secretsBefore, ...secretsAfter }) : []) {
-      if (
-        secretsAfter[name] === secretsBefore[name] ||
-        (name in PASSED_SECRETS && secretsAfter[name] === machine.shell[name])
-      )
-        continue;
-      const keepsAll = (secretsBefore[name]?.split(',') ?? []).every((entry) =>
-        secretsAfter[name].split(',').includes(entry),
-      );
+    if (secretsBefore) assertSecretsPreserved(machine, secretsBefore, world.versions.at(-1)?.secrets);
+  }
+
+  /** A secret may change only if the user passed the new value, or if a webhook secret was appended to the list. */
+  function assertSecretsPreserved(machine, before, after) {
+    for (const name of Object.keys({ ...before, ...after })) {
+      const wasPassed = name in PASSED_SECRETS && after[name] === machine.shell[name];
+      if (after[name] === before[name] || wasPassed) continue;
+      const keepsAll = (before[name]?.split(',') ?? []).every((entry) => after[name].split(',').includes(entry));
       assert.ok(name === 'APP_WEBHOOK_SECRETS' && keepsAll, `${name} has changed unasked`);
       recordOutcome('a further endpoint');
     }
@@ -150,20 +151,24 @@ function simulate(seed, outcomes, trace) {
     restore,
     function mail() {
       // The count of random draws serves as a unique mail id.
-      for (const { mails } of openDatabases()) acceptedMails.push(mails[mails.push(draws) - 1]);
+      for (const { mails } of openDatabases()) {
+        mails.push(draws);
+        acceptedMails.push(draws);
+      }
     },
     function backup() {
-      backups.push(...[world.close(pickRespondingVersion()) ?? []].flat());
+      const file = world.close(pickRespondingVersion());
+      if (file) backups.push(file);
     },
     function rollback() {
       world.deployed = pick(world.versions);
     },
     function uploadBranch() {
-      if (pick([0, 1])) world.uploadBranch(pick(DATABASES));
+      if (oneTimeIn(2)) world.uploadBranch(pick(DATABASES));
     },
     // A clone with new Worker and queue names, but the same URL, must not pass for a first deployment.
     function renameAllInClone() {
-      const isDown = pick([0, 1]);
+      const isDown = oneTimeIn(2);
       const { health } = world.facts(newMachine(), { isDown });
       const plan = () =>
         planOf({ ...new World().facts({ ...newMachine(PASSED_SECRETS), vars: pick(DATABASES) }), health });
@@ -187,15 +192,13 @@ function simulate(seed, outcomes, trace) {
       });
     },
     function perhapsDelete() {
-      if (pick([0, 0, 0, 0, 1])) world.deleteWorker();
+      if (oneTimeIn(5)) world.deleteWorker();
     },
   ];
 
   for (let turn = 0; turn < EVENTS_PER_SEED; turn += 1) {
-    const [event, machine] = [
-      pick(world.deployed ? [...alwaysPossible, ...possibleOnceDeployed] : alwaysPossible),
-      pick([0, 0, 1, 2]),
-    ];
+    const event = pick(world.deployed ? [...alwaysPossible, ...possibleOnceDeployed] : alwaysPossible);
+    const machine = pick([0, 0, 1, 2]);
     trace.push(`\n${machine} ${event.name}`);
     event(machines[machine]);
     const open = openDatabases();
@@ -231,13 +234,11 @@ test('no secret changes and no mail is dropped without consent, and at most one 
     'a further endpoint',
     'restore open',
     'restore into a moved database',
-  ];
-  expectedOutcomes.push(
     'forward to the newest version',
     'unsure after a branch',
     'unsure after a rollback',
     'address taken',
-  );
+  ];
   assert.deepEqual(
     expectedOutcomes.filter((outcome) => !outcomes.has(outcome)),
     [],
@@ -246,14 +247,15 @@ test('no secret changes and no mail is dropped without consent, and at most one 
 
 /** The facts about a deployment with `vars` and one mail, after its wrangler.toml was changed to `next`. */
 function deployedWith(vars, next = vars) {
-  const [world, machine] = [new World(), { ...newMachine(PASSED_SECRETS), vars }];
+  const world = new World();
+  const machine = { ...newMachine(PASSED_SECRETS), vars };
   world.deploy(machine);
   world.databaseOf(world.deployed).mails.push(1);
   return world.facts({ ...machine, vars: next });
 }
 
 test('a database that may be a copy is verified first, refused if that is impossible, and never closed', () => {
-  const facts = deployedWith(DATABASES[2], DATABASES[3]);
+  const facts = deployedWith(TURSO_ONE, TURSO_TWO);
   // An equal creation time means the same database under another URL, or a copy of it.
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
   const { steps, databasePlan } = planOf(facts);
@@ -267,7 +269,7 @@ test('a database that may be a copy is verified first, refused if that is imposs
   assert.equal(planOf({ ...facts, flag: 'leave-mails' }).databasePlan.retire, undefined);
 });
 
-test('any machine resumes a first deployment, but none mistakes a deleted Worker for one', () => {
+test('another machine can resume an interrupted first deployment, and still detects a deleted Worker', () => {
   const inCi = () => newMachine({ ...PASSED_SECRETS, CI: 'true', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' });
   for (const crashesAt of ['reserve', 'queues', 'upload']) {
     const world = new World();
@@ -291,7 +293,7 @@ test('a rollback to the empty Worker of a first deployment does not hide the lat
 });
 
 test('a Worker of an earlier release is upgraded before it moves', () => {
-  const facts = deployedWith({}, DATABASES[2]);
+  const facts = deployedWith({}, TURSO_ONE);
   // A state without the field `move` comes from a release before 0.5.0.
   facts.running.state = { holdsData: true, isClosed: true, expects: 'bkp_1' };
   assert.throws(() => planOf(facts), /must be upgraded before a move/);
@@ -324,7 +326,7 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
     planOf({
       ...new World().facts({
         ...newMachine({ ...PASSED_SECRETS, KEY_SECRETS, RECIPIENT_SECRET: 'b' }),
-        vars: DATABASES[2],
+        vars: TURSO_ONE,
       }),
       turso,
       ...overrides,
@@ -340,7 +342,7 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
 });
 
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
-  const { steps, databasePlan } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
+  const { steps, databasePlan } = planOf({ ...deployedWith(TURSO_ONE), turso: { hasMails: false, isOpen: false } });
   // The prefix `any_` means that any backup may be restored.
   assert.deepEqual(
     [steps.map(([step]) => step), databasePlan.awaited.slice(0, 4)],
@@ -367,7 +369,7 @@ test('a bucket shows that a Worker was deleted, and the saved secrets of that Wo
     );
 });
 
-test('--await-backup closes no database that is in use', () => {
+test('--await-backup is refused for a database that may be in use', () => {
   for (const vars of DATABASES)
     assert.throws(() => planOf({ ...deployedWith(vars), flag: 'await-backup' }), /may be in use/);
 });
@@ -418,7 +420,9 @@ test('a deployment warns of a full database', (context) => {
 });
 
 test('a deployment warns of saved secrets that the Worker never got', (context) => {
-  const [world, interrupted, other] = [new World(), newMachine(PASSED_SECRETS), newMachine(PASSED_SECRETS)];
+  const world = new World();
+  const interrupted = newMachine(PASSED_SECRETS);
+  const other = newMachine(PASSED_SECRETS);
   world.deploy(interrupted, { crashesAt: 'upload' });
   assert.match(closingOutput(context, world.facts(interrupted)), /Keep a copy in a safe place/);
   world.deploy(other);

@@ -59,10 +59,8 @@ export class World {
 
   /** A version's response to `/v1/backup/state`. It has no `phase`, like that of release 0.5.0. */
   state(version) {
-    const [database, { AWAITED_BACKUP: awaitedSetting, DATABASE_EPOCH: epoch }] = [
-      this.databaseOf(version),
-      version.running.vars,
-    ];
+    const database = this.databaseOf(version);
+    const { AWAITED_BACKUP: awaitedSetting, DATABASE_EPOCH: epoch } = version.running.vars;
     // `pending` is the version's `AWAITED_BACKUP`, unless it is empty or used up.
     const pending = (!database.restored.includes(awaitedSetting) && awaitedSetting) || undefined;
     const awaits = awaitsBackup(pending) ? pending : undefined;
@@ -81,7 +79,8 @@ export class World {
 
   /** Imitates `backup --close`. Returns the backup file, or undefined if the command is refused. */
   close(version) {
-    const [database, state] = [this.databaseOf(version), this.state(version)];
+    const database = this.databaseOf(version);
+    const state = this.state(version);
     if (state.awaits || state.move) return undefined;
     if (!state.isClosed) database.restored.push(version.running.vars.AWAITED_BACKUP);
     Object.assign(database, { isClosed: true, closedBy: `bkp_${this.now++}` });
@@ -93,7 +92,8 @@ export class World {
    * outdated, or undefined if the command is refused.
    */
   open(version, file) {
-    const [database, { awaits, expects, move, holdsData }] = [this.databaseOf(version), this.state(version)];
+    const database = this.databaseOf(version);
+    const { awaits, expects, move, holdsData } = this.state(version);
     // A restore must not overwrite a database in use, and during a move it needs exactly the awaited backup.
     const mayLoad = (database.isClosed || !holdsData) && (!awaits?.startsWith('bkp_') || awaits === file?.id);
     // Reopening is safe if no other database was used since the closing, or if there is nothing to send or await.
@@ -140,8 +140,8 @@ export class World {
   }
 
   /**
-   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given. `respondingVersion`
-   * is a version that responds instead of the deployed one, and with `isDown` no version responds.
+   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given.
+   * `respondingVersion` is a version that responds instead of the deployed one, and with `isDown` no version responds.
    */
   facts({ shell, saved, vars, config }, { flag, respondingVersion = this.deployed, isDown } = {}) {
     const resources = {
@@ -176,10 +176,8 @@ export class World {
       createdAt: targetDatabase?.createdAt,
     };
     const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
-    const [newest, health] = [
-      this.branch ?? this.versions.at(-1)?.running,
-      isDown ? { status: 502, body: {} } : this.health(respondingVersion),
-    ];
+    const newest = this.branch ?? this.versions.at(-1)?.running;
+    const health = isDown ? { status: 502, body: {} } : this.health(respondingVersion);
     this.now += STEP_MS;
     return {
       environment,
@@ -202,7 +200,8 @@ export class World {
   /** Makes the plan and carries it out, up to the step `crashesAt`. Throws if the plan is refused. */
   deploy(machine, { crashesAt, ...options } = {}) {
     const facts = this.facts(machine, options);
-    const [{ environment }, plan] = [facts, planOf(facts)];
+    const { environment } = facts;
+    const plan = planOf(facts);
     // `databasePlan` is the plan's part about the database. The step `retire` marks the old database as moved.
     const { databasePlan, secrets } = plan;
     for (const [step] of plan.steps) {

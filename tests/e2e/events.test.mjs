@@ -60,7 +60,7 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
       const postToApp = await startApp(stack);
       const waitForEvent = async (type) => {
         const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), {
-          what: `the app hears ${type}`,
+          what: `the app receives ${type}`,
         });
         const headers = Object.fromEntries(
           ['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]),

@@ -42,10 +42,8 @@ function render(expressions, locale = 'en') {
 
 function assertRenders(cases, locale) {
   const expressions = Object.keys(cases);
-  assert.deepEqual(
-    Object.fromEntries(render(expressions, locale).map((text, index) => [expressions[index], text])),
-    cases,
-  );
+  const rendered = render(expressions, locale).map((text, index) => [expressions[index], text]);
+  assert.deepEqual(Object.fromEntries(rendered), cases);
 }
 
 /** Runs a function in workerd. */
@@ -120,7 +118,7 @@ test('the build formats dates and whole amounts as workerd does, and warns of lo
   const scripts = 'az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab pa-PK sd-Deva sr-Latn uz-Arab uz-Cyrl uz-Latn zh-TW';
   const tags = [...new Set([...languages, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
   const currencies = Intl.supportedValuesOf('currency');
-  // Runs in workerd. Returns `[tag, formatted date, whether the locale is missing]` for each tag, and the amounts.
+  // This function runs in workerd, so it cannot use any outer variable.
   const measure = (tags, currencies, time) => {
     const formatDate = (tag) =>
       new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(time));
@@ -130,26 +128,26 @@ test('the build formats dates and whole amounts as workerd does, and warns of lo
       Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !formatDate(tag).includes('M01');
     const formatAmount = (currency) =>
       new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
-    return [
-      tags.map((tag) => [
-        tag.toLowerCase(),
-        formatDate(isSupported(tag) ? tag : fallbackLocale(tag)),
-        !isSupported(tag),
-      ]),
-      currencies.map(formatAmount),
-    ];
+    return {
+      dates: tags.map((tag) => ({
+        tag: tag.toLowerCase(),
+        text: formatDate(isSupported(tag) ? tag : fallbackLocale(tag)),
+        isMissing: !isSupported(tag),
+      })),
+      amounts: currencies.map(formatAmount),
+    };
   };
-  const [dates, amounts] = await inWorkerd(measure, tags, currencies, SAMPLE_TIME);
+  const { dates, amounts } = await inWorkerd(measure, tags, currencies, SAMPLE_TIME);
 
   const { previews, warnings } = build({
     'body.txt': '{{ at|date }}',
     ...Object.fromEntries(tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])),
   });
-  const built = dates.map(([tag]) => [
+  const built = dates.map(({ tag }) => ({
     tag,
-    previews.find(({ lang }) => lang.toLowerCase() === tag).text,
-    warnings.some((warning) => warning.includes(`no formats for ${tag},`)),
-  ]);
+    text: previews.find(({ lang }) => lang.toLowerCase() === tag).text,
+    isMissing: warnings.some((warning) => warning.includes(`no formats for ${tag},`)),
+  }));
   assert.deepEqual(built, dates);
 
   const renderedAmounts = render(currencies.map((currency) => `7|money("${currency}", currencyDisplay="code")`));

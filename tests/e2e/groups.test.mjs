@@ -11,7 +11,7 @@ const CALLERS = 20;
 const HOLD_MS = 250;
 
 for (const isObject of [false, true]) {
-  test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each goes on in its own context`, async (context) => {
+  test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each gets its own result`, async (context) => {
     const stack = await startStack({ vars: STEADY, isObject });
     context.after(() => stack.stop());
     // `notices` builds test mails, and `record` submits them and returns their ids. Their contents go into `letters`.
@@ -24,7 +24,7 @@ for (const isObject of [false, true]) {
     // test hook in the Worker; `timers` returns the durations of the timers set while frozen.
     await stack.knock('stop-time');
     const held = record(stack, [first]);
-    await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first answer is held' });
+    await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first response is held' });
     const waiting = Promise.all(others.map((intent) => record(stack, [intent])));
     await until(async () => (await stack.knock('timers')).filter((ms) => ms === HOLD_MS).length === CALLERS, {
       what: 'all others wait',

@@ -150,7 +150,8 @@ inboxTest('nothing is deleted by a wrong query, or by a page of another origin',
 
 inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", async () => {
   assert.match(await fetchPage('/'), /No mail yet/);
-  const [markup, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
+  const markup = '"><x-mark>';
+  const person = '"<x-mark>" <bob@acme.test>';
   const attachments = [
     { filename: 'ä\r\n.html', content: 'PGI+', content_id: '<logo>' },
     { filename: markup, content: 'QUJD', content_type: markup, content_id: markup },
@@ -193,20 +194,19 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
   );
   assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
 
-  /** Returns an attachment's content type, its disposition, and whether it is sandboxed. */
   const servedAs = async (suffix) => {
     const { headers } = await request(`/inbox/${id}/files/${suffix}`);
-    return [
-      headers.get('content-type'),
-      headers.get('content-disposition').split(';')[0],
-      /sandbox$/.test(headers.get('content-security-policy')),
-    ];
+    return {
+      type: headers.get('content-type'),
+      disposition: headers.get('content-disposition').split(';')[0],
+      isSandboxed: /sandbox$/.test(headers.get('content-security-policy')),
+    };
   };
   assert.deepEqual(await Promise.all(['0', '1', '3', '3?download'].map(servedAs)), [
-    ['text/html; charset=utf-8', 'inline', true],
-    ['application/octet-stream', 'attachment', true],
-    ['application/pdf', 'inline', false],
-    ['application/pdf', 'attachment', false],
+    { type: 'text/html; charset=utf-8', disposition: 'inline', isSandboxed: true },
+    { type: 'application/octet-stream', disposition: 'attachment', isSandboxed: true },
+    { type: 'application/pdf', disposition: 'inline', isSandboxed: false },
+    { type: 'application/pdf', disposition: 'attachment', isSandboxed: false },
   ]);
   // File 2 is only a remote path, file 4 does not exist, and this server has no project to preview.
   for (const path of [`/inbox/${id}/files/2`, `/inbox/${id}/files/4`, '/inbox/nobody', '/_/mails/nobody', '/preview'])
@@ -219,10 +219,9 @@ inboxTest('the list has pages, and names the fault rules that are active', async
   await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
   const first = await fetchPage('/');
   const next = `/?before=${data[1].id}`;
-  assert.deepEqual(
-    [first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)],
-    [true, true, false],
-  );
+  assert.ok(first.includes('1 fault rule is active'));
+  assert.ok(first.includes(next));
+  assert.ok(!first.includes(data[0].id));
   assert.ok((await fetchPage(next)).includes(data[0].id));
 });
 
@@ -264,33 +263,30 @@ inboxTest('an invalid inbox file causes an error that names the file and the fix
   await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
 });
 
-inboxTest(
-  'the preview has each sample by its name, placeholders where there is none, and the warnings',
-  async (context) => {
-    const project = join(home, 'project');
-    const write = (path, text) => {
-      mkdirSync(dirname(join(project, path)), { recursive: true });
-      writeFileSync(join(project, path), text);
-    };
-    const server = await startProvider({ home, more: ['--project', project] });
-    context.after(() => server.stop());
-    const fetchPreview = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
-    assert.match(await fetchPreview(''), /families\.toml cannot be read/);
+inboxTest('the preview shows named samples, placeholders and warnings', async (context) => {
+  const project = join(home, 'project');
+  const write = (path, text) => {
+    mkdirSync(dirname(join(project, path)), { recursive: true });
+    writeFileSync(join(project, path), text);
+  };
+  const server = await startProvider({ home, more: ['--project', project] });
+  context.after(() => server.stop());
+  const fetchPreview = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
+  assert.match(await fetchPreview(''), /families\.toml cannot be read/);
 
-    write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
-    write('templates/tea/subject.txt', 'Tea for {{ name }}');
-    write('templates/tea/body.txt', 'Only text');
-    const withoutSample = await fetchPreview('/tea');
-    assert.match(withoutSample, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
-    assert.doesNotMatch(withoutSample, /<iframe/);
+  write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
+  write('templates/tea/subject.txt', 'Tea for {{ name }}');
+  write('templates/tea/body.txt', 'Only text');
+  const withoutSample = await fetchPreview('/tea');
+  assert.match(withoutSample, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
+  assert.doesNotMatch(withoutSample, /<iframe/);
 
-    write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
-    assert.match(await fetchPreview('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
-    assert.match(await fetchPreview('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
+  write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
+  assert.match(await fetchPreview('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
+  assert.match(await fetchPreview('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
 
-    write('templates/page.html', '{% block content %}Tea{% endblock %}');
-    write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
-    assert.match(await fetchPreview('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
-    assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
-  },
-);
+  write('templates/page.html', '{% block content %}Tea{% endblock %}');
+  write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
+  assert.match(await fetchPreview('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
+  assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
+});

@@ -5,8 +5,11 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { until } from './harness.mjs';
 
-const [ADA, BO] = ['ada+limit@example.com', 'bo+limit@example.com'];
+const ADA = 'ada+limit@example.com';
+const BO = 'bo+limit@example.com';
 const STOPPED = 'recipient_limit';
+/** The causes of ten mails that were not stopped. */
+const TEN_ALLOWED = Array(10).fill(undefined);
 
 /**
  * Runs the scenario, given the stack's dev.json and a function that returns its terminal output. Set `ticks` if the
@@ -39,24 +42,23 @@ export async function reachAndResetLimit(
   const inboxNotice = `Not sent: 1 mail to ${ADA}, who has reached max_per_recipient of sign_in_code.`;
   const terminalLine = `${inboxNotice} To reset the count, choose "Delete all" at ${inboxUrl}`;
 
-  for (const to of [ADA, BO]) assert.deepEqual(await requestCodes(...Array(11).fill(to)), [...Array(10), STOPPED]);
+  for (const to of [ADA, BO]) assert.deepEqual(await requestCodes(...Array(11).fill(to)), [...TEN_ALLOWED, STOPPED]);
   if (ticks) await until(() => output().includes(terminalLine));
   // Only the last query resets a count, which is Bo's. Ada must stay at her limit.
   for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
     await requestInbox(`_/mails?${query}`, 'DELETE');
   await until(() => output().includes(terminalLine));
   const page = await requestInbox();
-  assert.deepEqual(
-    [inboxNotice, '<button>Delete all', BO].map((text) => page.includes(text)),
-    [true, true, false],
-  );
+  assert.ok(page.includes(inboxNotice));
+  assert.ok(page.includes('<button>Delete all'));
+  assert.ok(!page.includes(BO));
   assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
   // Both the page's "Delete all" button and the API must reset the count, so that ten more codes are allowed.
   for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
-    assert.equal(output().split(terminalLine).length, 2, 'it is said once');
+    assert.equal(output().split(terminalLine).length, 2, 'the line is printed once');
     await requestInbox(path, method);
     assert.doesNotMatch(await requestInbox(), /Not sent/);
-    assert.deepEqual(await requestCodes(...Array(10).fill(ADA)), [...Array(10)]);
+    assert.deepEqual(await requestCodes(...Array(10).fill(ADA)), TEN_ALLOWED);
   }
 }

@@ -49,7 +49,7 @@ const providerOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_prov
 /** Submits a mail, waits until its first attempt has an outcome, and returns the mail's state. */
 async function attemptMail(intent) {
   const [id] = await record(stack, [intent]);
-  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
+  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the attempt has an outcome' });
   return stack.intent(id);
 }
 
@@ -87,7 +87,8 @@ suite('SMTP and SES on the local stack', () => {
   for (const PROVIDER of ['smtp', 'ses']) {
     test(`a mail through ${PROVIDER} is in the inbox with its recipients, files and images`, async () => {
       await resetProject({ PROVIDER });
-      const [pdf, logo] = [randomBytes(100_000), randomBytes(300)];
+      const pdf = randomBytes(100_000);
+      const logo = randomBytes(300);
       const content = {
         subject: 'Grüße, 你好',
         html: '<img src="cid:logo">',
@@ -126,12 +127,11 @@ suite('SMTP and SES on the local stack', () => {
     });
 
     test(`injected provider faults also apply to ${PROVIDER}`, async () => {
-      // Columns: the fault, the mail's expected status, and the number of mails in the inbox. The last fault loses the
-      // response, so the Worker cannot tell whether the mail went out (`unknown`).
-      for (const [kind, status, inboxCount] of [
-        ['refuse', 'failed', 0],
-        ['invalid_key', 'retry', 0],
-        ['accept_then_drop', 'unknown', 1],
+      // The last fault loses the response, so the Worker cannot tell whether the mail went out (`unknown`).
+      for (const { kind, status, inboxCount } of [
+        { kind: 'refuse', status: 'failed', inboxCount: 0 },
+        { kind: 'invalid_key', status: 'retry', inboxCount: 0 },
+        { kind: 'accept_then_drop', status: 'unknown', inboxCount: 1 },
       ]) {
         await resetProject({ PROVIDER });
         // Turn off automatic events, because an event would mark the mail whose response was lost as sent.
@@ -178,11 +178,11 @@ suite('SMTP and SES on the local stack', () => {
   });
 
   // `key` matches the idempotency keys of the primary provider's calls, so the fault `kind` spares the fallback.
-  for (const [PROVIDER, FALLBACK_PROVIDER, key, kind] of [
-    ['smtp', 'ses', 'smtp-', 'refuse_connection'],
-    ['ses', 'smtp', 'ses-', 'invalid_key'],
-    ['resend', 'smtp', 'sealpost-', 'invalid_key'],
-    ['cloudflare', 'smtp', 'cloudflare-', 'invalid_key'],
+  for (const { PROVIDER, FALLBACK_PROVIDER, key, kind } of [
+    { PROVIDER: 'smtp', FALLBACK_PROVIDER: 'ses', key: 'smtp-', kind: 'refuse_connection' },
+    { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp', key: 'ses-', kind: 'invalid_key' },
+    { PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp', key: 'sealpost-', kind: 'invalid_key' },
+    { PROVIDER: 'cloudflare', FALLBACK_PROVIDER: 'smtp', key: 'cloudflare-', kind: 'invalid_key' },
   ]) {
     test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends until a health check passes`, async () => {
       await resetProject({ PROVIDER, FALLBACK_PROVIDER });
@@ -206,7 +206,7 @@ suite('SMTP and SES on the local stack', () => {
   }
 });
 
-test('in memory, urgent and other mails arrive in one form whichever providers a project names', async () => {
+test('the in-memory Worker sends urgent and queued mails in the format of Resend, whatever the provider', async () => {
   for (const vars of [
     { PROVIDER: 'smtp', FALLBACK_PROVIDER: 'resend' },
     { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp' },

@@ -13,8 +13,8 @@ import { localRules } from '../../npm/lib/settings.mjs';
 import { endpointsOf, handlersOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
 
 test('the local stack redirects webhook URLs to this machine, and never uses a real host', () => {
-  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S". `chosenUrl` is a URL that the
-  // developer has chosen instead.
+  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S". `chosenUrl` is a URL that
+  // the developer has chosen instead.
   const localWebhooks = (APP_WEBHOOK_URL, { chosenUrl, services } = {}) =>
     Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, chosenUrl), 'S'));
   assert.deepEqual(localWebhooks(undefined), ['', '']);
@@ -84,15 +84,15 @@ const SECRETS = {
 };
 
 /**
- * Returns the refusals and warnings of a deployment that changes `setting` from `before` to `after`. The table rows
- * below hold the expected output, followed by these four arguments. `situation` is the situation:
+ * Returns the refusals and warnings of a deployment that changes `setting` from `before` to `after`. `situation` is one
+ * of:
  *
  * - `admin`: `deploy` can list the running Worker's tokens.
  * - `ci`: it cannot, and sees only the names of the secrets.
  * - `0.4.0`: it gets the less detailed list of that release.
  * - `first`: no Worker is deployed yet.
  */
-function findings(situation, setting, before, after) {
+function findings({ situation, setting, before, after }) {
   const runningVars = situation === 'first' ? undefined : { [setting]: before };
   const listing = ['admin', '0.4.0'].includes(situation) ? listingFrom(runningVars, SECRETS) : undefined;
   if (situation === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
@@ -106,21 +106,87 @@ function findings(situation, setting, before, after) {
 }
 
 test('deploy refuses a rule for an unknown name if a typo could leave a real token unrestricted', () => {
-  for (const [expected, ...row] of [
-    [/^PRODUCER_RULES names blog, which has no token as far as/, 'ci', 'PRODUCER_RULES', '', 'blog: mails=own'],
-    [/^refused: .*token add blog --app --env production/, 'admin', 'PRODUCER_RULES', '', 'blog: mails=own'],
-    [/^PRODUCER_RULES names gone/, 'admin', 'PRODUCER_RULES', 'gone: mails=own', 'gone: mails=own'],
-    [/^$/, 'ci', 'PRODUCER_RULES', 'legacy: mails=own', 'legacy: mails=own; app: mails=own'],
-    [/^refused: .*shop would have no entry/, 'ci', 'PRODUCER_RULES', '', 'shpo: mails=own'],
-    [/^refused: .*shop would/, 'ci', 'PRODUCER_RULES', 'shop: mails=own', 'Shop: mails=own'],
-    [/^refused: .*legacy would/, 'ci', 'PRODUCER_RULES', 'legacy: mails=own', 'old: mails=own'],
-    [/^refused: .*app would/, 'first', 'PRODUCER_RULES', '', 'App: mails=own'],
-    [/^refused: .*shop would/, 'ci', 'APP_WEBHOOK_URL', '', 'shopp:https://a.example'],
-    [/^refused: /, 'ci', 'OPERATOR_RULES', '', 'helpdesk: role=viewer'],
-    [/^$/, 'ci', 'OPERATOR_RULES', '', 'help-desk: role=viewer; ada@a.example: role=admin'],
-    [/^OPERATOR_RULES names lead/, 'first', 'OPERATOR_RULES', '', 'lead: role=viewer'],
+  for (const { expected, ...change } of [
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'blog: mails=own',
+      expected: /^PRODUCER_RULES names blog, which has no token as far as/,
+    },
+    {
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'blog: mails=own',
+      expected: /^refused: .*token add blog --app --env production/,
+    },
+    {
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: 'gone: mails=own',
+      after: 'gone: mails=own',
+      expected: /^PRODUCER_RULES names gone/,
+    },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'legacy: mails=own',
+      after: 'legacy: mails=own; app: mails=own',
+      expected: /^$/,
+    },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shpo: mails=own',
+      expected: /^refused: .*shop would have no entry/,
+    },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'shop: mails=own',
+      after: 'Shop: mails=own',
+      expected: /^refused: .*shop would/,
+    },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'legacy: mails=own',
+      after: 'old: mails=own',
+      expected: /^refused: .*legacy would/,
+    },
+    {
+      situation: 'first',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'App: mails=own',
+      expected: /^refused: .*app would/,
+    },
+    {
+      situation: 'ci',
+      setting: 'APP_WEBHOOK_URL',
+      before: '',
+      after: 'shopp:https://a.example',
+      expected: /^refused: .*shop would/,
+    },
+    { situation: 'ci', setting: 'OPERATOR_RULES', before: '', after: 'helpdesk: role=viewer', expected: /^refused: / },
+    {
+      situation: 'ci',
+      setting: 'OPERATOR_RULES',
+      before: '',
+      after: 'help-desk: role=viewer; ada@a.example: role=admin',
+      expected: /^$/,
+    },
+    {
+      situation: 'first',
+      setting: 'OPERATOR_RULES',
+      before: '',
+      after: 'lead: role=viewer',
+      expected: /^OPERATOR_RULES names lead/,
+    },
   ])
-    assert.match(findings(...row), expected, String(row));
+    assert.match(findings(change), expected, JSON.stringify(change));
 });
 
 test('a bound app needs no token, and deploy warns of a new app name that may be a rename', () => {
@@ -131,57 +197,117 @@ test('a bound app needs no token, and deploy warns of a new app name that may be
   });
   for (const situation of ['admin', 'ci']) {
     assert.match(
-      findings(situation, 'BINDING_APPS', '', 'blog'),
+      findings({ situation, setting: 'BINDING_APPS', before: '', after: 'blog' }),
       /^BINDING_APPS names blog, which is a new app.*\(app/,
     );
-    assert.match(findings(situation, 'BINDING_APPS', 'blog', 'news'), /names news.*\(blog/);
-    assert.equal(findings(situation, 'BINDING_APPS', 'blog', 'blog, app, shop'), '');
+    assert.match(findings({ situation, setting: 'BINDING_APPS', before: 'blog', after: 'news' }), /names news.*\(blog/);
+    assert.equal(findings({ situation, setting: 'BINDING_APPS', before: 'blog', after: 'blog, app, shop' }), '');
   }
 });
 
 test('deploy reports each restriction that the new settings would remove', () => {
-  for (const [expected, ...row] of [
-    [/^the app shop loses mails=own families=a of its token/, 'admin', 'PRODUCER_RULES', '', 'shop: resend=contacts'],
-    [/^the app shop loses families=a of its token/, '0.4.0', 'PRODUCER_RULES', '', 'shop: mails=own'],
-    [/^the rules of the token of shop could not be read/, 'ci', 'PRODUCER_RULES', '', 'shop: resend=contacts'],
-    [/^$/, 'admin', 'PRODUCER_RULES', '', 'shop: resend=contacts families=a mails=own'],
-    [/^$/, 'admin', 'PRODUCER_RULES', 'shop: mails=own', ''],
-    [
-      /^the app legacy loses mails=own of the deployed PRODUCER_RULES$/,
-      'ci',
-      'PRODUCER_RULES',
-      'legacy: mails=own',
-      '',
-    ],
-    [/^the operator help-desk loses role=viewer/, 'ci', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
-    [/^refused: .*would become admin.*token remove help-desk/, 'admin', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
-    [/^the operator help-desk loses role=viewer/, '0.4.0', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
-    [/^refused: .*would become admin/, '0.4.0', 'OPERATOR_RULES', `${sha256('first').slice(0, 8)}: role=support`, ''],
-    [
-      /^refused: .*monitor would be let in as admin. Write "monitor: role=viewer".*$/,
-      'admin',
-      'OPERATOR_RULES',
-      'monitr: role=viewer',
-      '',
-    ],
-    [/^$/, 'admin', 'OPERATOR_RULES', 'monitr: role=viewer', 'monitor: role=viewer'],
-    [
-      /raises bo@a.example from viewer to admin/,
-      'ci',
-      'OPERATOR_RULES',
-      'bo@a.example: role=viewer; @a.example: role=admin',
-      '@a.example: role=admin',
-    ],
-    [/^$/, 'ci', 'OPERATOR_RULES', 'bo@a.example: role=support; @a.example: role=viewer', '@a.example: role=viewer'],
-    [
-      /raises help-desk from viewer to support/,
-      'ci',
-      'OPERATOR_RULES',
-      'help-desk: role=viewer',
-      'help-desk: role=support',
-    ],
+  for (const { expected, ...change } of [
+    {
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: resend=contacts',
+      expected: /^the app shop loses mails=own families=a of its token/,
+    },
+    {
+      situation: '0.4.0',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: mails=own',
+      expected: /^the app shop loses families=a of its token/,
+    },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: resend=contacts',
+      expected: /^the rules of the token of shop could not be read/,
+    },
+    {
+      situation: 'admin',
+      setting: 'PRODUCER_RULES',
+      before: '',
+      after: 'shop: resend=contacts families=a mails=own',
+      expected: /^$/,
+    },
+    { situation: 'admin', setting: 'PRODUCER_RULES', before: 'shop: mails=own', after: '', expected: /^$/ },
+    {
+      situation: 'ci',
+      setting: 'PRODUCER_RULES',
+      before: 'legacy: mails=own',
+      after: '',
+      expected: /^the app legacy loses mails=own of the deployed PRODUCER_RULES$/,
+    },
+    {
+      situation: 'ci',
+      setting: 'OPERATOR_RULES',
+      before: 'help-desk: role=viewer',
+      after: '',
+      expected: /^the operator help-desk loses role=viewer/,
+    },
+    {
+      situation: 'admin',
+      setting: 'OPERATOR_RULES',
+      before: 'help-desk: role=viewer',
+      after: '',
+      expected: /^refused: .*would become admin.*token remove help-desk/,
+    },
+    {
+      situation: '0.4.0',
+      setting: 'OPERATOR_RULES',
+      before: 'help-desk: role=viewer',
+      after: '',
+      expected: /^the operator help-desk loses role=viewer/,
+    },
+    {
+      situation: '0.4.0',
+      setting: 'OPERATOR_RULES',
+      before: `${sha256('first').slice(0, 8)}: role=support`,
+      after: '',
+      expected: /^refused: .*would become admin/,
+    },
+    {
+      situation: 'admin',
+      setting: 'OPERATOR_RULES',
+      before: 'monitr: role=viewer',
+      after: '',
+      expected: /^refused: .*monitor would be let in as admin. Write "monitor: role=viewer".*$/,
+    },
+    {
+      situation: 'admin',
+      setting: 'OPERATOR_RULES',
+      before: 'monitr: role=viewer',
+      after: 'monitor: role=viewer',
+      expected: /^$/,
+    },
+    {
+      situation: 'ci',
+      setting: 'OPERATOR_RULES',
+      before: 'bo@a.example: role=viewer; @a.example: role=admin',
+      after: '@a.example: role=admin',
+      expected: /raises bo@a.example from viewer to admin/,
+    },
+    {
+      situation: 'ci',
+      setting: 'OPERATOR_RULES',
+      before: 'bo@a.example: role=support; @a.example: role=viewer',
+      after: '@a.example: role=viewer',
+      expected: /^$/,
+    },
+    {
+      situation: 'ci',
+      setting: 'OPERATOR_RULES',
+      before: 'help-desk: role=viewer',
+      after: 'help-desk: role=support',
+      expected: /raises help-desk from viewer to support/,
+    },
   ])
-    assert.match(findings(...row), expected, String(row));
+    assert.match(findings(change), expected, JSON.stringify(change));
 });
 
 test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
@@ -189,23 +315,35 @@ test('in this repository the stack binds the example app, optionally with events
     vars: { APP_WEBHOOK_URL: 'app:https://real.example/' },
     services: [{ binding: 'APP_WEBHOOK' }],
   };
-  // Returns the bound apps, the numbers of webhooks and of event handlers, and whether a service binding was added. The
-  // second argument of `withExample` says whether the example app gets the events.
-  const summary = (config) => [
-    config.added.vars.BINDING_APPS,
-    endpointsOf(config).length,
-    handlersOf(config).length,
-    Boolean(config.added.tables),
-  ];
+  function summary(project, { hasEvents }) {
+    const config = withExample(project, hasEvents);
+    return {
+      apps: config.added.vars.BINDING_APPS,
+      webhooks: endpointsOf(config).length,
+      handlers: handlersOf(config).length,
+      addsBinding: Boolean(config.added.tables),
+    };
+  }
   // A count of 2 is one receiver for the events of `app`, and one without an app's name, which all apps share.
-  assert.deepEqual(summary(withExample(withWebhook, true)), ['app', 0, 2, true]);
-  assert.deepEqual(summary(withExample(withWebhook, false)), ['app', 2, 0, false]);
-  assert.deepEqual(summary(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), [
-    'app',
-    0,
-    2,
-    false,
-  ]);
+  assert.deepEqual(summary(withWebhook, { hasEvents: true }), {
+    apps: 'app',
+    webhooks: 0,
+    handlers: 2,
+    addsBinding: true,
+  });
+  assert.deepEqual(summary(withWebhook, { hasEvents: false }), {
+    apps: 'app',
+    webhooks: 2,
+    handlers: 0,
+    addsBinding: false,
+  });
+  const withHandler = { vars: {}, services: [{ binding: 'APP_EVENTS' }] };
+  assert.deepEqual(summary(withHandler, { hasEvents: true }), {
+    apps: 'app',
+    webhooks: 0,
+    handlers: 2,
+    addsBinding: false,
+  });
   const withOtherApp = { vars: { BINDING_APPS: 'shop' } };
   assert.equal(withExample(withOtherApp, true), withOtherApp);
 });

@@ -18,11 +18,11 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { watchProject } from '../../npm/lib/project.mjs';
 
-/** Returns a families.toml with one family (kind of mail), which uses the folder templates/`writeTemplate`. */
+/** Returns a families.toml with one family (kind of mail), which uses the folder templates/`template`. */
 const familiesToml = (template, prefix = 'tea') =>
   `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
-/** Creates a project and watches it. `waitForText` waits until the compiled module or the last message contains a text. */
+/** Watches a new project. `waitForText` waits until the compiled module or the last message contains a text. */
 async function startWatching(context) {
   const folder = mkdtempSync(join(tmpdir(), 'sealpost-watch-'));
   const pathOf = (path) => join(folder, path);

@@ -2,7 +2,7 @@
 // leave, their messages, and whether the commands that they recommend work. The tests share one stack, and run in
 // order.
 //
-// `backup --close` also closes the database to new mail, which a restore requires. Exit code 3 means a refusal.
+// `backup --close` also closes the database to new mail, which a restore requires.
 // `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
@@ -20,6 +20,10 @@ import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { apart } from '../e2e/apart.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
+
+// The command's exit codes.
+const OK = 0;
+const REFUSED = 3;
 
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
@@ -59,7 +63,7 @@ async function assertCommand(expectedExit, line) {
 
 let child;
 
-/** Like `assertCommand`, but in a new process. The expected ending may also be the name of a signal. */
+/** Like `assertCommand`, but in a new process. `expectedExit` may also be the name of a signal. */
 async function assertInNewProcess(expectedExit, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
   const [error, ...output] = await new Promise((resolve) => {
@@ -121,7 +125,7 @@ test('Git ignores a backup of any name, and nothing else', async () => {
     ignore(path);
     writeFileSync(path, '');
   };
-  await assertInNewProcess(0, 'backup --file nightly');
+  await assertInNewProcess(OK, 'backup --file nightly');
   for (const name of ['../above.sqlite', '#1', '!x', '-a', ':(a)', '*', 'a\\b', 'ends ', 'a\nb', 'ü[1]'])
     writeIgnored(join(clone, name));
   writeFileSync(join(repository, '.gitignore'), '!*.keep');
@@ -150,13 +154,13 @@ test('an outdated deployed.json overrides neither URL nor token, and a missing s
       recipientSecret,
     }),
   );
-  assert.match(await assertInNewProcess(0, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
+  assert.match(await assertInNewProcess(OK, 'backup --file lacking.db'), /lacks the Worker's KEY_SECRETS, /);
   assert.match(
-    await assertInNewProcess(0, 'backup --file having.db', { KEY_SECRETS: keySecrets }),
+    await assertInNewProcess(OK, 'backup --file having.db', { KEY_SECRETS: keySecrets }),
     /restore needs, in the environment and \.sealpost\/deployed\.json/,
   );
   writeFileSync(savedFile, JSON.stringify({ operatorToken, keySecrets, recipientSecret }));
-  await assertInNewProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
+  await assertInNewProcess(OK, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
 });
 
 test('a dry run predicts the restore, and the mails that become unknown can be resolved in bulk', async () => {
@@ -173,15 +177,15 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
     stack,
     notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
-  await assertCommand(0, 'forget --address earlier@example.org --yes');
-  await assertCommand(0, 'backup --file mail.db');
+  await assertCommand(OK, 'forget --address earlier@example.org --yes');
+  await assertCommand(OK, 'backup --file mail.db');
   // Make changes that the backup lacks. `forget` erases a person's data, and `purge` cancels mails in bulk.
-  await assertCommand(0, `cancel ${ids[0]} --yes`);
-  await assertCommand(0, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
-  await assertCommand(0, 'purge --family report --note wrong --yes');
-  await assertCommand(0, 'suppress --address left@example.org --yes');
+  await assertCommand(OK, `cancel ${ids[0]} --yes`);
+  await assertCommand(OK, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
+  await assertCommand(OK, 'purge --family report --note wrong --yes');
+  await assertCommand(OK, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
-  const plan = await assertCommand(0, 'restore --file mail.db --dry-run');
+  const plan = await assertCommand(OK, 'restore --file mail.db --dry-run');
   assert.match(
     plan,
     /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/,
@@ -193,19 +197,19 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   await record(stack, notices('still-open', 1));
 
   // The recommended command closes the database, and saves its current state as present.db.
-  await assertCommand(0, suggestedCommand(plan, '--close'));
+  await assertCommand(OK, suggestedCommand(plan, '--close'));
   assert.match(
-    await assertCommand(0, 'restore --file present.db --dry-run'),
+    await assertCommand(OK, 'restore --file present.db --dry-run'),
     /0 accepted mails would be dropped, and 0 would/,
   );
-  const output = await assertCommand(0, 'restore --file mail.db');
-  assert.match(await assertCommand(0, suggestedCommand(output, 'resolve')), /mails\s+103/i);
+  const output = await assertCommand(OK, 'restore --file mail.db');
+  assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+103/i);
   // Without --yes, the command must change nothing.
   await assertCommand(4, 'resolve --restored --verdict send_again --note asked');
-  const resolveAndCount = async (args) =>
-    /"resolved": ?(\d+)/.exec(
-      await assertCommand(0, `resolve --restored --note decided --yes --json --verdict ${args}`),
-    )[1];
+  const resolveAndCount = async (args) => {
+    const json = await assertCommand(OK, `resolve --restored --note decided --yes --json --verdict ${args}`);
+    return /"resolved": ?(\d+)/.exec(json)[1];
+  };
   assert.deepEqual(
     [
       await resolveAndCount('not_sent --family report'),
@@ -224,19 +228,19 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
     { status: 'canceled' },
   ]);
-  await assertCommand(0, `${suggestedCommand(output, 'forget').replace('HASH', hash)} --yes`);
+  await assertCommand(OK, `${suggestedCommand(output, 'forget').replace('HASH', hash)} --yes`);
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
-  await assertCommand(0, `${suggestedCommand(output, 'lift-pause')} --yes`);
+  await assertCommand(OK, `${suggestedCommand(output, 'lift-pause')} --yes`);
   // Of the three mails to send again, one was canceled.
   await until(async () => (await stack.accepted()).length === ids.length - 1);
 });
 
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.doesNotMatch(await assertInNewProcess(3, 'restore --file mail.db'), /secret put|--close/);
-  await assertCommand(0, 'backup --close --file early.db');
-  await assertCommand(0, suggestedCommand(await assertCommand(3, 'restore --file mail.db'), 'restore'));
+  assert.doesNotMatch(await assertInNewProcess(REFUSED, 'restore --file mail.db'), /secret put|--close/);
+  await assertCommand(OK, 'backup --close --file early.db');
+  await assertCommand(OK, suggestedCommand(await assertCommand(REFUSED, 'restore --file mail.db'), 'restore'));
   await record(stack, notices('reopened', 1));
 });
 
@@ -250,7 +254,7 @@ test('after a rollback past a move, backup and restore recommend deploying again
     'backup --close --file moved.db',
     'backup --file moved.db',
   ]) {
-    const output = await assertCommand(3, line);
+    const output = await assertCommand(REFUSED, line);
     assert.deepEqual(
       [suggestedCommand(output, 'deploy'), suggestedCommand(output, 'restore')],
       ['deploy production', undefined],
@@ -263,20 +267,21 @@ test('after a database is lost, any backup with matching secrets can be restored
   const settings = { DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: 'any_0a' };
   await stack.configure({ ...settings, RECIPIENT_SECRET: randomBytes(32).toString('base64') });
   assert.match(
-    await assertCommand(3, 'restore --file present.db'),
+    await assertCommand(REFUSED, 'restore --file present.db'),
     /secret put RECIPIENT_SECRET --config wrangler\.toml --env="" .*in \.sealpost/,
   );
   await stack.configure(settings);
   assert.equal((await stack.intents(notices('later', 1))).status, 503);
-  const restore = suggestedCommand(await assertCommand(3, 'restore --reopen'), 'restore');
-  assert.match(await assertCommand(0, restore.replace('FILE', 'present.db')), /so sending is paused/);
+  const restore = suggestedCommand(await assertCommand(REFUSED, 'restore --reopen'), 'restore');
+  assert.match(await assertCommand(OK, restore.replace('FILE', 'present.db')), /so sending is paused/);
   assert.equal((await stack.intents(notices('later', 1))).body.intents[0].duplicate, true);
 });
 
 test('pages shrink while a step keeps failing, and grow again', async (context) => {
   const limits = [];
   const failing = await serve('127.0.0.1:0', async (call, response) => {
-    response.writeHead(limits.push(JSON.parse(await bodyOf(call)).limit) <= 3 ? 503 : 200).end('{}');
+    limits.push(JSON.parse(await bodyOf(call)).limit);
+    response.writeHead(limits.length <= 3 ? 503 : 200).end('{}');
   });
   context.after(failing.close);
   const worker = new Worker({ url: failing.url });

@@ -1,6 +1,6 @@
 // Tests `sealpost backup` and `sealpost restore`, including a move of all data between the two kinds of database: the
 // Durable Object and sqld, the libSQL server. The option `--close` also closes the database to writes, so that the file
-// is known to be complete. Exit code 3 means a refusal.
+// is known to be complete.
 //
 // `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on. The tests share one stack, and
 // run in order. SEALPOST_MOVED_MAILS sets the number of mails.
@@ -18,6 +18,10 @@ import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
 import { apart } from '../e2e/apart.ts';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
+
+// The command's exit codes.
+const OK = 0;
+const REFUSED = 3;
 
 const MAIL_COUNT = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
 
@@ -66,16 +70,15 @@ function digests(name) {
     name,
     "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('operator_log', 'backup_info', 'schema_migrations', 'sqlite_sequence')",
   );
-  const digest = (table) =>
-    queryBackup(name, `SELECT * FROM ${table} ORDER BY 1`).reduce(
-      (hash, row) =>
-        hash.update(
-          JSON.stringify(row.map((cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell))),
-        ),
-      createHash('sha256'),
-    );
+  const printable = (cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell);
+  function hashTable(table) {
+    const hash = createHash('sha256');
+    for (const row of queryBackup(name, `SELECT * FROM ${table} ORDER BY 1`))
+      hash.update(JSON.stringify(row.map(printable)));
+    return hash.digest('hex');
+  }
   return {
-    ...Object.fromEntries(tables.map(([table]) => [table, digest(table).digest('hex')])),
+    ...Object.fromEntries(tables.map(([table]) => [table, hashTable(table)])),
     sequences: queryBackup(name, "SELECT * FROM sqlite_sequence WHERE name <> 'operator_log' ORDER BY 1"),
   };
 }
@@ -95,13 +98,13 @@ test('a closing backup waits for a running provider call, and new mail is refuse
   await stack.provider.faults({ kind: 'hold' });
   const [inFlight] = await record(stack, notices('flight', 1));
   await until(async () => (await stack.provider.faultsNow()).held === 1);
-  const closing = assertCommand(0, 'backup --close --file unused.db');
+  const closing = assertCommand(OK, 'backup --close --file unused.db');
   await until(async () => (await stack.fetch('/health')).body.troubles.includes('database_closed'));
   await stack.provider.release();
   await closing;
   assert.deepEqual(queryBackup('unused.db', 'SELECT id, status FROM outbox'), [[inFlight, 'sent']]);
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
-  await assertCommand(0, 'restore --reopen');
+  await assertCommand(OK, 'restore --reopen');
   await waitForStatus((await record(stack, notices('closed', 1)))[0], 'sent');
 });
 
@@ -111,7 +114,7 @@ test('if the Worker is too old for backups, the command recommends upgrading it 
   );
   context.after(worker.close);
   assert.match(
-    await assertCommand(3, 'backup --file early.db', { url: worker.url }),
+    await assertCommand(REFUSED, 'backup --file early.db', { url: worker.url }),
     /deploy ENVIRONMENT` first, with the present database/,
   );
 });
@@ -120,15 +123,10 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
   for (let offset = 0; offset < MAIL_COUNT; offset += 100)
     ids.push(...(await record(stack, initialMails.slice(offset, offset + 100))));
   // Wait until all are sent. Only a mail that still needs work has a `relay_at`.
-  await until(
-    async () =>
-      (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,
-    {
-      timeoutMs: 30_000 + MAIL_COUNT * 10,
-    },
-  );
+  const anyUnfinished = 'SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1';
+  await until(async () => (await stack.sql(anyUnfinished)).length === 0, { timeoutMs: 30_000 + MAIL_COUNT * 10 });
   assert.match(
-    await assertCommand(3, 'backup --file flowing.db', { token: stack.secrets.producerToken }),
+    await assertCommand(REFUSED, 'backup --file flowing.db', { token: stack.secrets.producerToken }),
     /refuses the operator token/,
   );
   let isBackupDone = false;
@@ -155,7 +153,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     response.writeHead(status).end(bytes);
   });
   context.after(proxy.close);
-  await assertCommand(0, 'backup --file flowing.db', { url: proxy.url }).finally(() => {
+  await assertCommand(OK, 'backup --file flowing.db', { url: proxy.url }).finally(() => {
     isBackupDone = true;
   });
   await traffic;
@@ -167,7 +165,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     [[77, 'sent']],
   );
 
-  // No mail may be missing, and each needs its key and its content (`contents`). `stale` counts the mails whose status
+  // No mail may be missing, and each needs its key and its content (`letters`). `stale` counts the mails whose status
   // differs from the last step of their history.
   const [[mails, recorded, keys, contents, stale]] = queryBackup(
     'flowing.db',
@@ -186,7 +184,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
   // The triggers that tracked changes during the backup must be gone.
   assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
   assert.match(await assertCommand(2, 'backup --file flowing.db'), /is there already/);
-  assert.match(await assertCommand(3, 'restore --file flowing.db'), /holds mails.*backup --close/);
+  assert.match(await assertCommand(REFUSED, 'restore --file flowing.db'), /holds mails.*backup --close/);
 });
 
 test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
@@ -196,7 +194,8 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     "INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)",
     ['ab\0cd', Date.now()],
   );
-  const [file, html] = [randomBytes(3 * 2 ** 20), 'é"'.repeat(690_000)];
+  const file = randomBytes(3 * 2 ** 20);
+  const html = 'é"'.repeat(690_000);
   await pause('report');
   const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
   const waiting = [
@@ -213,7 +212,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   ];
   for (const id of waiting) await waitForStatus(id, 'retry');
   let startedAt = Date.now();
-  await assertCommand(0, 'backup --close --file there.db');
+  await assertCommand(OK, 'backup --close --file there.db');
   context.diagnostic(`backup of the object: ${Date.now() - startedAt} ms`);
 
   // Empty R2, so that the file can only come from the backup.
@@ -224,13 +223,13 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     [(await stack.intents([initialMails[0]])).status, (await asOperator(`/v1/intents/${ids[0]}`)).status],
     [503, 503],
   );
-  assert.match(await assertCommand(3, 'restore --reopen'), /until the move ends/);
+  assert.match(await assertCommand(REFUSED, 'restore --reopen'), /until the move ends/);
   assert.match(
-    await assertCommand(3, 'restore --file unused.db'),
+    await assertCommand(REFUSED, 'restore --file unused.db'),
     /is not the backup that closed.*restore --reopen --url http/s,
   );
   startedAt = Date.now();
-  assert.match(await assertCommand(0, 'restore --file there.db'), /waiting mails go on/);
+  assert.match(await assertCommand(OK, 'restore --file there.db'), /waiting mails go on/);
   context.diagnostic(`restore into sqld: ${Date.now() - startedAt} ms`);
   const assertRepeatsAreDuplicates = async () => {
     for (let offset = 0; offset < MAIL_COUNT; offset += Math.max(100, MAIL_COUNT / 10)) {
@@ -242,16 +241,16 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     }
   };
   startedAt = Date.now();
-  await assertCommand(0, 'backup --file check.db');
+  await assertCommand(OK, 'backup --file check.db');
   context.diagnostic(`backup of sqld: ${Date.now() - startedAt} ms`);
   assert.deepEqual(digests('check.db'), digests('there.db'));
   await assertRepeatsAreDuplicates();
 
-  await assertCommand(0, 'backup --close --file back.db');
+  await assertCommand(OK, 'backup --close --file back.db');
   // An empty URL selects the Durable Object.
   await deploy('', 'back.db');
   startedAt = Date.now();
-  assert.match(await assertCommand(0, 'restore --file back.db'), /waiting mails go on/);
+  assert.match(await assertCommand(OK, 'restore --file back.db'), /waiting mails go on/);
   context.diagnostic(`restore into the object: ${Date.now() - startedAt} ms`);
   await assertRepeatsAreDuplicates();
   assert.deepEqual(await stack.sql("SELECT hex(body) AS body FROM parking WHERE hash = 'nul'"), [
@@ -275,15 +274,15 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
     notices('later', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
   await waitForStatus(dueId, 'retry');
-  await assertCommand(0, 'backup --close --file once.db');
-  assert.match(await assertCommand(0, 'restore --file once.db'), /waiting mails go on/);
+  await assertCommand(OK, 'backup --close --file once.db');
+  assert.match(await assertCommand(OK, 'restore --file once.db'), /waiting mails go on/);
   await liftPause();
   await waitForStatus(dueId, 'sent');
 
   // Restore the same file again. It closed its database and is awaited, but mail has been sent since its first restore.
   await deploy('', 'once.db');
-  await assertCommand(0, 'backup --close --file present.db');
-  assert.match(await assertCommand(0, 'restore --file once.db'), /so sending is paused/);
+  await assertCommand(OK, 'backup --close --file present.db');
+  assert.match(await assertCommand(OK, 'restore --file once.db'), /so sending is paused/);
   const [fresh] = await record(stack, notices('fresh', 1));
   await until(async () => (await stack.intent(fresh)).cause === 'paused');
   await stack.tick();
@@ -302,25 +301,25 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
 });
 
 test('a closed database is not simply reopened if another may have sent its mails meanwhile', async () => {
-  await assertCommand(0, 'backup --close --file former.db');
+  await assertCommand(OK, 'backup --close --file former.db');
   // `deploy` sets a value with `none_` when it switches databases without moving their mails.
   await stack.configure({ AWAITED_BACKUP: 'none_first' });
-  assert.match(await assertCommand(3, 'restore --reopen'), /another may have sent them/);
-  assert.match(await assertCommand(0, 'restore --file former.db'), /so sending is paused/);
+  assert.match(await assertCommand(REFUSED, 'restore --reopen'), /another may have sent them/);
+  assert.match(await assertCommand(OK, 'restore --file former.db'), /so sending is paused/);
   await liftPause();
   // A database that was open during such a deployment is complete, so it can be closed and reopened later.
   await stack.configure({ AWAITED_BACKUP: 'none_second' });
-  await assertCommand(0, 'backup --close --file later.db');
-  await assertCommand(0, 'restore --reopen');
+  await assertCommand(OK, 'backup --close --file later.db');
+  await assertCommand(OK, 'restore --reopen');
 });
 
 test('an unusable file is refused before any change, and one with an older schema is migrated', async () => {
-  await assertCommand(0, 'backup --close --file last.db');
+  await assertCommand(OK, 'backup --close --file last.db');
   writeFileSync(join(stack.home, 'cut.db'), readFileSync(join(stack.home, 'last.db')).subarray(0, 200_000));
-  assert.match(await assertCommand(3, 'restore --file cut.db'), /is damaged/);
-  assert.match(await assertCommand(3, 'restore --file none.db'), /is no file/);
+  assert.match(await assertCommand(REFUSED, 'restore --file cut.db'), /is damaged/);
+  assert.match(await assertCommand(REFUSED, 'restore --file none.db'), /is no file/);
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
-  assert.match(await assertCommand(3, 'restore --file last.db'), /other values of RECIPIENT_SECRET/);
+  assert.match(await assertCommand(REFUSED, 'restore --file last.db'), /other values of RECIPIENT_SECRET/);
   await stack.configure({});
   assert.equal(await statusOf(ids[0]), 'sent');
 
@@ -331,13 +330,13 @@ test('an unusable file is refused before any change, and one with an older schem
     if (version === 7) file.exec('PRAGMA journal_mode = WAL; UPDATE outbox SET claim_count = 77');
     else file.close();
     assert.match(
-      await assertCommand(0, `restore --file ${version}.db`),
+      await assertCommand(OK, `restore --file ${version}.db`),
       /was not written by sealpost backup.*so sending is paused/s,
     );
     assert.deepEqual(
       (await stack.sql('SELECT id, claim_count FROM outbox ORDER BY seq')).map(Object.values),
       queryBackup(`${version}.db`, 'SELECT id, claim_count FROM outbox ORDER BY seq'),
     );
-    await assertCommand(0, `backup --close --file after-${version}.db`);
+    await assertCommand(OK, `backup --close --file after-${version}.db`);
   }
 });

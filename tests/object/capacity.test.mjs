@@ -32,24 +32,25 @@ async function submitUntilFull(stack, name, overrides) {
   for (const count of [20, 1]) {
     const submitNext = () => stack.intents(notices(`${name}-${ids.length}`, count, overrides));
     let response = await submitNext();
-    for (; response.status === 202; response = await submitNext())
+    while (response.status === 202) {
       ids.push(...response.body.intents.map(({ id }) => id));
+      response = await submitNext();
+    }
     assert.deepEqual(statusAndCode(response), FULL);
   }
   return ids;
 }
 
-// Columns: the title, the Worker's settings, the mails' extra fields, and the fewest mails that must fit.
-for (const [name, vars, overrides, minMails] of [
-  ['tiny mails', { DATABASE_LIMIT_MB: 3 }, {}, 250],
-  [
-    'mails of 30 kB, under a limit that the object must measure,',
-    {},
-    { content: { subject: 'News', html: mailHtml(1) } },
-    35,
-  ],
+for (const { name, vars, overrides, minMails } of [
+  { name: 'tiny mails', vars: { DATABASE_LIMIT_MB: 3 }, overrides: {}, minMails: 250 },
+  {
+    name: 'mails of 30 kB, under a limit that the object must measure,',
+    vars: {},
+    overrides: { content: { subject: 'News', html: mailHtml(1) } },
+    minMails: 35,
+  },
 ]) {
-  test(`a mailing of ${name} fills the object and goes out, and then new mails are taken`, async (context) => {
+  test(`a mailing of ${name} fills the object and goes out, and then new mails are accepted`, async (context) => {
     const { stack, asOperator, isFull } = await startObjectStack({ TEST_PAGES, ...vars });
     context.after(() => stack.stop());
     await stack.webhooks({ auto: true });
@@ -133,10 +134,11 @@ describe('a full object', async () => {
 
   test('cancels, and prunes finished mails early only when its size alone is near the limit', async () => {
     assert.equal((await asOperator(`/v1/intents/${waiting[0]}/cancel`, {})).status, 200);
-    const tickAndListPruned = async () =>
-      (await stack.tick().then(() => stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq'))).map(
-        ({ id }) => id,
-      );
+    const tickAndListPruned = async () => {
+      await stack.tick();
+      const rows = await stack.sql('SELECT id FROM outbox WHERE pruned_at > 0 ORDER BY seq');
+      return rows.map(({ id }) => id);
+    };
     assert.deepEqual(await tickAndListPruned(), []);
     const { bytes, limitBytes } = (await asOperator('/health')).body.database;
     // Pad the database to 95% of its limit.
@@ -199,10 +201,10 @@ test('an object that 0.4.0 has filled with tiny mails is backed up with all thei
   assert.deepEqual(new BackupFile(join(stack.home, 'tiny.db')).column('SELECT count(*) FROM letters'), [ids.length]);
 });
 
-// Columns: the free bytes, and the step that fails: reserving (claiming) the mails, or then storing their requests.
-for (const [bytesLeft, failure] of [
-  [200_000, 'claim_failed'],
-  [550_000, 'open_failed'],
+// `claim_failed` is logged if the mails cannot be reserved, and `open_failed` if their requests cannot be stored.
+for (const { bytesLeft, failure } of [
+  { bytesLeft: 200_000, failure: 'claim_failed' },
+  { bytesLeft: 550_000, failure: 'open_failed' },
 ]) {
   test(`with ${bytesLeft} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
     const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
@@ -235,7 +237,7 @@ for (const [bytesLeft, failure] of [
   });
 }
 
-test('the days that are left follow the fastest growth of the last week', () => {
+test('the estimate of days until the object is full uses the fastest growth of the last week', () => {
   const sizes = (...dailyBytes) =>
     dailyBytes.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
   // The limit is 100 bytes. The first two cases grow by 10 a day; in the third, all growth is over a week old.
@@ -266,7 +268,7 @@ describe('a call of the object', async () => {
     await waitForLog('database_overloaded');
   });
 
-  test("is repeated after an overload if it has the provider's response", async () => {
+  test("is repeated after an overload if it stores the provider's response", async () => {
     await failNextCall('UPDATE attempts', { overloaded: true });
     const ids = await record(stack, notices('settle', 1));
     await settled(stack, ids);
@@ -281,12 +283,12 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
   // This fake storage of 1 GB accepts every write, and `run` stands in for the object. The Worker's first call fails
-  // with Cloudflare's error. Its next call reports that in the fifth argument (`wasRefused`), and the object then
-  // treats its current size as the limit.
+  // with Cloudflare's error. Its next call reports that in `wasRefused`, and the object then treats its current size
+  // as the limit.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
-  const run = async (...args) => {
-    if (!args[4]) exec();
+  const run = async (_body, _version, _offer, _limitBytes, wasRefused) => {
+    if (!wasRefused) exec();
     capacity.hitPlanLimit();
     return capacity.report();
   };

@@ -12,21 +12,20 @@ import { buildLimited } from '../contract/builds.mjs';
 import { notices, record, SHORT, STEADY, TICK_POLL_MS } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
-const countByStatus = async (stack) =>
-  Object.fromEntries(
-    (await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [
-      status,
-      mails,
-    ]),
-  );
+async function countByStatus(stack) {
+  const rows = await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1');
+  return Object.fromEntries(rows.map(({ status, mails }) => [status, mails]));
+}
 
 /** Whether the object agreed to send this mail. tests/e2e/front.mjs logs each offer. */
-const wasOfferAccepted = async (stack, id) =>
-  JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
+async function wasOfferAccepted(stack, id) {
+  const logLine = await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0]);
+  return JSON.parse(logLine).hasTaken;
+}
 
 describe('the object', async () => {
   // A mail is sent inline only if the provider's timeout fits into the 30 s that a Worker may run after its response.
-  // `STEADY` turns off rate limits. The stack has no proxy for database faults (`isGated`) and no R2 bucket (`toAttachments`).
+  // `STEADY` turns off rate limits. The stack has no proxy for database faults (`isGated`) and no R2 bucket (`files`).
   const stack = await startStack({
     vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
     isObject: true,
@@ -98,7 +97,8 @@ describe('the object', async () => {
   });
 
   test('sends, shows and erases mails of the maximum size', async () => {
-    const [html, file] = [`<p>${'é"'.repeat(699_000)}</p>`, randomBytes(2 * 2 ** 20)];
+    const html = `<p>${'é"'.repeat(699_000)}</p>`;
+    const file = randomBytes(2 * 2 ** 20);
     const toAttachments = (contents) =>
       contents.map((content, index) => ({ filename: `${index}.pdf`, content: content.toString('base64') }));
     const report = (id, attachments) => ({
@@ -126,7 +126,8 @@ describe('the object', async () => {
     for (const id of ids) await waitUntilSent(id);
     const mails = (await stack.accepted()).filter(({ to }) => to[0] === 'large@example.org');
     const withSubject = (subject) => mails.find((mail) => mail.subject === subject);
-    const [text, quotes] = [await stack.content(withSubject('text')), await stack.content(withSubject('quotes'))];
+    const text = await stack.content(withSubject('text'));
+    const quotes = await stack.content(withSubject('quotes'));
     assert.ok(text.html === intents[0].content.html && text.text === intents[0].content.text && quotes.html === html);
     assert.deepEqual(
       [withSubject('one').attachments.map(({ sha256 }) => sha256), withSubject('several').attachments.length],
@@ -155,10 +156,8 @@ describe('the object', async () => {
     };
     const [id] = await record(stack, [{ ...notices('compressed', 1)[0], content }]);
     await waitUntilSent(id);
-    const [{ html, text }, shown] = [
-      await stack.content((await stack.accepted()).at(-1)),
-      await asOperator(`/v1/intents/${id}/message`, {}),
-    ];
+    const { html, text } = await stack.content((await stack.accepted()).at(-1));
+    const shown = await asOperator(`/v1/intents/${id}/message`, {});
     assert.ok(html === content.html && text === content.text && shown.body.text === text);
     const [{ bytes, marks }] = await stack.sql(
       'SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?',
@@ -173,7 +172,7 @@ describe('the object', async () => {
     );
   });
 
-  test('says that it has no letterbox', async () => {
+  test('refuses /v1/wake, because it has no letterbox table', async () => {
     // The letterbox is a table into which apps write mails by SQL. They cannot do that in a Durable Object.
     const { status, body } = await stack.fetch('/v1/wake', {
       method: 'POST',
@@ -187,17 +186,18 @@ describe('the object', async () => {
     await record(stack, [
       { ...notices('alarm', 1)[0], content: { subject: 'a', text: randomBytes(750_000).toString('base64') } },
     ]);
-    const alarms = async () =>
-      (await stack.tick().then(() => asOperator('/v1/alarms'))).body.items.filter(
-        ({ alarm }) => alarm === 'database_large',
-      );
+    const alarms = async () => {
+      await stack.tick();
+      const { body } = await asOperator('/v1/alarms');
+      return body.items.filter(({ alarm }) => alarm === 'database_large');
+    };
     assert.equal((await alarms()).length, 0);
     await stack.configure({ DATABASE_ALARM_MB: 1 });
     assert.equal((await alarms()).length, 1);
   });
 });
 
-test('the object starts no consumer for a mail over max_per_recipient', async (context) => {
+test('the object declines to send a mail over max_per_recipient', async (context) => {
   const vars = { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 };
   const stack = await startStack({ vars, build: buildLimited('1/hour'), isObject: true, isGated: false, files: false });
   context.after(() => stack.stop());
@@ -257,10 +257,11 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
   const intents = notices('killed', 1_000);
   // 80 batches of ten, and 200 single mails, which the object can send inline. Sorting by the last digit of the
   // recipient's number, just before "@example.org", spreads out the single mails.
+  const lastDigit = (mails) => (mails[0] ?? mails).to.split('@')[0].at(-1);
   const requests = [
     ...Array.from({ length: 80 }, (_, index) => intents.slice(index * 10, index * 10 + 10)),
     ...intents.slice(800),
-  ].sort((one, other) => (one[0] ?? one).to.at(-13).localeCompare((other[0] ?? other).to.at(-13)));
+  ].sort((one, other) => lastDigit(one).localeCompare(lastDigit(other)));
   const ids = [];
   let kills = 0;
   const post = async (mails) => {
@@ -295,7 +296,8 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
 
   const hits = (await stack.database.faultsNow()).rules.reduce((sum, rule) => sum + rule.hits, 0);
   await stack.database.clearFaults();
-  const [rows, accepted] = [await stack.sql('SELECT id, provider_message_id FROM outbox'), await stack.accepted()];
+  const rows = await stack.sql('SELECT id, provider_message_id FROM outbox');
+  const accepted = await stack.accepted();
   assert.deepEqual(rows.map(({ id }) => id).sort(), ids.sort());
   assert.deepEqual(accepted.map(({ to }) => to[0]).sort(), intents.map(({ to }) => to).sort());
   assert.deepEqual(rows.map((row) => row.provider_message_id).sort(), accepted.map(({ id }) => id).sort());

@@ -88,27 +88,25 @@ async function testRestore(schema, context) {
     assert.match((await mustRun('the restore', pinnedNode, args, { cwd: stack.home })).stdout, /waiting mails go on/);
     assert.deepEqual(restoredTables, await tablesOf((sql) => released.all(sql)));
     assert.ok(restoredTables.pauses.flat().includes("'provider:resend'"));
-    const [[key], bucket] = [released.column('SELECT key FROM backup_files'), await stack.worker.bucket()];
+    const [key] = released.column('SELECT key FROM backup_files');
+    const bucket = await stack.worker.bucket();
     assert.equal(await (await bucket.get(key)).text(), released.readFile(key).toString());
   });
 
-  await context.test(
-    "the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends",
-    async () => {
-      const assertSentAndUnpaused = async () => {
-        await stack.tick();
-        const sql =
-          "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
-        assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
-        return true;
-      };
-      await until(assertSentAndUnpaused, { what: 'both are sent, and no provider is paused' });
-      for (const [provider, mail] of Object.entries(frozen)) {
-        assert.deepEqual(
-          servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
-          [mail.bytes],
-        );
-      }
-    },
-  );
+  await context.test('stored SMTP and SES requests are sent once and unchanged, and the pause ends', async () => {
+    const assertSentAndUnpaused = async () => {
+      await stack.tick();
+      const sql =
+        "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
+      assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
+      return true;
+    };
+    await until(assertSentAndUnpaused, { what: 'both are sent, and no provider is paused' });
+    for (const [provider, mail] of Object.entries(frozen)) {
+      assert.deepEqual(
+        servers.offered[provider].filter((bytes) => bytes.includes(mail.id)),
+        [mail.bytes],
+      );
+    }
+  });
 }

@@ -4,21 +4,22 @@ import { mustRun } from '../../npm/lib/run.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 
-/** The most pages that SQLite may use, just over 3 MB. Pass it to `startObjectStack` to imitate a Cloudflare plan's size limit. */
+/** The most pages that SQLite may use, just over 3 MB. It imitates the size limit of a Cloudflare plan. */
 export const TEST_PAGES = 733;
 const PAGE_BYTES = 4_096;
 
-/** Starts a stack. `asOperator` and `asApp` send a request with their token: a POST if it has a body, otherwise a GET. */
+/** Starts a stack. `asOperator` and `asApp` use their token for a POST if given a body, otherwise a GET. */
 export async function startObjectStack(vars) {
   // `STEADY` turns off rate limits, and `isGated: false` omits the proxy that injects database faults.
   const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
   const requestWith = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
-  const [asOperator, asApp] = [requestWith(stack.secrets.operatorToken), requestWith(stack.secrets.producerToken)];
+  const asOperator = requestWith(stack.secrets.operatorToken);
+  const asApp = requestWith(stack.secrets.producerToken);
   const isFull = async () => (await asOperator('/health')).body.troubles.includes('database_full');
   return { stack, asOperator, asApp, isFull };
 }
 
-/** Runs the command `runCommand` against the stack. */
+/** Runs the command `sealpost` against the stack. */
 export function runCommand(stack, line) {
   const target = ['--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];
   return mustRun(line, pinnedNode, [sealpostCommand, ...line.split(' '), ...target], { cwd: stack.home });

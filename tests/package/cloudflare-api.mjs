@@ -13,14 +13,13 @@ const ZONE = '2'.repeat(32);
 
 export const API_TOKEN = 'cloudflare-token';
 
+const CREDENTIAL_NAMES =
+  /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_|KEY_SECRETS|RECIPIENT_SECRET|CI$|GITHUB_ACTIONS|WORKERS_CI|WRANGLER_CI|HTTPS?_PROXY)/i;
+
 /** Unsets the developer's own credentials and settings, so that no test can reach a real account. */
 const UNSET_CREDENTIALS = Object.fromEntries(
   Object.keys(process.env)
-    .filter((name) =>
-      /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_|KEY_SECRETS|RECIPIENT_SECRET|CI$|GITHUB_ACTIONS|WORKERS_CI|WRANGLER_CI|HTTPS?_PROXY)/i.test(
-        name,
-      ),
-    )
+    .filter((name) => CREDENTIAL_NAMES.test(name))
     .map((name) => [name, undefined]),
 );
 
@@ -66,12 +65,14 @@ export async function startAccount(overrides = {}) {
     zones: [],
     sendingDomains: [],
     verifiedAddresses: [],
+    isFree: false,
+    hasR2: true,
+    mayUseR2: true,
+    accounts: 1,
+    subdomain: 'acme',
+    failsUploads: false,
+    ...overrides,
   };
-  Object.assign(
-    account,
-    { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false },
-    overrides,
-  );
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
     // Strip the prefixes `/client/v4` and `/accounts/{id}`.
@@ -207,7 +208,7 @@ async function handleBucket(account, method, bucketName, body) {
   return { name };
 }
 
-/** Handles `/workers/{kind}/{name}{rest}`, except for uploads. */
+/** Handles `/workers/{kind}/{name}{subpath}`, except for uploads. */
 async function handleWorker(account, method, { kind, name, rest: subpath }, body) {
   const worker = account.workers[name];
   if (!worker && name + subpath === account.withoutVersion)
@@ -222,8 +223,11 @@ async function handleWorker(account, method, { kind, name, rest: subpath }, body
     return { name: secret, type: 'secret_text' };
   }
   // Unless the request says otherwise, preview URLs are enabled together with the workers.dev address.
-  if (subpath === '/subdomain' && method === 'POST')
-    ({ enabled: worker.isPublic, previews_enabled: worker.hasPreviews = worker.isPublic } = await body.json());
+  if (subpath === '/subdomain' && method === 'POST') {
+    const { enabled, previews_enabled: hasPreviews = enabled } = await body.json();
+    worker.isPublic = enabled;
+    worker.hasPreviews = hasPreviews;
+  }
   if (subpath === '/schedules' && method === 'PUT') worker.schedules = await body.json();
   const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.hasPreviews) };
   if (kind === 'services')
@@ -256,14 +260,13 @@ async function handleWorker(account, method, { kind, name, rest: subpath }, body
   const deployments = account.hidesSettings
     ? []
     : [{ id: 'deployment', versions: [{ version_id: VERSION, percentage: 100 }] }];
-  return (
-    {
-      '/secrets': secretsOf(worker),
-      '/subdomain': subdomain,
-      '/deployments': { id: 'deployment', deployments },
-      '/settings': bindingsOf(worker),
-    }[subpath] ?? {}
-  );
+  const results = {
+    '/secrets': secretsOf(worker),
+    '/subdomain': subdomain,
+    '/deployments': { id: 'deployment', deployments },
+    '/settings': bindingsOf(worker),
+  };
+  return results[subpath] ?? {};
 }
 
 /** Stores an uploaded Worker's modules, bindings and secrets. */

@@ -3,9 +3,7 @@
 //
 // - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
-// - `project.setVars` and `project.editConfig` change wrangler.toml, and `project.readSaved` reads the secrets that `deploy` saved.
-// - `addReportFamily` adds a kind of mail that allows attachments, which `sendFile` needs.
-// - `FIRST_SECRETS` sets the secrets of a first deployment, and `CHECK_PASSED` matches the output of a successful `check`.
+// - `setVars` and `editConfig` change wrangler.toml, and `readSaved` reads the secrets that `deploy` saved.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -42,28 +40,28 @@ suite('a deployment', { concurrency: 2 }, () => {
     addReportFamily(project);
     // Add a BOM and CRLF line ends, as an editor on Windows does.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
-    // Columns: the environment, its table in wrangler.toml, its Worker, its secrets file, why R2 is unavailable, and
-    // the expected message about that.
-    for (const [name, table, worker, secretsFile, r2, bucketMessage] of [
-      [
-        '',
-        'vars',
-        'sealpost',
-        'deployed',
-        { mayUseR2: false },
-        /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m,
-      ],
-      [
-        'staging',
-        STAGING_VARS,
-        'sealpost-staging',
-        'deployed-staging',
-        { mayUseR2: true, hasR2: false },
-        /^bucket +none, since .* no R2.* turn it on/m,
-      ],
+    // R2 is unavailable in both environments, each time for another reason (`r2`).
+    for (const { name, table, worker, secretsFile, r2, bucketMessage } of [
+      {
+        name: '',
+        table: 'vars',
+        worker: 'sealpost',
+        secretsFile: 'deployed',
+        r2: { mayUseR2: false },
+        bucketMessage: /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m,
+      },
+      {
+        name: 'staging',
+        table: STAGING_VARS,
+        worker: 'sealpost-staging',
+        secretsFile: 'deployed-staging',
+        r2: { mayUseR2: true, hasR2: false },
+        bucketMessage: /^bucket +none, since .* no R2.* turn it on/m,
+      },
     ]) {
       Object.assign(account, r2);
-      const [edge, domain] = [await project.startEdge(worker), `${name || 'mail'}.acme.example`];
+      const edge = await project.startEdge(worker);
+      const domain = `${name || 'mail'}.acme.example`;
       project.setVars(
         { DATABASE_URL: (await project.startDatabase()).url, PUBLIC_URL: edge.url, MAIL_FROM: `mail@${domain}` },
         table,
@@ -147,7 +145,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await assertRefused('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
     await assertRefused('npx sealpost check', /npx sealpost deploy` first/);
 
-    // Start a database that accepts only the token "right". `project.stopAfterTest` stops a server when the test ends.
+    // Start a database that accepts only the token "right".
     const database = await project.stopAfterTest(
       startGuardedDatabase({
         listen: '127.0.0.1:0',
@@ -369,7 +367,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     const { account, assertCommand } = project;
     const resend = await project.stopAfterTest(startProvider({ home: project.home }));
     // No Worker "nobody" is ever uploaded, so `nothing.url` responds with 404.
-    const [edge, emptyEdge] = [await project.startEdge('sealpost', resend.url), await project.startEdge('nobody')];
+    const edge = await project.startEdge('sealpost', resend.url);
+    const emptyEdge = await project.startEdge('nobody');
     addReportFamily(project);
     project.setVars({ DATABASE_URL: (await project.startDatabase()).url, PUBLIC_URL: emptyEdge.url, MAIL_FROM });
     const calls = [];
@@ -426,13 +425,13 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
 
     const withFiles = account.workers.sealpost;
-    for (const [right, wrong, pattern] of [
-      ['"FILES"', '"OTHER"', /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/],
-      [
-        '"sealpost-files"',
-        '"other-files"',
-        /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/,
-      ],
+    for (const { right, wrong, pattern } of [
+      { right: '"FILES"', wrong: '"OTHER"', pattern: /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/ },
+      {
+        right: '"sealpost-files"',
+        wrong: '"other-files"',
+        pattern: /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/,
+      },
     ]) {
       project.editConfig(right, wrong);
       await assertCommand('npx sealpost deploy', 1, pattern);

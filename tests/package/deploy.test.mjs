@@ -1,7 +1,7 @@
 // Tests `sealpost deploy` and `sealpost check` from the packed package, against a real sqld. The real wrangler uploads
-// to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `assertCommand(line, code, ...patterns)` runs a
-// shell line and asserts its exit code and output. `suggestedCommand` extracts a command from that output, so that the advice
-// itself is tested.
+// to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `assertCommand(line, code, ...patterns)`
+// runs a shell line and asserts its exit code and output. `suggestedCommand` extracts a command from that output, so
+// that the advice itself is tested.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -22,15 +22,12 @@ import { newProject, suggestedCommand } from './project.mjs';
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
 
-// Commit b0b31cb is release 0.2.0.
-test('a deployment through Resend on the paid plan, of the project that b0b31cb wrote: production, then staging', async (context) => {
+test('a deployment through Resend on the paid plan, of a project from release 0.2.0: production, then staging', async (context) => {
   const project = await newProject(context, {});
   const { account, assertCommand } = project;
   const resend = await project.stopAfterTest(startProvider({ home: project.home, ratePerSecond: 0 }));
-  const [production, staging] = [
-    await project.startEdge('sealpost', resend.url),
-    await project.startEdge('sealpost-staging', resend.url),
-  ];
+  const production = await project.startEdge('sealpost', resend.url);
+  const staging = await project.startEdge('sealpost-staging', resend.url);
   const database = await project.startDatabase();
   // Define a kind of mail that allows attachments, for `sendFile` below.
   addReportFamily(project);
@@ -57,11 +54,11 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
     ),
     productionOutput,
   );
-  // Send with the token that `deploy` saved (`readSaved`), which belongs to the default app, "app".
+  // Send with the token that `deploy` saved, which belongs to the default app, "app".
   assert.equal((await sendFile(production.url, project.readSaved())).app, 'app');
   assert.deepEqual(Buffer.from(production.toResend[0].attachments[0].content, 'base64'), FILE);
 
-  // The check fails until Resend's webhook is set up. `CHECK_PASSED` matches the output of a successful check.
+  // The check fails until Resend's webhook is set up.
   const withoutEvent = await assertCommand(
     suggestedCommand(productionOutput, 'sealpost check'),
     1,

@@ -44,10 +44,8 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     // Cloudflare's response to a Worker that calls another of its zone without this flag.
     if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
       return new Response('error code: 1042', { status: 404 });
-    const url = request.url.replace(
-      origin,
-      (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl) || origin,
-    );
+    const mockOrigin = (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl);
+    const url = request.url.replace(origin, mockOrigin || origin);
     if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
     const body = Buffer.from(await request.arrayBuffer());
     if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
@@ -61,15 +59,13 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   }
 
   async function start(worker, appWorker) {
-    const apps = appWorker
-      ? [
-          {
-            ...(await workerOptions(account, app, appWorker)),
-            outboundService: outbound,
-            unsafeDirectSockets: [{ host: '127.0.0.1' }],
-          },
-        ]
-      : [];
+    const apps = [];
+    if (appWorker)
+      apps.push({
+        ...(await workerOptions(account, app, appWorker)),
+        outboundService: outbound,
+        unsafeDirectSockets: [{ host: '127.0.0.1' }],
+      });
     const options = {
       ...(await workerOptions(account, name, worker)),
       outboundService: isDirect ? undefined : outbound,

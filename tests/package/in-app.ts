@@ -46,7 +46,8 @@ export async function deployBoth(
   );
 
   const home = mkdtempSync(join(tmpdir(), 'sealpost-both-'));
-  const [account, resend] = [await startAccount(), await startProvider({ home, ratePerSecond: 0 })];
+  const account = await startAccount();
+  const resend = await startProvider({ home, ratePerSecond: 0 });
   const edge = await startEdge({ account, name, app, home, resendUrl: resend.url, hosts: {} });
   context.after(async () => {
     for (const part of [edge, resend, account]) await part.stop();

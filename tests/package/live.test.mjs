@@ -39,7 +39,7 @@ suite('the live test', { concurrency: 2 }, () => {
     const requests = [];
     mocks.intercept = async (line) => void requests.push(line);
     const names = new Set();
-    // `answer` is typed at the confirmation prompt, and `output` is the script's output.
+    // `answer` is typed at the confirmation prompt.
     for (const answer of ['', 'yes, but\n']) {
       const { code, said: output } = await mocks.run({ RESEND_API_KEY: 're_key' }, { answer, isRandom: true });
       assert.match(output, /creates two Workers.*at most 10 mails.*Nothing was started/s);

@@ -32,15 +32,17 @@ export async function startNewEngine() {
         is_autocommit: () => !database.inTransaction,
       })[type]();
     for (const { stmt, condition } of steps) {
-      const [rows, error] =
-        condition && !isMet(condition)
-          ? []
-          : await execute(stmt).then(
-              (done) => [done],
-              (thrown) => [null, toHranaError(thrown)],
-            );
-      result.step_results.push(rows ?? null);
-      result.step_errors.push(error ?? null);
+      let rows = null;
+      let error = null;
+      if (!condition || isMet(condition)) {
+        try {
+          rows = await execute(stmt);
+        } catch (thrown) {
+          error = toHranaError(thrown);
+        }
+      }
+      result.step_results.push(rows);
+      result.step_errors.push(error);
     }
     return result;
   }

@@ -4,7 +4,7 @@
 //
 // - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
-// - `project.setVars` and `project.editConfig` change wrangler.toml, and `project.readSaved` reads the secrets that `deploy` saved.
+// - `setVars` and `editConfig` change wrangler.toml, and `readSaved` reads the secrets that `deploy` saved.
 // - `project.usesPool = false` gives each command its own process, which it needs to read typed answers.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -193,10 +193,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
         detached: true,
       });
       try {
-        const [url, secrets] = [
-          `http://127.0.0.1:${ports.SEALPOST_PORT}`,
-          JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8')),
-        ];
+        const url = `http://127.0.0.1:${ports.SEALPOST_PORT}`;
+        const secrets = JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8'));
         await until(async () => (await postNotice(url, secrets)).body.intents[0].status === 'sent', {
           what: `${line} sends a mail`,
           timeoutMs: 90_000,
@@ -214,7 +212,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { account, assertCommand } = project;
     const resend = await project.stopAfterTest(startProvider({ home: project.home, ratePerSecond: 0 }));
     const edge = await project.startEdge('sealpost', resend.url);
-    const [webhooks, secret] = [[], `whsec_${randomBytes(32).toString('base64')}`];
+    const webhooks = [];
+    const secret = `whsec_${randomBytes(32).toString('base64')}`;
     // A mock of Resend's webhook API, which accepts only the key with full access.
     project.hosts['api.resend.com'] = await startJsonServer(context, ({ method, url, headers }, body) => {
       if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
@@ -266,7 +265,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones
     // itself.
     project.editConfig(/^/, 'keep_vars = true\n');
-    const [objectConfig, deployed] = [project.config(), account.workers.sealpost];
+    const objectConfig = project.config();
+    const deployed = account.workers.sealpost;
     const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), objectConfig);
     const deleteObject = () =>
       appendFileSync(

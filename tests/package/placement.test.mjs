@@ -24,7 +24,8 @@ DATABASE_URL = "https://staging-acme.aws-ap-northeast-1.turso.io/"
 
 /** Uploads one environment of a project with this wrangler.toml, and returns the placement that the API got. */
 async function uploadedPlacement(context, text, environment) {
-  const [home, account] = [mkdtempSync(join(tmpdir(), 'sealpost-placement-')), await startAccount()];
+  const home = mkdtempSync(join(tmpdir(), 'sealpost-placement-'));
+  const account = await startAccount();
   context.after(() => {
     account.stop();
     rmSync(home, { recursive: true, force: true });

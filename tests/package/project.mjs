@@ -37,7 +37,7 @@ export async function newProject(context, { init, released = 'released', ...acco
     /** Maps each host that a command may call to the local URL that responds in its place. */
     hosts: {},
 
-    /** Runs a shell command, and returns its exit `code` and output (`output`). The callback gets the output so far. */
+    /** Runs a shell command, and returns its exit `code` and `output`. The callback gets the output so far. */
     async sh(line, onOutput) {
       const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {

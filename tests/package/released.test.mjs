@@ -18,16 +18,16 @@ for (const [family, key] of Object.entries({ welcome: 'userId', sign_in_code: 'a
 }
 console.log(JSON.stringify(sealpost.mails));`;
 
-/** Each row has a mail's subject, followed by strings that both its HTML and its text must contain. */
+/** Both the HTML and the text of a mail must contain its `expectedTexts`. */
 const MAILS = [
-  ['Welcome to Acme, Ada', 'Get started', 'example.com/start'],
-  ['Willkommen bei Acme, Ada', 'Jetzt loslegen', 'example.com/start'],
-  ['Your sign-in code for Acme', '482913', '10 minutes'],
-  ['Ihr Anmeldecode für Acme', '482913', '10 Minuten'],
-  ['Reset your password for Acme', 'reset?token=sample', '30 minutes'],
-  ['Ihr Passwort bei Acme zurücksetzen', 'reset?token=sample', '30 Minuten'],
-  ['Your receipt 2027-0042 from Acme', 'January 8, 2027', 'Extra seat', '€1,414.00'],
-  ['Ihr Beleg 2027-0042 von Acme', '8. Januar 2027', 'Gesamt', '1.414,00\u00a0€'],
+  { subject: 'Welcome to Acme, Ada', expectedTexts: ['Get started', 'example.com/start'] },
+  { subject: 'Willkommen bei Acme, Ada', expectedTexts: ['Jetzt loslegen', 'example.com/start'] },
+  { subject: 'Your sign-in code for Acme', expectedTexts: ['482913', '10 minutes'] },
+  { subject: 'Ihr Anmeldecode für Acme', expectedTexts: ['482913', '10 Minuten'] },
+  { subject: 'Reset your password for Acme', expectedTexts: ['reset?token=sample', '30 minutes'] },
+  { subject: 'Ihr Passwort bei Acme zurücksetzen', expectedTexts: ['reset?token=sample', '30 Minuten'] },
+  { subject: 'Your receipt 2027-0042 from Acme', expectedTexts: ['January 8, 2027', 'Extra seat', '€1,414.00'] },
+  { subject: 'Ihr Beleg 2027-0042 von Acme', expectedTexts: ['8. Januar 2027', 'Gesamt', '1.414,00\u00a0€'] },
 ];
 
 // These are the commits of 0.3.0, 0.4.0 and 0.5.0.
@@ -43,10 +43,10 @@ for (const commit of ['1770e08', '12fdd94', 'f319be2']) {
     writeFileSync(join(cwd, 'app.js'), APP);
     const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
     // Rebuild each row of `MAILS` from the strings that were found, so that a failure shows the missing ones.
-    const found = mails.map(({ subject, html, text }, index) => [
+    const found = mails.map(({ subject, html, text }, index) => ({
       subject,
-      ...MAILS[index].slice(1).filter((word) => html.includes(word) && text.includes(word)),
-    ]);
+      expectedTexts: MAILS[index].expectedTexts.filter((word) => html.includes(word) && text.includes(word)),
+    }));
     assert.deepEqual(found, MAILS);
   });
 }

@@ -48,7 +48,7 @@ suite("Resend's SDKs", () => {
 
   for (const [title, runRecipe] of Object.entries(RECIPES)) test(title, () => runRecipe(project));
 
-  // This scenario is here only to reuse the running stack. `project.readOutput` returns its terminal output.
+  // This scenario is here only to reuse the running stack.
   test('`dev` with Turso reports a code over the recipient limit, and its inbox resets the count', () =>
     reachAndResetLimit(project, project.readOutput));
 });

@@ -28,30 +28,32 @@ assert.equal((await sealpost.recordIntents([...'abcdefghijk'].map(code)))[10].ca
 await sealpost.advance(3_600_000);
 assert.equal((await sealpost.recordIntents([code('later')]))[0].cause, undefined);`;
 
-/** Each row has a mail's subject, its links, and then strings that both its HTML and its text must contain. */
+/** Both the HTML and the text of a mail must contain its `expectedTexts`. */
 const MAILS = [
-  ['Welcome to Tea & Co, Ada', ['https://example.com/start'], 'Get started'],
-  ['Willkommen bei Tea & Co, Ada', ['https://example.com/start'], 'Jetzt loslegen'],
-  ['Your sign-in code for Tea & Co', [], '482913', '10 minutes'],
-  ['Ihr Anmeldecode für Tea & Co', [], '482913', '10 Minuten'],
-  ['Reset your password for Tea & Co', ['https://example.com/reset?token=sample'], '30 minutes'],
-  ['Ihr Passwort bei Tea & Co zurücksetzen', ['https://example.com/reset?token=sample'], '30 Minuten'],
-  [
-    'Your receipt 2027-0042 from Tea & Co',
-    ['https://example.com/orders/2027-0042'],
-    'January 8, 2027',
-    'Extra seat',
-    '€177.00',
-    '€1,414.00',
-  ],
-  [
-    'Ihr Beleg 2027-0042 von Tea & Co',
-    ['https://example.com/orders/2027-0042'],
-    '8. Januar 2027',
-    'Gesamt',
-    '177,00\u00a0€',
-    '1.414,00\u00a0€',
-  ],
+  { subject: 'Welcome to Tea & Co, Ada', links: ['https://example.com/start'], expectedTexts: ['Get started'] },
+  { subject: 'Willkommen bei Tea & Co, Ada', links: ['https://example.com/start'], expectedTexts: ['Jetzt loslegen'] },
+  { subject: 'Your sign-in code for Tea & Co', links: [], expectedTexts: ['482913', '10 minutes'] },
+  { subject: 'Ihr Anmeldecode für Tea & Co', links: [], expectedTexts: ['482913', '10 Minuten'] },
+  {
+    subject: 'Reset your password for Tea & Co',
+    links: ['https://example.com/reset?token=sample'],
+    expectedTexts: ['30 minutes'],
+  },
+  {
+    subject: 'Ihr Passwort bei Tea & Co zurücksetzen',
+    links: ['https://example.com/reset?token=sample'],
+    expectedTexts: ['30 Minuten'],
+  },
+  {
+    subject: 'Your receipt 2027-0042 from Tea & Co',
+    links: ['https://example.com/orders/2027-0042'],
+    expectedTexts: ['January 8, 2027', 'Extra seat', '€177.00', '€1,414.00'],
+  },
+  {
+    subject: 'Ihr Beleg 2027-0042 von Tea & Co',
+    links: ['https://example.com/orders/2027-0042'],
+    expectedTexts: ['8. Januar 2027', 'Gesamt', '177,00\u00a0€', '1.414,00\u00a0€'],
+  },
 ];
 
 test("a new project's mails go out in English and German with its logo, and a sample that does not fit fails the build", async () => {
@@ -66,7 +68,7 @@ test("a new project's mails go out in English and German with its logo, and a sa
   writeFileSync(join(cwd, 'app.js'), APP);
   const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
   assert.equal(mails.length, MAILS.length);
-  for (const [index, [subject, links, ...expectedTexts]] of MAILS.entries()) {
+  for (const [index, { subject, links, expectedTexts }] of MAILS.entries()) {
     const { html, text, ...mail } = mails[index];
     assert.deepEqual([mail.subject, mail.links], [subject, links]);
     for (const expected of expectedTexts)

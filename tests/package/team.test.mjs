@@ -2,9 +2,9 @@
 // which has no idempotency keys, so that a duplicate would show in `sentTo`. The real wrangler uploads to a mock of
 // Cloudflare (`account`), and `edge` runs the uploaded Worker.
 //
-// `assertCommand(line, code, ...patterns)` runs a shell line and asserts its exit code and output. `suggestedCommand(output, text)` finds
-// the suggested command that contains `text`. `project.readSaved()` reads the tokens and secrets that `deploy` has saved in
-// .sealpost/deployed.json.
+// `assertCommand(line, code, ...patterns)` runs a shell line and asserts its exit code and output.
+// `suggestedCommand(output, text)` finds the suggested command that contains `text`. `project.readSaved()` reads the
+// tokens and secrets that `deploy` has saved in .sealpost/deployed.json.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
@@ -64,7 +64,9 @@ suite('a team', { concurrency: 2 }, () => {
   test('deploys from CI alone, and gets its mails back after the Worker was deleted', async (context) => {
     const { project, account, assertCommand, edge, sentTo, addVariable, submit, sendAndWait } =
       await teamProject(context);
-    const [appToken, adminToken, key] = [randomSecret(), randomSecret(), `k1:${randomSecret()}`];
+    const appToken = randomSecret();
+    const adminToken = randomSecret();
+    const key = `k1:${randomSecret()}`;
     // The environment variables in which CI supplies all secrets and tokens.
     const secretVariables = `${AWS} KEY_SECRETS=${key} RECIPIENT_SECRET=${randomSecret()} SEALPOST_PRODUCER_TOKEN=${appToken} SEALPOST_OPERATOR_TOKEN=${adminToken}`;
     /** Runs a line as in Workers Builds, Cloudflare's CI, in a build that belongs to `worker`. */
@@ -145,7 +147,8 @@ suite('a team', { concurrency: 2 }, () => {
   test("compares CI's secrets with the mails at Turso after the Worker was deleted", async (context) => {
     const { project, assertCommand, edge, sentTo, addVariable, submit, sendAndWait } = await teamProject(context);
     addVariable(`DATABASE_URL = "${(await project.startDatabase()).url}"`);
-    const [key, secret] = [`k2:${randomSecret()}`, randomSecret()];
+    const key = `k2:${randomSecret()}`;
+    const secret = randomSecret();
     const deploy = (keys, recipient) =>
       `CI=true ${AWS} DATABASE_TOKEN=token SEALPOST_PRODUCER_TOKEN=${'a'.repeat(32)} KEY_SECRETS=${keys} RECIPIENT_SECRET=${recipient} npx sealpost deploy`;
     await assertCommand(deploy(key, secret), 0);
@@ -166,7 +169,7 @@ suite('a team', { concurrency: 2 }, () => {
     assert.deepEqual([(await submit('Ada')).duplicate, sentTo], [true, ['Ada']]);
   });
 
-  test('follows its database to another address, but not to a copy', async (context) => {
+  test('can change the URL of its database, but is refused if the new URL leads to a copy', async (context) => {
     const { project, account, assertCommand, sentTo, addVariable, submit, sendAndWait } = await teamProject(context);
     const { url } = await project.startDatabase();
     addVariable(`DATABASE_URL = "${url}"`);
@@ -197,7 +200,7 @@ suite('a team', { concurrency: 2 }, () => {
     assert.deepEqual([(await submit('ada')).duplicate, sentTo], [true, ['ada']]);
   });
 
-  test('keeps the secrets that an older file lacks, and moves once despite a late version and a rollback', async (context) => {
+  test('loses no secret to an outdated deployed.json, and sends no mail twice after a move and a rollback', async (context) => {
     const { project, account, assertCommand, edge, sentTo, addVariable, submit, sendAndWait } =
       await teamProject(context);
     addVariable('APP_WEBHOOK_URL = "https://app.example/hook"');
@@ -223,11 +226,9 @@ suite('a team', { concurrency: 2 }, () => {
       1,
       /to the Durable Object of sealpost in eu, and the first has mails/,
     );
-    const [restore, reopen, configAfterMove] = [
-      suggestedCommand(steps, 'restore'),
-      'npx sealpost restore --reopen --env production',
-      project.config(),
-    ];
+    const restore = suggestedCommand(steps, 'restore');
+    const reopen = 'npx sealpost restore --reopen --env production';
+    const configAfterMove = project.config();
     await assertCommand(suggestedCommand(steps, 'backup'), 0);
     // The old version still responds after the deployment. It must refuse the restore (exit code 3).
     edge.lateVersion = oldVersion;

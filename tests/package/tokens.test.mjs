@@ -4,7 +4,7 @@
 //
 // - `assertCommand(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `suggestedCommand(output, text)` extracts the suggested command that contains `text`.
-// - `project.setVars` and `project.editConfig` change wrangler.toml, and `project.readSaved` reads the secrets that `deploy` saved.
+// - `setVars` and `editConfig` change wrangler.toml, and `readSaved` reads the secrets that `deploy` saved.
 // - The rule `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail.
 // - `NAME.removed` is the placeholder that keeps a removed token's rules in force.
 import assert from 'node:assert/strict';
@@ -223,7 +223,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     );
   });
 
-  test('keeps the other tokens of a list, and an emptied list', async (context) => {
+  test('removes one token from a list without affecting the others, and keeps an emptied list', async (context) => {
     const project = await newProject(context, { init: INIT });
     const [a, b, c] = [...'abc'].map((digit) => digit.repeat(64));
     const worker = {

@@ -2,9 +2,7 @@
 // each step of the SMTP dialogue, to check that no mail is lost or sent twice. This file needs its own process, because
 // it must set `NODE_EXTRA_CA_CERTS` before Miniflare is loaded.
 //
-// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
-// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
-// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - `attemptMails` submits mails, and returns their states after the first attempt.
 // - `TRICKY_MAIL` is a mail full of encoding pitfalls, and `assertParsesAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -117,25 +115,25 @@ test('a recipient whom Postfix does not know is left out and suppressed', async 
 
 /** Returns two table rows for an SMTP command: one loses the command, and one loses its reply. */
 const lossesOf = (scheme, command) =>
-  ['command', 'reply'].map((loses) => [
-    `the ${loses} of ${command}`,
+  ['command', 'reply'].map((loses) => ({
+    lost: `the ${loses} of ${command}`,
     scheme,
-    { at: new RegExp(`^${command}`, 'm'), loses },
-  ]);
+    fault: { at: new RegExp(`^${command}`, 'm'), loses },
+  }));
 
 /**
  * Cuts before the final dot that ends the message. The server cannot have accepted the mail, so a retry is safe.
- * Columns: what is lost, the URL scheme, the proxy's fault, and the pause's reason if not `unreachable`.
+ * `reason` is why sending pauses, if not `unreachable`.
  */
 const BEFORE_THE_DOT = [
-  ['the greeting', 'smtps', { at: /^$/, loses: 'reply' }],
+  { lost: 'the greeting', scheme: 'smtps', fault: { at: /^$/, loses: 'reply' } },
   ...lossesOf('smtp', 'STARTTLS'),
   // workerd reports a broken handshake in the same way as a bad certificate.
-  ['the handshake', 'smtp', { at: /STARTTLS\r\n./s, loses: 'reply' }, 'tls_failed'],
+  { lost: 'the handshake', scheme: 'smtp', fault: { at: /STARTTLS\r\n./s, loses: 'reply' }, reason: 'tls_failed' },
   // For a single recipient, RCPT TO and DATA are pipelined with MAIL FROM, so they cannot be cut separately.
   ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => lossesOf('smtps', command)),
 ];
-for (const [lost, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
+for (const { lost, scheme, fault, reason = 'unreachable' } of BEFORE_THE_DOT) {
   test(`after a disconnect loses ${lost}, the mail is sent once`, async (context) => {
     const intent = mail();
     const state = await attemptThroughProxy(context, scheme, fault, intent);
@@ -144,7 +142,7 @@ for (const [lost, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
   });
 }
 
-for (const [lost, scheme, fault] of lossesOf('smtps', 'DATA')) {
+for (const { lost, scheme, fault } of lossesOf('smtps', 'DATA')) {
   test(`after a disconnect loses ${lost}, a mail to two recipients is sent once, and nothing pauses`, async (context) => {
     const intent = mail({ cc: randomAddress() });
     const { id, status, lastError } = await attemptThroughProxy(context, scheme, fault, intent);
@@ -168,10 +166,10 @@ test('after a cut in the middle of the message, the mail goes out once, and noth
   await assertRecovers('smtps', id, intent.to);
 });
 
-// The Worker cannot tell these two cases apart, so a retry could duplicate the mail. `deliveredCopies` counts Postfix's copies.
-for (const [lost, loses, deliveredCopies] of [
-  ['the final dot', 'command', 0],
-  ['the reply to the final dot', 'reply', 1],
+// The Worker cannot tell these two cases apart, so a retry could duplicate the mail.
+for (const { lost, loses, deliveredCopies } of [
+  { lost: 'the final dot', loses: 'command', deliveredCopies: 0 },
+  { lost: 'the reply to the final dot', loses: 'reply', deliveredCopies: 1 },
 ]) {
   test(`after a disconnect loses ${lost}, the mail is unknown and is not retried`, async (context) => {
     const intent = mail();

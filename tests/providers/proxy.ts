@@ -36,8 +36,11 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
     let written = '';
     let losesReply = false;
     const cut = () => client.destroy();
-    // Also counts each match in `faultCount`.
-    const triggersFault = () => Boolean(fault?.at.test(written)) && ++proxy.faultCount > 0;
+    const triggersFault = () => {
+      if (!fault?.at.test(written)) return false;
+      proxy.faultCount += 1;
+      return true;
+    };
     for (const socket of [client, server]) sockets.add(socket.setNoDelay().on('error', () => {}));
     client.on('close', () => server.end());
     server.on('close', () => client.end());

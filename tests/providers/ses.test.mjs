@@ -2,9 +2,7 @@
 // signer checks the Worker's request signatures. SES reports events through SNS, so the tests also post SNS messages,
 // signed with a test certificate.
 //
-// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
-// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
-// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - `attemptMails` submits mails, and returns their states after the first attempt.
 // - `TRICKY_MAIL` is a mail full of encoding pitfalls, and `assertParsesAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
@@ -49,8 +47,8 @@ const urlOf = (server) => `http://127.0.0.1:${server.address().port}`;
 
 describe('Amazon SES', () => {
   /**
-   * `ses` is the emulator. `proxy` is a proxy for it that also plays SNS. `untrustedServer` serves the same certificate at an
-   * address that the Worker must not trust.
+   * `ses` is the emulator. `proxy` forwards to it, and also plays SNS. `untrustedServer` serves the same certificate at
+   * an address that the Worker must not trust.
    */
   let ses, proxy, untrustedServer;
   /**

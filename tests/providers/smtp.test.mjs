@@ -1,9 +1,7 @@
 // Tests sending over SMTP, with the built Worker in workerd and the npm package `smtp-server`. It covers connection
 // reuse, and whether each kind of failure pauses all sending, retries the mail or fails it.
 //
-// - `attemptMails` submits mails, and returns their states after the first attempt. `waitUntilSent` waits until one is sent.
-// - `assertPausedForRetry` asserts that a mail awaits a retry and that sending is paused. `resumeSending` ends the pause.
-// - `assertSecretsHidden` asserts that secrets appear in no log or response.
+// - `attemptMails` submits mails, and returns their states after the first attempt.
 // - A `fault` triggers when the client's output matches `at`. The proxy then replies with `fakeReply`, or cuts the
 //   connection and so `loses` the command or its reply. "The dot" is the line that ends a message.
 import assert from 'node:assert/strict';
@@ -160,9 +158,9 @@ describe('SMTP', () => {
   });
 
   // The Worker opens at most five connections, even if the server allows more.
-  for (const [maxClients, connections] of [
-    [9, 5],
-    [2, 2],
+  for (const { maxClients, connections } of [
+    { maxClients: 9, connections: 5 },
+    { maxClients: 2, connections: 2 },
   ]) {
     test(`a server that allows ${maxClients} connections gets its mails over at most ${connections}, and nothing pauses`, async (context) => {
       const smtp = await startSmtp(context, { options: { maxClients } });
@@ -184,40 +182,61 @@ describe('SMTP', () => {
     assert.ok(!(await asOperator('/health')).troubles.includes('receipt_door_closed'));
   });
 
-  // Failures that would affect every mail, and so pause sending. Columns: the title, the pause's reason, the options of
-  // `startSmtp`, and optionally a function from the server's port to Worker settings.
+  // Failures that would affect every mail, and so pause sending. `settings` receives the server's port.
   const PAUSING_FAILURES = [
-    ['421 as the greeting', 'service_unavailable', { replies: { greeting: '421 4.3.2 Too busy' } }],
-    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, fakeReply: '451 4.3.0 Try later' } }],
-    ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
-    ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
-    [
-      'a server that stays silent',
-      'unreachable',
-      { fault: { at: /^EHLO/, fakeReply: '250-more follows' } },
-      () => ({ PROVIDER_TIMEOUT_MS: 200 }),
-    ],
-    ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
-    ['530 without a login', 'unauthorized', {}, (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` })],
-    [
-      'a refused sender',
-      'domain_not_verified',
-      { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } },
-    ],
-    [
-      'no STARTTLS',
-      'tls_failed',
-      { options: { disabledCommands: ['STARTTLS'] } },
-      (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
-    ],
-    [
-      'a certificate that nobody signed',
-      'tls_failed',
-      {},
-      (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
-    ],
+    {
+      name: '421 as the greeting',
+      reason: 'service_unavailable',
+      server: { replies: { greeting: '421 4.3.2 Too busy' } },
+    },
+    {
+      name: '4xx at EHLO',
+      reason: 'service_unavailable',
+      server: { fault: { at: /^EHLO .*\r\n$/, fakeReply: '451 4.3.0 Try later' } },
+    },
+    {
+      name: '4xx at AUTH',
+      reason: 'service_unavailable',
+      server: { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } },
+    },
+    { name: '4xx at MAIL FROM', reason: 'service_unavailable', server: { replies: { MAIL: '451 4.3.0 Try later' } } },
+    {
+      name: 'a server that stays silent',
+      reason: 'unreachable',
+      server: { fault: { at: /^EHLO/, fakeReply: '250-more follows' } },
+      settings: () => ({ PROVIDER_TIMEOUT_MS: 200 }),
+    },
+    {
+      name: 'no connection',
+      reason: 'unreachable',
+      server: {},
+      settings: async () => ({ SMTP_URL: smtpUrl(await freePort()) }),
+    },
+    {
+      name: '530 without a login',
+      reason: 'unauthorized',
+      server: {},
+      settings: (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` }),
+    },
+    {
+      name: 'a refused sender',
+      reason: 'domain_not_verified',
+      server: { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } },
+    },
+    {
+      name: 'no STARTTLS',
+      reason: 'tls_failed',
+      server: { options: { disabledCommands: ['STARTTLS'] } },
+      settings: (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
+    },
+    {
+      name: 'a certificate that nobody signed',
+      reason: 'tls_failed',
+      server: {},
+      settings: (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) }),
+    },
   ];
-  for (const [name, reason, server, settings] of PAUSING_FAILURES) {
+  for (const { name, reason, server, settings } of PAUSING_FAILURES) {
     test(`${name} pauses with ${reason} and keeps the mail`, async (context) => {
       const smtp = await startSmtp(context, server);
       if (settings) await smtp.configureWorker(await settings(smtp.proxy.port));
@@ -229,7 +248,9 @@ describe('SMTP', () => {
   }
 
   test('a wrong password pauses sending and keeps the mail, and does not leak although the server echoes it', async (context) => {
-    const [smtp, intent, password] = [await startSmtp(context), mail(), 'not/the/password'];
+    const smtp = await startSmtp(context);
+    const intent = mail();
+    const password = 'not/the/password';
     await smtp.configureWorker({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
     const [state] = await attemptMails(intent);
     await assertPausedForRetry(state, 'unauthorized');
@@ -242,26 +263,65 @@ describe('SMTP', () => {
     await assertRecovers(smtp, state.id, [intent.to]);
   });
 
-  // Failures that affect only one mail. Columns: the title, the mail's status, its error code, the options of
-  // `startSmtp`, and optionally the recipient's expected suppressions.
+  // Failures that affect only one mail. `suppressed` lists the recipient's expected suppressions.
   const SINGLE_MAIL_FAILURES = [
-    ['421 at RCPT TO', 'retry', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
-    ['relaying denied', 'retry', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
-    ['a cut at DATA', 'retry', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
-    ['4xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, fakeReply: '451 4.7.1 Try later' } }],
-    ['4xx after the dot', 'retry', 'service_unavailable', { replies: { dot: '452 4.3.1 Out of storage' } }],
-    ['5xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, fakeReply: '554 5.5.0 No' } }],
-    ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
-    ['552 after the dot', 'failed', 'request_too_large', { replies: { dot: '552 5.3.4 Message too big' } }],
-    [
-      '"No such user" for the only recipient',
-      'failed',
-      'recipient_unknown',
-      { replies: { RCPT: '550 No such user' } },
-      ['bounced'],
-    ],
+    {
+      name: '421 at RCPT TO',
+      status: 'retry',
+      code: 'service_unavailable',
+      server: { replies: { RCPT: '421 4.3.2 Shutting down' } },
+    },
+    {
+      name: 'relaying denied',
+      status: 'retry',
+      code: 'testing_recipient',
+      server: { replies: { RCPT: '554 5.7.1 Relay access denied' } },
+    },
+    {
+      name: 'a cut at DATA',
+      status: 'retry',
+      code: 'unreachable',
+      server: { fault: { at: /DATA\r\n$/, loses: 'reply' } },
+    },
+    {
+      name: '4xx at DATA',
+      status: 'retry',
+      code: 'refusal_unexplained',
+      server: { fault: { at: /DATA\r\n$/, fakeReply: '451 4.7.1 Try later' } },
+    },
+    {
+      name: '4xx after the dot',
+      status: 'retry',
+      code: 'service_unavailable',
+      server: { replies: { dot: '452 4.3.1 Out of storage' } },
+    },
+    {
+      name: '5xx at DATA',
+      status: 'retry',
+      code: 'refusal_unexplained',
+      server: { fault: { at: /DATA\r\n$/, fakeReply: '554 5.5.0 No' } },
+    },
+    {
+      name: '5xx after the dot',
+      status: 'failed',
+      code: 'refused_by_server',
+      server: { replies: { dot: '554 5.7.1 Spam' } },
+    },
+    {
+      name: '552 after the dot',
+      status: 'failed',
+      code: 'request_too_large',
+      server: { replies: { dot: '552 5.3.4 Message too big' } },
+    },
+    {
+      name: '"No such user" for the only recipient',
+      status: 'failed',
+      code: 'recipient_unknown',
+      server: { replies: { RCPT: '550 No such user' } },
+      suppressed: ['bounced'],
+    },
   ];
-  for (const [name, status, code, server, suppressed = []] of SINGLE_MAIL_FAILURES) {
+  for (const { name, status, code, server, suppressed = [] } of SINGLE_MAIL_FAILURES) {
     test(`after ${name} the mail is ${status} with ${code}, and nothing pauses`, async (context) => {
       await startSmtp(context, server);
       const intent = mail();
@@ -312,7 +372,8 @@ describe('SMTP', () => {
   });
 
   test('a mail whose last reply is lost is unknown, and is not repeated', async (context) => {
-    const [smtp, intent] = [await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } }), mail()];
+    const smtp = await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } });
+    const intent = mail();
     const [state] = await attemptMails(intent);
     smtp.proxy.fault = undefined;
     // The helper sends another mail to show that sending continues, and returns its recipient.
@@ -321,7 +382,8 @@ describe('SMTP', () => {
   });
 
   test('as the fallback, SMTP sends new mails while Resend is down, but not one that Resend may have accepted', async (context) => {
-    const [smtp, intent] = [await startSmtp(context), mail()];
+    const smtp = await startSmtp(context);
+    const intent = mail();
     await smtp.configureWorker({ PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp' });
     await stack.faults.provider({ kind: 'service_unavailable', count: -1 });
     const [first] = await attemptMails(mail());

@@ -54,7 +54,7 @@ export function mail(overrides: object = {}) {
   };
 }
 
-function waitForState(id: string, what: string, matches: (story: MailState) => boolean): Promise<MailState> {
+function waitForState(id: string, what: string, matches: (state: MailState) => boolean): Promise<MailState> {
   return waitUntil(async () => {
     const state = await stack.intent(id);
     if (matches(state)) return state;
@@ -69,15 +69,10 @@ export const waitUntilSent = (id: string): Promise<MailState> =>
 export async function attemptMails(...intents: object[]): Promise<MailState[]> {
   const ids: string[] = await record(stack, intents);
   const states = [];
-  for (const id of ids)
-    states.push(
-      await waitForState(
-        id,
-        'the mail was tried',
-        // A mail can return to `pending` after an attempt. Its error distinguishes it from a new one.
-        ({ status, lastError }) => !IN_PROGRESS.includes(status) || (status === 'pending' && lastError !== null),
-      ),
-    );
+  // A mail can return to `pending` after an attempt. Its error distinguishes it from a new one.
+  const wasAttempted = ({ status, lastError }: MailState) =>
+    !IN_PROGRESS.includes(status) || (status === 'pending' && lastError !== null);
+  for (const id of ids) states.push(await waitForState(id, 'the mail was attempted', wasAttempted));
   return states;
 }
 

@@ -26,7 +26,7 @@ test('the copied code refers only to modules and files that the generated crates
     const captures = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
     const modules = [...captures(/\bcrate::(\w+)::/g), ...captures(/\b(sealpost_testkit)::/g)];
     if (path.startsWith('decisions')) modules.push(...captures(/\bsuper::(?!super)([a-z_]+)::/g));
-    const files = captures(/include_(?:str|bytes)!\("(.*?)"/g).filter(
+    const missingFiles = captures(/include_(?:str|bytes)!\("(.*?)"/g).filter(
       (file) => !existsSync(join(cwd, path, '..', file)),
     );
     // The crate `decisions` also exposes the submodules of src/mail at its root.
@@ -34,9 +34,8 @@ test('the copied code refers only to modules and files that the generated crates
       ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', ''))
       : [];
     // `PURE` and `DECISIONS` list the modules that are copied.
-    return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...mailModules].includes(name)), ...files].map(
-      (name) => `${path}: ${name}`,
-    );
+    const missingModules = modules.filter((name) => ![...PURE, ...DECISIONS, ...mailModules].includes(name));
+    return [...missingModules, ...missingFiles].map((name) => `${path}: ${name}`);
   });
   assert.deepEqual(missing, []);
 });

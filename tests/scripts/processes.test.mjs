@@ -55,7 +55,8 @@ test('killing the supervisor also ends its grandchild processes', { timeout: WAI
 
 test('a running stack blocks a second one, and a stale record is removed without killing the processes it lists', async (context) => {
   // This process has the stack's folder in its command line, so it could be mistaken for one of the stack's own.
-  const [server, unrelated] = [await listen(context), new Part(partOptions(`${IDLE} // ${home}`))];
+  const server = await listen(context);
+  const unrelated = new Part(partOptions(`${IDLE} // ${home}`));
   context.after(() => unrelated.stop());
   recordStack(home, { providerUrl: `http://127.0.0.1:${server.address().port}` }, {}, [unrelated]);
   await assert.rejects(clearStaleRecord(home), /already running/);
@@ -71,7 +72,8 @@ test('a running stack blocks a second one, and a stale record is removed without
 });
 
 test("stop treats macOS's EPERM as an ended process group, and sends that group no further signal", async (context) => {
-  const [part, realKill] = [new Part(partOptions(IDLE)), process.kill];
+  const part = new Part(partOptions(IDLE));
+  const realKill = process.kill;
   const { mock } = context.mock.method(process, 'kill', (pid, signal) => {
     if (signal === 'SIGTERM') return realKill(pid, signal);
     throw Object.assign(new Error(), { code: 'EPERM' });

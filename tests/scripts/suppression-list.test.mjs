@@ -23,114 +23,164 @@ const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1
 const sesPage = (EmailAddress, Reason, NextToken) =>
   JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
 
-/** Columns: the title, the file's content, the expected summary, and optionally the file name and `--reason`. */
+/** `expected` is the result of `parseSummary`, and `reason` is the command's option `--reason`. */
 const READABLE_FILES = [
-  [
-    'Resend',
-    `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`,
-    'a:bounced b:complained c:manual',
-  ],
+  {
+    title: 'Resend',
+    content: `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`,
+    expected: 'a:bounced b:complained c:manual',
+  },
   // The missing next page is reported as a skipped item 2.
-  [
-    'one page of several',
-    JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }),
-    'a:bounced 2',
-  ],
-  ['SES, two pages', sesPage(A, 'BOUNCE', 'next') + sesPage(B, 'COMPLAINT'), 'a:bounced b:complained'],
-  ['SES as text', `SUPPRESSEDDESTINATIONSUMMARIES\t${A}\t2026-04-10T21:03:05Z\tCOMPLAINT`, 'a:complained'],
-  [
-    'SES as a table',
-    `----\n| ListSuppressedDestinations |\n|| EmailAddress | Reason ||\n|+--+--+|\n|| ${A} | BOUNCE ||`,
-    'a:bounced',
-  ],
-  [
-    'Postmark',
-    `Email Address,Suppression Reason,Origin\n${A},HardBounce,Recipient\nx,HardBounce,Recipient\n${B},ManualSuppression,Recipient\n${C},ManualSuppression,Customer`,
-    'a:bounced b:unsubscribed c:manual 3',
-  ],
-  [
-    "Postmark's bounces",
-    `From,Email,Type,Inactive,BouncedAt\n${D},${A},SpamComplaint,true,2026\n${D},${B},HardBounce,false,2026\n${D},${C},DnsError,true,2026`,
-    'a:complained 3 4',
-  ],
-  ["SendGrid's bounces", SENDGRID, 'a:bounced 4 5', 'suppression_bounces (1).csv'],
-  ['a reply that proves a bounce', `status,reason,email\n5.1.1,gone,${A}\n550,no,${B}`, 'a:bounced 3'],
-  ["SendGrid's spam reports", `ip,email,created\n,${A},1`, 'a:complained'],
-  [
-    "SendGrid's invalid addresses",
-    `reason,email,created\nUnknown domain,${A},1`,
-    'a:bounced',
-    'suppression_invalid_emails.csv',
-  ],
-  [
-    "Mailgun's bounces and unsubscribes",
-    `address,code,error,created_at\n${A},550,no,\naddress,tags,created_at\n${B},*,`,
-    'a:bounced b:unsubscribed',
-  ],
-  ["Mailgun's complaints", `address,created_at\n${A},"Fri, 21 Oct 2026"`, 'a:complained', 'complaints.csv'],
-  [
-    'contacts',
-    `email,first_name,unsubscribed\n${A},Hard,false\n${B},Bo,true`,
-    'b:unsubscribed 2',
-    'list.csv',
-    'bounced',
-  ],
-  [
-    'activity',
-    `from,to,last_event\n${D},${A},delivered\n${D},${B},bounced\n${D},${C},unheard_of`,
-    'b:bounced 2 4',
-    'list.csv',
-    'manual',
-  ],
-  ['a reply about the sender', `reason,email\n550 5.1.0 Sender address rejected: User unknown,${A}`, '2'],
-  ['an unsubscription that was entered by hand', `email,source\n${A},manual`, 'a:unsubscribed', 'unsubscribes.csv'],
-  [
-    'bullets, and a reason within an address',
-    `- spam.${A}\n2. b@bounce.example`,
-    'spam.a:manual b@bounce.example:manual',
-  ],
+  {
+    title: 'one page of several',
+    content: JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }),
+    expected: 'a:bounced 2',
+  },
+  {
+    title: 'SES, two pages',
+    content: sesPage(A, 'BOUNCE', 'next') + sesPage(B, 'COMPLAINT'),
+    expected: 'a:bounced b:complained',
+  },
+  {
+    title: 'SES as text',
+    content: `SUPPRESSEDDESTINATIONSUMMARIES\t${A}\t2026-04-10T21:03:05Z\tCOMPLAINT`,
+    expected: 'a:complained',
+  },
+  {
+    title: 'SES as a table',
+    content: `----\n| ListSuppressedDestinations |\n|| EmailAddress | Reason ||\n|+--+--+|\n|| ${A} | BOUNCE ||`,
+    expected: 'a:bounced',
+  },
+  {
+    title: 'Postmark',
+    content: `Email Address,Suppression Reason,Origin\n${A},HardBounce,Recipient\nx,HardBounce,Recipient\n${B},ManualSuppression,Recipient\n${C},ManualSuppression,Customer`,
+    expected: 'a:bounced b:unsubscribed c:manual 3',
+  },
+  {
+    title: "Postmark's bounces",
+    content: `From,Email,Type,Inactive,BouncedAt\n${D},${A},SpamComplaint,true,2026\n${D},${B},HardBounce,false,2026\n${D},${C},DnsError,true,2026`,
+    expected: 'a:complained 3 4',
+  },
+  {
+    title: "SendGrid's bounces",
+    content: SENDGRID,
+    expected: 'a:bounced 4 5',
+    fileName: 'suppression_bounces (1).csv',
+  },
+  {
+    title: 'a reply that proves a bounce',
+    content: `status,reason,email\n5.1.1,gone,${A}\n550,no,${B}`,
+    expected: 'a:bounced 3',
+  },
+  { title: "SendGrid's spam reports", content: `ip,email,created\n,${A},1`, expected: 'a:complained' },
+  {
+    title: "SendGrid's invalid addresses",
+    content: `reason,email,created\nUnknown domain,${A},1`,
+    expected: 'a:bounced',
+    fileName: 'suppression_invalid_emails.csv',
+  },
+  {
+    title: "Mailgun's bounces and unsubscribes",
+    content: `address,code,error,created_at\n${A},550,no,\naddress,tags,created_at\n${B},*,`,
+    expected: 'a:bounced b:unsubscribed',
+  },
+  {
+    title: "Mailgun's complaints",
+    content: `address,created_at\n${A},"Fri, 21 Oct 2026"`,
+    expected: 'a:complained',
+    fileName: 'complaints.csv',
+  },
+  {
+    title: 'contacts',
+    content: `email,first_name,unsubscribed\n${A},Hard,false\n${B},Bo,true`,
+    expected: 'b:unsubscribed 2',
+    fileName: 'list.csv',
+    reason: 'bounced',
+  },
+  {
+    title: 'activity',
+    content: `from,to,last_event\n${D},${A},delivered\n${D},${B},bounced\n${D},${C},unheard_of`,
+    expected: 'b:bounced 2 4',
+    fileName: 'list.csv',
+    reason: 'manual',
+  },
+  {
+    title: 'a reply about the sender',
+    content: `reason,email\n550 5.1.0 Sender address rejected: User unknown,${A}`,
+    expected: '2',
+  },
+  {
+    title: 'an unsubscription that was entered by hand',
+    content: `email,source\n${A},manual`,
+    expected: 'a:unsubscribed',
+    fileName: 'unsubscribes.csv',
+  },
+  {
+    title: 'bullets, and a reason within an address',
+    content: `- spam.${A}\n2. b@bounce.example`,
+    expected: 'spam.a:manual b@bounce.example:manual',
+  },
   // Line 3 reactivates A, which also cancels line 1.
-  ['a reactivation', `${A},bounce\n${B},bounce\n${A},reactivated`, 'b:bounced 3 1'],
-  ['senders only', `from,subject\n${A},Hello`, '2', 'bounces.csv'],
-  ['a sender without a header', `${D},${A},bounce\n${B},550 5.1.1 <${C}>`, 'b:bounced 1'],
-  [
-    'a typed list',
-    `# ours\n"L, Ada" <${A}>; Bo <${B}>\n\n mailto:${C}  O'${D}\n${A.toUpperCase()}\nask ${D} first`,
-    "a:manual b:manual c:manual o'd:manual 6",
-  ],
-  ['a title', `sep=;\nAccount;${D}\n\nName;E-Mail-Adresse\nL, Ada;${A}`, 'a:manual 2'],
-  ['a stray quotation mark', `email,note\n${A},"x\n${B},y\n${C},"z"`, 'b:manual c:manual 2'],
-  ['two stray quotation marks', `email,note\n${A},"x\n${B},y\n${C},z"`, 'a:manual 3 4'],
-  ['Windows-1252', Buffer.from('a@bücher.example', 'latin1'), 'a@bücher.example:manual'],
+  { title: 'a reactivation', content: `${A},bounce\n${B},bounce\n${A},reactivated`, expected: 'b:bounced 3 1' },
+  { title: 'senders only', content: `from,subject\n${A},Hello`, expected: '2', fileName: 'bounces.csv' },
+  { title: 'a sender without a header', content: `${D},${A},bounce\n${B},550 5.1.1 <${C}>`, expected: 'b:bounced 1' },
+  {
+    title: 'a typed list',
+    content: `# ours\n"L, Ada" <${A}>; Bo <${B}>\n\n mailto:${C}  O'${D}\n${A.toUpperCase()}\nask ${D} first`,
+    expected: "a:manual b:manual c:manual o'd:manual 6",
+  },
+  { title: 'a title', content: `sep=;\nAccount;${D}\n\nName;E-Mail-Adresse\nL, Ada;${A}`, expected: 'a:manual 2' },
+  {
+    title: 'a stray quotation mark',
+    content: `email,note\n${A},"x\n${B},y\n${C},"z"`,
+    expected: 'b:manual c:manual 2',
+  },
+  { title: 'two stray quotation marks', content: `email,note\n${A},"x\n${B},y\n${C},z"`, expected: 'a:manual 3 4' },
+  { title: 'Windows-1252', content: Buffer.from('a@bücher.example', 'latin1'), expected: 'a@bücher.example:manual' },
 ];
-for (const [title, content, expected, fileName, reason] of READABLE_FILES)
+for (const { title, content, expected, fileName, reason } of READABLE_FILES)
   test(`reads ${title}`, () => assert.equal(parseSummary(content, fileName, reason), expected));
 
-/** Columns: the title, the file's content, the expected error, and optionally the file name and `--reason`. */
 const REFUSED_FILES = [
-  ['blocks', SENDGRID, /--reason/, 'suppression_blocks.csv'],
-  ['an export of an unknown kind', `address,created_at\n${A},1`, /--reason/],
-  ['an allowlist by its name', A, /allowlist/, 'whitelists.csv', 'manual'],
-  ['an allowlist by its columns', `address,domain\n${A},`, /allowlist/, 'list.csv', 'manual'],
-  [
-    'an allowlist as JSON',
-    JSON.stringify({ items: [{ value: A, reason: '', type: 'address', createdAt: '' }] }),
-    /allowlist/,
-  ],
-  ['a spreadsheet', 'PK\x03\x04\x14\0', /save it as CSV/],
-  ['an empty file', '\n', /is empty/],
-  ['a reason in a heading', `# Unsubscribed\n${A}`, /--reason/],
-  ['a reason in a note', `email,notes\n${A},unsubscribed by phone`, /--reason/],
-  ['half of a JSON file', `[{"email": "${A}"`, /cut off/],
+  { title: 'blocks', content: SENDGRID, expectedError: /--reason/, fileName: 'suppression_blocks.csv' },
+  { title: 'an export of an unknown kind', content: `address,created_at\n${A},1`, expectedError: /--reason/ },
+  {
+    title: 'an allowlist by its name',
+    content: A,
+    expectedError: /allowlist/,
+    fileName: 'whitelists.csv',
+    reason: 'manual',
+  },
+  {
+    title: 'an allowlist by its columns',
+    content: `address,domain\n${A},`,
+    expectedError: /allowlist/,
+    fileName: 'list.csv',
+    reason: 'manual',
+  },
+  {
+    title: 'an allowlist as JSON',
+    content: JSON.stringify({ items: [{ value: A, reason: '', type: 'address', createdAt: '' }] }),
+    expectedError: /allowlist/,
+  },
+  { title: 'a spreadsheet', content: 'PK\x03\x04\x14\0', expectedError: /save it as CSV/ },
+  { title: 'an empty file', content: '\n', expectedError: /is empty/ },
+  { title: 'a reason in a heading', content: `# Unsubscribed\n${A}`, expectedError: /--reason/ },
+  { title: 'a reason in a note', content: `email,notes\n${A},unsubscribed by phone`, expectedError: /--reason/ },
+  { title: 'half of a JSON file', content: `[{"email": "${A}"`, expectedError: /cut off/ },
   // These are an allowlist's columns, so parsing even one row would cause a different error.
-  [
-    'too many rows before it reads one',
-    `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`,
-    /more than 1,000,000/,
-  ],
-  ['too many addresses', `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1), /more than 1,000,000/],
+  {
+    title: 'too many rows before it reads one',
+    content: `address,domain\n${'"a@b",\n'.repeat(ADDRESSES_MAX + 1)}`,
+    expectedError: /more than 1,000,000/,
+  },
+  {
+    title: 'too many addresses',
+    content: `${'a@b '.repeat(1_000)}\n`.repeat(ADDRESSES_MAX / 1_000 + 1),
+    expectedError: /more than 1,000,000/,
+  },
 ];
-for (const [title, content, expectedError, fileName, reason] of REFUSED_FILES)
+for (const { title, content, expectedError, fileName, reason } of REFUSED_FILES)
   test(`refuses ${title}`, () => assert.throws(() => parseSummary(content, fileName, reason), expectedError));
 
 test('with any delimiter, quoting and encoding, valid rows are read and broken ones are reported by line', () => {
@@ -141,9 +191,12 @@ test('with any delimiter, quoting and encoding, valid rows are read and broken o
     return choices[seed % choices.length];
   };
   for (let round = 0; round < 300; round += 1) {
-    const [delimiter, quote] = [pick(',', ';', '\t'), pick('', '"')];
+    const delimiter = pick(',', ';', '\t');
+    const quote = pick('', '"');
     const row = (...cells) => cells.map((cell) => quote + cell + quote).join(delimiter);
-    const [lines, good, broken] = [[...pick([], ['Our list', '']), row('Email', 'Id', 'Reason', 'Note')], [], []];
+    const lines = [...pick([], ['Our list', '']), row('Email', 'Id', 'Reason', 'Note')];
+    const good = [];
+    const broken = [];
     for (let person = 0; person < 8; person += 1) {
       const reason = pick('bounced', 'complained');
       const start = row(`p${person}@x.example`, '', reason) + delimiter;

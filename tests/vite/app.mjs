@@ -9,7 +9,7 @@ import { pack, unpack } from '../package/tarball.ts';
 /** `SEALPOST_TEST_APP` names a folder with other versions of Vite and of Cloudflare's plugin. */
 const appModules = join(process.env.SEALPOST_TEST_APP ?? exampleApp, 'node_modules');
 
-/** Creates the app with `files` (path to content). `parentFolder` is its parent folder, which is deleted on exit. */
+/** Creates the app with `files` (path to content). `parentFolder` is deleted on exit. */
 export async function newApp(files) {
   const parentFolder = realpathSync(mkdtempSync(join(tmpdir(), 'sealpost-vite-')));
   process.once('exit', () => rmSync(parentFolder, { recursive: true, force: true }));

@@ -60,7 +60,7 @@ const PRIVATE_FILES = [
   'linked/deployed.json',
 ];
 
-/** Starts Vite. `request` requests a raw path, and its result's `leaksSecret` is true if the response contains the secret. */
+/** Starts Vite. `request` requests a raw path, without normalising it. */
 async function startVite(context, { base, fs, ...overrides }) {
   const server = await vite.createServer(
     configWith({ base, server: { middlewareMode: true, ws: false, watch: null, fs }, ...overrides }),
@@ -77,7 +77,7 @@ async function startVite(context, { base, fs, ...overrides }) {
   return { server, request };
 }
 
-/** Generates URLs that spell the paths of `PRIVATE_FILES` in many ways. The seed is fixed, so each run gets the same URLs. */
+/** Generates URLs that spell the paths of `PRIVATE_FILES` in many ways. The seed is fixed, so runs are repeatable. */
 function urlVariants(count) {
   let seed = 1;
   // A Lehmer random number generator. Repeating a choice makes it more likely.

@@ -84,8 +84,11 @@ const startVite = (verb) =>
   start('vite', [VITE, verb, '--host', '127.0.0.1', '--port', port, '--strictPort'], APP_VARIABLES);
 
 async function until(condition, part = vite) {
-  for (const deadline = Date.now() + WAIT_MS_MAX; !(await condition()); await delay(POLL_MS))
+  const deadline = Date.now() + WAIT_MS_MAX;
+  while (!(await condition())) {
     assert.ok(Date.now() < deadline, part.tail);
+    await delay(POLL_MS);
+  }
 }
 /** Waits until a process has printed `text`. Fails if the process has ended (`part.how` is set) without doing so. */
 const waitForOutput = (text, part = vite) =>

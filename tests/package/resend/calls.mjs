@@ -1,6 +1,6 @@
 // The cases that resend.test.mjs runs with each of Resend's SDKs. Most make the same call twice and compare the
-// results: `direct` calls the provider model (our mock of Resend), and `viaSealpost` calls Sealpost, which then sends to
-// that model. `withWrongKey` calls Sealpost with a wrong key.
+// results: `direct` calls the provider model (our mock of Resend), and `viaSealpost` calls Sealpost, which then sends
+// to that model. `withWrongKey` calls Sealpost with a wrong key.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { until } from '../../e2e/harness.mjs';
@@ -200,7 +200,8 @@ export const CALLS = {
     viaSealpost,
   }) {
     const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
-    const [tomorrow, later] = [inDays(1), inDays(2)];
+    const tomorrow = inDays(1);
+    const later = inDays(2);
     const moved = await dataOf(viaSealpost('emails.send', { ...PLAIN, scheduledAt: tomorrow }));
     const canceled = await dataOf(viaSealpost('emails.send', { ...PLAIN, scheduledAt: 'in 1 hour' }));
     const stateOf = async ({ id }) => {

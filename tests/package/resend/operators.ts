@@ -27,7 +27,8 @@ async function signIn(url: string, token: string) {
       ...postOptions,
     });
     cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
-    const [text, next] = [await response.text(), response.headers.get('location')];
+    const text = await response.text();
+    const next = response.headers.get('location');
     // Follow a redirect, and include its URL in the result, because a secret could leak there too.
     if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
     const isRefusal = [403, 404, 409, 410, 422].includes(response.status) && !text.includes('There is no such page');
@@ -49,7 +50,9 @@ export async function collectOperatorViews(
   token: string,
   { ids, address, hash }: { ids: string[]; address: string; hash: string },
 ) {
-  const [views, requested, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
+  const views = new Map<string, string>();
+  const requested = new Set<string>();
+  const page = await signIn(url, token);
   async function request(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
     const headers = {
       authorization: `Bearer ${token}`,
@@ -94,17 +97,8 @@ export async function collectOperatorViews(
       );
       const { ok, text } = await request(method, filledPath, body);
       views.set(`request ${name} ${id}`, text);
-      views.set(
-        `tool ${name} ${id}`,
-        (
-          await request('POST', '/mcp', {
-            jsonrpc: '2.0',
-            id: 1,
-            method: 'tools/call',
-            params: { name, arguments: args },
-          })
-        ).text,
-      );
+      const toolCall = { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: args } };
+      views.set(`tool ${name} ${id}`, (await request('POST', '/mcp', toolCall)).text);
       // The dashboard may refuse an operation only if the HTTP API refused it too.
       views.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
     }

@@ -47,7 +47,8 @@ async function assertSecretsHidden(project, address) {
         body,
       })
     ).body;
-  const [ids, secrets] = [[], []];
+  const ids = [];
+  const secrets = [];
   for (const subject of ['Reset your password', 'Your sign-in link', 'Your code']) {
     const { id, text, tags } = await project.waitForMail((mail) => mail.to[0] === address && mail.subject === subject);
     // The second line is a link with a long token, or a six-digit code.
@@ -86,8 +87,10 @@ async function assertSecretsHidden(project, address) {
     }
   }
   const events = [];
-  for (let page = { hasMore: true, next: '' }; page.hasMore; events.push(...page.items)) {
+  let page = { hasMore: true, next: '' };
+  while (page.hasMore) {
     page = await call(project.producerToken, `/v1/events?limit=100${page.next && `&after=${page.next}`}`);
+    events.push(...page.items);
   }
   assert.equal(
     events.filter(({ type, data }) => type === 'email.clicked' && ids.includes(data.email_id)).length,
@@ -175,9 +178,8 @@ export const RECIPES = {
     assert.equal(await signIn('first password'), email);
 
     await post('/request-password-reset', { email, redirectTo: '/reset' });
-    const token = new URL((await followLink('Reset your password')).headers.get('location'), APP_URL).searchParams.get(
-      'token',
-    );
+    const redirect = await followLink('Reset your password');
+    const token = new URL(redirect.headers.get('location'), APP_URL).searchParams.get('token');
     await post('/reset-password', { token, newPassword: 'second password' });
     assert.deepEqual([await signIn('first password'), await signIn('second password')], [undefined, email]);
 

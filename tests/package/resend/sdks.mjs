@@ -89,7 +89,8 @@ async function pythonPackages() {
 /** Runs app.mjs in workerd next to the stack in `home`. With an empty base URL, `connect` uses the service binding. */
 export async function startApp(home) {
   const folder = join(home, 'app');
-  const [main, config] = [join(folder, 'index.js'), join(folder, 'wrangler.json')];
+  const main = join(folder, 'index.js');
+  const config = join(folder, 'wrangler.json');
   await build({
     entryPoints: [join(import.meta.dirname, 'app.mjs')],
     outfile: main,
