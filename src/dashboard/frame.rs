@@ -246,6 +246,6 @@ fn document(status: u16, title: &str, header: &Markup, main: &Markup) -> Respons
     }
     .with_header("content-security-policy", POLICY)
     .with_header("referrer-policy", "same-origin")
-    .with_header("cache-control", "no-store")
+    .uncached()
     .with_header("x-robots-tag", "noindex")
 }

@@ -11,13 +11,14 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds, required};
-use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text, without_nulls};
+use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};
 use crate::db::flows::forms::{Fact, Submission};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
+use crate::mail::json::without_nulls;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::status::Status;

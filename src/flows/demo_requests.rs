@@ -4,10 +4,11 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Line, Message, flow_request};
-use super::{Done, parse_drafts, record_form, text, without_nulls};
+use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{Fact, Submission};
 use crate::mail::id::request_id;
+use crate::mail::json::without_nulls;
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::Problems;

@@ -8,13 +8,14 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::request::{Id, Kind, Line, Message, flow_request, kinds, required};
-use super::{build_mail_results, parse_drafts, text, without_nulls};
+use super::{build_mail_results, parse_drafts, text};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::intent::{self, Intent};
+use crate::mail::json::without_nulls;
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, FieldError, Problem, Problems};

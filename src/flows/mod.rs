@@ -61,14 +61,6 @@ pub struct Done {
     pub to_publish: Vec<Reservation>,
 }
 
-/// An object without the members that are null.
-pub(crate) fn without_nulls(mut object: Value) -> Value {
-    if let Value::Object(members) = &mut object {
-        members.retain(|_, value| !value.is_null());
-    }
-    object
-}
-
 /// Parses the intents (requests for mails) that a flow has built, with the same validation as for an app's.
 fn parse_drafts<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
     let families = Families::of(world, config);

@@ -8,11 +8,12 @@
 use serde_json::{Value, json};
 
 use super::request::{Kind, Line, Link, Person, flow_request, kinds, required};
-use super::{parse_drafts, text, without_nulls};
+use super::{parse_drafts, text};
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
 use crate::mail::intent::{Intent, revision};
+use crate::mail::json::without_nulls;
 use crate::mail::message::address::Address;
 use crate::mail::message::content::Body;
 use crate::mail::message::fields::{self, Member};

@@ -6,10 +6,10 @@ use sha2::{Digest as _, Sha256};
 
 use crate::config::Config;
 use crate::db::operate::operator_log::NOTE_CHARS_MAX;
-use crate::flows::without_nulls;
 use crate::http::message::{Request, Response};
 use crate::http::responses::Paged;
 use crate::mail::codes::RefusalCode;
+use crate::mail::json::without_nulls;
 
 /// The default page size.
 const LIMIT_DEFAULT: usize = 50;

@@ -260,6 +260,14 @@ impl<'de> Visitor<'de> for Node<'_> {
     }
 }
 
+/// An object without the members that are null.
+pub(crate) fn without_nulls(mut object: Value) -> Value {
+    if let Value::Object(members) = &mut object {
+        members.retain(|_, value| !value.is_null());
+    }
+    object
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -26,5 +26,5 @@ pub(crate) fn download(MailFile { name, file, .. }: MailFile) -> Response {
     }
     .with_header("content-disposition", disposition)
     .with_header("content-security-policy", "default-src 'none'; sandbox")
-    .with_header("cache-control", "no-store")
+    .uncached()
 }

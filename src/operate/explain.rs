@@ -7,10 +7,10 @@ use crate::db::operate::explain::explanation_data;
 use crate::db::operate::inspect::effective_row;
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
+use crate::mail::codes::Cause;
 use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
-use crate::mail::next_step::StopCause;
 use crate::mail::problem::FieldError;
 use crate::mail::status::Status;
 use crate::mail::wait::Wait;
@@ -87,7 +87,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         held_by: stored.last_wait,
         second_copy: second_copy(&row),
         until: explanation.until.map(Time),
-        stop: explanation.stop.map(StopCause::as_str),
+        stop: explanation.stop.map(Cause::as_str),
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: row.doubts,

@@ -136,7 +136,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if !is_operator {
         health.details = None;
     }
-    Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).with_header("cache-control", "no-store")
+    Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).uncached()
 }
 
 /// Runs all checks, and returns the full report.

@@ -26,7 +26,7 @@ pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Respons
     Ok(Response {
         content_type: CONTENT_TYPE,
         content: Some(RawBody::Text(text(&metrics, now) + &rates_text(&metrics.rates)).into()),
-        ..Response::json(200, serde_json::Value::Null).with_header("cache-control", "no-store")
+        ..Response::json(200, serde_json::Value::Null).uncached()
     })
 }
 

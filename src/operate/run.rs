@@ -52,7 +52,7 @@ pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
             response: OperationResponse::File(file),
             ..
         }) if accept == Some(BYTES) => download(file),
-        Ok(done) => done.response().with_header("cache-control", "no-store"),
+        Ok(done) => done.response().uncached(),
         Err(refusal) => refusal,
     }
 }
@@ -163,7 +163,7 @@ pub(crate) async fn operate<W: World>(
         operation_id: options.id.as_deref(),
     };
     let done = handle(operation, context).await.map_err(|failure| match failure {
-        Failure::Refused(refusal) => refusal.with_header("cache-control", "no-store"),
+        Failure::Refused(refusal) => refusal.uncached(),
         Failure::Database(error) if operation.method == Method::Post => {
             operation_failed(&operation_world, &options, &error)
         }

@@ -18,10 +18,10 @@ use revision::{
 };
 
 use crate::config::Config;
-use crate::flows::without_nulls;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
+use crate::mail::json::without_nulls;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
 use crate::operate::confirm::{CONFIRM, Step, step};
 use crate::operate::run::{run_call, to_response};

@@ -19,7 +19,7 @@ use super::{
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::TransactionBuilder;
+use crate::db::transaction::{TransactionBuilder, read_rows};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Kind, Rows, Statement};
 
@@ -138,7 +138,7 @@ fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
 
 /// Lists the mails before this sequence number, newest first, so that a restore can count those that its backup lacks.
 pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    rows_of(
+    read_rows(
         database,
         query!("backup/newest_mails", before = before, rows_max = rows_max),
     )
@@ -147,18 +147,12 @@ pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize
 
 /// Reads which of these mails have been canceled, so that a restore can warn that it would bring them back.
 pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, DatabaseError> {
-    rows_of(database, query!("backup/canceled", ids = json(&ids))).await
+    read_rows(database, query!("backup/canceled", ids = json(&ids))).await
 }
 
 /// Reads which people's data was erased (`sealpost forget`) after this line of the operator log.
 pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    rows_of(database, query!("backup/erasures", after = after, rows_max = rows_max)).await
-}
-
-async fn rows_of(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
-    let mut transaction = TransactionBuilder::read();
-    let rows = transaction.fetch(statement);
-    transaction.run(database).await?.take(&rows)
+    read_rows(database, query!("backup/erasures", after = after, rows_max = rows_max)).await
 }
 
 /// When the last backup was written to its file (Unix ms).

@@ -45,9 +45,6 @@ pub enum Payload {
     SecondCopy,
 }
 
-/// Why a mail must not be sent any more.
-pub type StopCause = Cause;
-
 /// Decides what happens to a mail next.
 pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
     if mail.status.phase() != Phase::Open {
