@@ -6,52 +6,52 @@ import type { Outbox } from './outbox.ts';
 import type { Family } from './provider.ts';
 import { pipeline, type RecordedRequest, type Statement, startRecorder, statementsOf } from './recorder.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
-import type { Line } from './table.ts';
+import type { Result } from './table.ts';
 
 /** Longer than the default retention (ms). */
 export const PAST_RETENTION_MS = 8 * 86_400_000;
 /** The mails for the throughput test: submitted one by one with provider events, and in batches of 100 without. */
-const LONE_MAILS = 100;
+const SINGLE_MAILS = 100;
 const BATCHED_MAILS = 2_000;
 
 export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number =>
-  statements.reduce((total, each) => total + each[count], 0);
+  statements.reduce((total, statement) => total + statement[count], 0);
 export const statementsIn = (requests: RecordedRequest[]): Statement[] =>
   requests.flatMap(({ statements }) => statements);
 export const isTransactionControl = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
 /**
- * Starts Sealpost on sqld, and records its database requests. `during` returns the requests that a function causes.
+ * Starts Sealpost on sqld, and records its database requests. `recordDuring` returns the requests that a function causes.
  * `send` returns the requests for submitting and sending mails and for receiving their provider events.
  */
 async function startRecordedOutbox(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider();
   const recorder = await stack.track(startRecorder(await stack.sqld()));
   const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
-  const during = async (run: () => Promise<unknown>): Promise<RecordedRequest[]> => {
-    const from = recorder.requests.length;
+  const recordDuring = async (run: () => Promise<unknown>): Promise<RecordedRequest[]> => {
+    const firstIndex = recorder.requests.length;
     await run();
     await outbox.untilIdle();
-    return recorder.requests.slice(from);
+    return recorder.requests.slice(firstIndex);
   };
   const send = (family: Family, count: number): Promise<RecordedRequest[]> =>
-    during(async () => {
+    recordDuring(async () => {
       const mails = provider.mails(count, family);
       for (const mail of mails) await outbox.post([mail]);
       await outbox.untilIdle();
       for (const event of await provider.events(mails, outbox.webhook.secret)) await outbox.postEvent(event);
     });
-  return { provider, outbox, recorder, during, send };
+  return { provider, outbox, recorder, during: recordDuring, send };
 }
 
 /**
  * Counts the rows for one mail, from its request to its two provider events (sent, delivered) and its later pruning.
  */
-export async function rowsPerMail(stack: Stack): Promise<Line[]> {
+export async function rowsPerMail(stack: Stack): Promise<Result[]> {
   const { outbox, recorder, send } = await startRecordedOutbox(stack, {});
-  // A second database is kept one step behind, so that `indexEntries` can run the same statements again.
+  // A second database is kept one step behind, so that `indexesWrittenBy` can run the same statements again.
   const replayUrl = await stack.sqld();
-  const lines: Line[] = [];
+  const results: Result[] = [];
   // Warm up: the first mail of each family (kind of mail) also creates rows that later mails only update.
   const requestsByMail = [await send('ordinary', 1), await send('sign_in', 1)];
   await playBack(replayUrl, requestsByMail.flat());
@@ -61,23 +61,23 @@ export async function rowsPerMail(stack: Stack): Promise<Line[]> {
   ] as const) {
     const requests = await send(family, 1);
     say(`\nRows written and read for ${what} with two events, by transaction, statement and index:`);
-    printStatements(stack, requests, await indexEntries(replayUrl, requests));
+    printStatements(stack, requests, await indexesWrittenBy(replayUrl, requests));
     await playBack(replayUrl, requests);
     requestsByMail.push(requests);
-    lines.push({
+    results.push({
       what: `Rows written for ${what} with two events`,
       unit: '',
       sealpost: sum(statementsIn(requests), 'written'),
     });
     if (family === 'ordinary')
-      lines.push({
+      results.push({
         what: `Rows read for ${what} with two events`,
         unit: '',
         sealpost: sum(statementsIn(requests), 'read'),
       });
   }
   return [
-    ...lines,
+    ...results,
     {
       what: 'Rows written for one mail when its retention ends',
       unit: '',
@@ -92,29 +92,31 @@ export async function rowsPerMail(stack: Stack): Promise<Line[]> {
  * those of an idle run. `requests` is the recorder's growing list.
  */
 export async function prunedRows(outbox: Outbox, requests: RecordedRequest[]): Promise<number> {
-  const tickAfter = async (ms: number): Promise<number> => {
+  const rowsWrittenByTickAfter = async (ms: number): Promise<number> => {
     await outbox.skip(ms);
-    const from = requests.length;
+    const firstIndex = requests.length;
     await outbox.tick();
     await outbox.untilIdle();
-    return sum(statementsIn(requests.slice(from)), 'written');
+    return sum(statementsIn(requests.slice(firstIndex)), 'written');
   };
   // The first cron run finishes any outstanding work, the second prunes, and the third is idle.
-  await tickAfter(0);
-  const pruning = await tickAfter(PAST_RETENTION_MS);
+  await rowsWrittenByTickAfter(0);
+  const rowsWithPruning = await rowsWrittenByTickAfter(PAST_RETENTION_MS);
   // The table `letters` holds the mails' content.
   if (Number(await outbox.sql('SELECT count(*) FROM letters')) > 0) throw new Error('one tick did not prune all mails');
-  return pruning - (await tickAfter(PAST_RETENTION_MS));
+  return rowsWithPruning - (await rowsWrittenByTickAfter(PAST_RETENTION_MS));
 }
 
 function printStatements({ run }: Stack, requests: RecordedRequest[], entries: Map<Statement, string[]>): void {
-  const counts = (statements: Statement[]): string =>
+  const formatCounts = (statements: Statement[]): string =>
     `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
-  for (const [index, { body, statements: all }] of requests.entries()) {
-    const statements = all.filter((each) => !isTransactionControl(each));
-    say(`${counts(statements)}  transaction ${index + 1}: ${statements.length} statements, ${body.length} bytes`);
-    for (const each of statements)
-      say(`${counts([each])}    ${run.build.nameOf(each.stmt.sql)}  ${entries.get(each)?.join(', ') ?? ''}`.trimEnd());
+  for (const [index, { body, statements: allStatements }] of requests.entries()) {
+    const statements = allStatements.filter((statement) => !isTransactionControl(statement));
+    say(`${formatCounts(statements)}  transaction ${index + 1}: ${statements.length} statements, ${body.length} bytes`);
+    for (const statement of statements)
+      say(
+        `${formatCounts([statement])}    ${run.build.nameOf(statement.stmt.sql)}  ${entries.get(statement)?.join(', ') ?? ''}`.trimEnd(),
+      );
   }
 }
 
@@ -123,15 +125,15 @@ function printStatements({ run }: Stack, requests: RecordedRequest[], entries: M
  * index duplicated, in a transaction that is rolled back. The additional writes belong to that index. The database must
  * be in the state that it had before `requests`.
  */
-async function indexEntries(sqldUrl: string, requests: RecordedRequest[]): Promise<Map<Statement, string[]>> {
-  const statements = statementsIn(requests).filter((each) => each.written > 0);
+async function indexesWrittenBy(sqldUrl: string, requests: RecordedRequest[]): Promise<Map<Statement, string[]>> {
+  const statements = statementsIn(requests).filter((statement) => statement.written > 0);
   // `definition` is the " ON table (columns)" of each index. The index behind a UNIQUE or PRIMARY KEY constraint has no
   // SQL text, so its definition is rebuilt from its columns.
   const { rows: indexes } = await createClient({ url: sqldUrl }).execute(`SELECT name, coalesce(
     substr(sql, instr(sql, name) + length(name)),
     ' ON ' || tbl_name || ' (' || (SELECT group_concat(i.name) FROM pragma_index_info(s.name) i) || ')') AS definition
     FROM sqlite_schema s WHERE type = 'index'`);
-  const entries = new Map(statements.map((each): [Statement, string[]] => [each, []]));
+  const entries = new Map(statements.map((statement): [Statement, string[]] => [statement, []]));
   for (const { name, definition } of indexes) {
     const stmts = [
       { sql: 'BEGIN' },
@@ -142,9 +144,9 @@ async function indexEntries(sqldUrl: string, requests: RecordedRequest[]): Promi
     const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
     // Skip the results of BEGIN and CREATE INDEX.
     const replayed = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
-    for (const [index, each] of statements.entries()) {
-      const extraWrites = (replayed[index]?.written ?? 0) - each.written;
-      if (extraWrites !== 0) entries.get(each)?.push(extraWrites === 1 ? `${name}` : `${name} (${extraWrites})`);
+    for (const [index, statement] of statements.entries()) {
+      const extraWrites = (replayed[index]?.written ?? 0) - statement.written;
+      if (extraWrites !== 0) entries.get(statement)?.push(extraWrites === 1 ? `${name}` : `${name} (${extraWrites})`);
     }
   }
   return entries;
@@ -166,20 +168,20 @@ export async function playBack(sqldUrl: string, requests: RecordedRequest[]): Pr
  * Measures the maximum mails per second of one database. It has one writer at a time, so the maximum is reached when it
  * is never idle. The requests are therefore replayed back to back, with nothing else running.
  */
-export async function databaseThroughput(stack: Stack): Promise<Line[]> {
-  const { provider, outbox, during, send } = await startRecordedOutbox(stack, NO_RATE_LIMITS);
-  const singleRequests = await send('ordinary', LONE_MAILS);
-  const batchRequests = await during(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
+export async function databaseThroughput(stack: Stack): Promise<Result[]> {
+  const { provider, outbox, during: recordDuring, send } = await startRecordedOutbox(stack, NO_RATE_LIMITS);
+  const singleRequests = await send('ordinary', SINGLE_MAILS);
+  const batchRequests = await recordDuring(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
   await provider.untilAllAccepted();
   await stack.stop();
   const sqldUrl = await stack.sqld();
-  const line = async (how: string, mails: number, requests: RecordedRequest[]): Promise<Line> => ({
-    what: `Maximum mails a second for one database: ${how}`,
+  const measureReplay = async (scenario: string, mails: number, requests: RecordedRequest[]): Promise<Result> => ({
+    what: `Maximum mails a second for one database: ${scenario}`,
     unit: '',
     sealpost: (mails * 1_000) / (await playBack(sqldUrl, requests)),
   });
   return [
-    await line('one in a request, with two events', LONE_MAILS, singleRequests),
-    await line('100 in a request, no events', BATCHED_MAILS, batchRequests),
+    await measureReplay('one in a request, with two events', SINGLE_MAILS, singleRequests),
+    await measureReplay('100 in a request, no events', BATCHED_MAILS, batchRequests),
   ];
 }

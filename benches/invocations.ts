@@ -7,7 +7,7 @@ import { root } from '../npm/lib/paths.mjs';
 import { say } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import type { Stack } from './stack.ts';
-import { inTurns, type Line, median } from './table.ts';
+import { inTurns, median, type Result } from './table.ts';
 
 /** How often each kind of invocation is measured in a new isolate (Worker instance), and in a warm one. */
 const COLD_RUNS = 3;
@@ -23,7 +23,7 @@ const LARGE_TEMPLATES = 40;
 const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(' ');
 
 /** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
-export async function invocationCpu(stack: Stack): Promise<Line[]> {
+export async function invocationCpu(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const sealposts = await stack.sealpostOnEachDatabase(provider, { variables: { PACE_PER_SECOND: '0' } });
   const allOutboxes = [...sealposts, await stack.peer(provider)];
@@ -55,7 +55,7 @@ export async function invocationCpu(stack: Stack): Promise<Line[]> {
   ];
   // The Durable Object migrates its schema on its first request, which must not be measured.
   for (const outbox of sealposts) await outbox.tick();
-  const lines: Line[] = [];
+  const results: Result[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
     /**
      * Returns the CPU time of one invocation. The queue is held, so that no unrelated delivery adds to it. `isFirst`
@@ -67,23 +67,23 @@ export async function invocationCpu(stack: Stack): Promise<Line[]> {
       await outbox.untilFinished();
       if (isFirst) await outbox.restart();
       const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
-      const before = outbox.cpuMs();
-      let after = before;
+      const cpuBefore = outbox.cpuMs();
+      let cpuAfter = cpuBefore;
       const run = async (): Promise<void> => {
         await invoke(outbox);
         do {
           await sleep(FINISH_MS);
-          after = outbox.cpuMs();
+          cpuAfter = outbox.cpuMs();
         } while ((await outbox.state()).unfinished > 0);
       };
       if (isProfiled) say((await outbox.profile(`first-${name}`, run)).join('\n'));
       else await run();
       await outbox.queue.hold(false);
       await outbox.untilIdle();
-      return after - before - emptyMs;
+      return cpuAfter - cpuBefore - emptyMs;
     };
     if (stack.run.isProfiled && sealposts[0]) await measureOnce(sealposts[0], { isFirst: true, isProfiled: true });
-    const line = (when: string, times: number[][]): Line => {
+    const toResult = (when: string, times: number[][]): Result => {
       const medianOf = (outbox: Outbox | undefined): number | undefined =>
         outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
       return {
@@ -94,25 +94,25 @@ export async function invocationCpu(stack: Stack): Promise<Line[]> {
         peer: medianOf(allOutboxes.at(-1)),
       };
     };
-    lines.push(
-      line(
+    results.push(
+      toResult(
         "an isolate's first invocation",
         await inTurns(COLD_RUNS, outboxes, (outbox) => measureOnce(outbox, { isFirst: true })),
       ),
     );
-    lines.push(line('a later one', await inTurns(WARM_RUNS, outboxes, measureOnce)));
+    results.push(toResult('a later one', await inTurns(WARM_RUNS, outboxes, measureOnce)));
   }
   await provider.untilAllAccepted();
-  return lines;
+  return results;
 }
 
 /**
  * Measures, for a new and a large project, the start-up and the replacement of the Wasm instance that follows when
  * Cloudflare kills an invocation for its CPU time.
  */
-export async function startUpCpu(stack: Stack): Promise<Line[]> {
+export async function startUpCpu(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
-  const lines: Line[] = [];
+  const results: Result[] = [];
   for (const [what, templates] of [
     ['a new project', 0],
     // The starter's template already has two languages.
@@ -130,22 +130,22 @@ export async function startUpCpu(stack: Stack): Promise<Line[]> {
     const recoveries = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
       // Mark the Wasm instance as broken, so that the next request has to replace it.
       await outbox.state({ breaks: true });
-      const before = outbox.cpuMs();
+      const cpuBefore = outbox.cpuMs();
       await outbox.ping();
-      return outbox.cpuMs() - before - emptyMs;
+      return outbox.cpuMs() - cpuBefore - emptyMs;
     });
-    lines.push({
+    results.push({
       what: `CPU time until the first response, workerd's own start included: ${what}`,
       unit: 'ms',
       sealpost: median(starts.flat()),
     });
-    lines.push({
+    results.push({
       what: `CPU time for a new Wasm instance after a CPU kill: ${what}`,
       unit: 'ms',
       sealpost: median(recoveries.flat()),
     });
   }
-  return lines;
+  return results;
 }
 
 /** Creates a starter project with extra copies of its `receipt` template, and returns its folder. */
@@ -155,7 +155,7 @@ function createProject(home: string, copies: number): string {
   for (let number = 0; number < copies; number += 1) {
     const copy = join(folder, 'templates', `receipt_${number}`);
     cpSync(join(folder, 'templates', 'receipt'), copy, { recursive: true });
-    for (const name of readdirSync(copy).filter((each) => each.includes('.de.'))) {
+    for (const name of readdirSync(copy).filter((file) => file.includes('.de.'))) {
       for (const language of LANGUAGES) cpSync(join(copy, name), join(copy, name.replace('.de.', `.${language}.`)));
     }
     // Each family needs its own id prefix of letters: rcaa, rcba, rcca and so on.
@@ -172,9 +172,9 @@ function createProject(home: string, copies: number): string {
 async function emptyRequestMs(outbox: Outbox, warmUpUrl: string): Promise<number> {
   await outbox.state({ visit: warmUpUrl });
   const times = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
-    const before = outbox.cpuMs();
+    const cpuBefore = outbox.cpuMs();
     await outbox.state();
-    return outbox.cpuMs() - before;
+    return outbox.cpuMs() - cpuBefore;
   });
   return median(times.flat());
 }

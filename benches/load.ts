@@ -7,7 +7,7 @@ import type { Outbox } from './outbox.ts';
 import type { Mail } from './provider.ts';
 import { type RecordedRequest, startRecorder } from './recorder.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
-import { type Line, median, quantile, rounded } from './table.ts';
+import { median, quantile, type Result, rounded } from './table.ts';
 
 const CALLERS = 20;
 /** The mails in each of the two rounds of `load`, and how often the second round's database requests are replayed. */
@@ -44,7 +44,7 @@ const postCall =
  * Sends two rounds of mails through `isolates` Worker instances, and measures the second. Its mails are interleaved
  * with the provider events of the first, as on a busy day.
  */
-export async function load(stack: Stack, isolates: number): Promise<Line[]> {
+export async function load(stack: Stack, isolates: number): Promise<Result[]> {
   const provider = await stack.provider();
   const { url: databaseUrl, requests } = await stack.track(startRecorder(await stack.sqld()));
   const firstOutbox = await stack.sealpost(provider, { databaseUrl, variables: NO_RATE_LIMITS });
@@ -58,18 +58,18 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
     );
   const firstRound = provider.mails(ROUND_MAILS, 'ordinary');
   await runConcurrently(outboxes, firstRound.map(postCall));
-  const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
+  const eventCallsFor = async (mails: Mail[]): Promise<Call[]> =>
     (await provider.events(mails, firstOutbox.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
-  const [events, mails] = [await eventsOf(firstRound), provider.mails(ROUND_MAILS, 'ordinary')];
+  const [events, mails] = [await eventCallsFor(firstRound), provider.mails(ROUND_MAILS, 'ordinary')];
   // Each mail has two events (sent, delivered), so two events follow each new mail.
   const calls = mails.flatMap((mail, index) => [postCall(mail), ...events.slice(2 * index, 2 * index + 2)]);
   const [setupRequests, began] = [requests.slice(), performance.now()];
   if (stack.run.isProfiled) say((await firstOutbox.profile('load', () => runConcurrently(outboxes, calls))).join('\n'));
   else await runConcurrently(outboxes, calls);
   const [measuredRequests, wallMs] = [requests.slice(setupRequests.length), performance.now() - began];
-  await runConcurrently(outboxes, await eventsOf(mails));
+  await runConcurrently(outboxes, await eventCallsFor(mails));
   // Both rounds are pruned, but only one is measured.
-  const pruned = (await prunedRows(firstOutbox, requests)) / 2;
+  const prunedRowsPerRound = (await prunedRows(firstOutbox, requests)) / 2;
   await stack.stop();
 
   // Replaying the requests with nothing else running gives the database's maximum throughput.
@@ -81,24 +81,27 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
     await stack.stop();
   }
   if (isolates === 1) printStatements(stack, measuredRequests);
-  const statements = statementsIn(measuredRequests).filter((each) => !isTransactionControl(each));
-  const where = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
-  const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({
-    what: `${where}: ${what}`,
+  const statements = statementsIn(measuredRequests).filter((statement) => !isTransactionControl(statement));
+  const scenario = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
+  const toResult = (what: string, sealpost: number, unit: Result['unit'] = ''): Result => ({
+    what: `${scenario}: ${what}`,
     unit,
     sealpost,
   });
   return [
-    line('maximum mails a second for one database', (ROUND_MAILS * 1_000) / median(times)),
-    line('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
-    line('requests to the database for a mail', measuredRequests.length / ROUND_MAILS),
-    line('statements for a mail', statements.length / ROUND_MAILS),
-    line(
+    toResult('maximum mails a second for one database', (ROUND_MAILS * 1_000) / median(times)),
+    toResult('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
+    toResult('requests to the database for a mail', measuredRequests.length / ROUND_MAILS),
+    toResult('statements for a mail', statements.length / ROUND_MAILS),
+    toResult(
       'SQL for a mail',
       statements.reduce((bytes, { stmt }) => bytes + stmt.sql.length, 0) / 1_000 / ROUND_MAILS,
       'kB',
     ),
-    line('rows written for a mail, pruning included', (sum(statements, 'written') + pruned) / ROUND_MAILS),
+    toResult(
+      'rows written for a mail, pruning included',
+      (sum(statements, 'written') + prunedRowsPerRound) / ROUND_MAILS,
+    ),
   ];
 }
 
@@ -111,7 +114,7 @@ function printStatements({ run }: Stack, requests: RecordedRequest[]): void {
 }
 
 /** Times sign-in codes while events arrive at a fixed rate, since a provider does not wait for each response. */
-export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
+export async function codeBesideEvents(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const outbox = await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS });
   const mailing = provider.mails(MAILING_MAILS, 'ordinary');

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { bodyOf, serve } from '../npm/local/serve.ts';
 import { until } from './provider.ts';
 import { PROVIDER_LIMIT, type Stack } from './stack.ts';
-import { inTurns, type Line, median } from './table.ts';
+import { inTurns, median, type Result } from './table.ts';
 import { warmUp } from './waits.ts';
 
 /** The codes of the loop, and how many of its requests are open at a time. */
@@ -17,7 +17,7 @@ const VICTIM = 'victim@shop.example';
 const OTHERS_INTERVAL_MS = 500;
 const TICK_INTERVAL_MS = 5_000;
 
-export async function loop(stack: Stack): Promise<Line[]> {
+export async function loop(stack: Stack): Promise<Result[]> {
   // Skip a version of Sealpost that lacks `max_per_recipient`.
   if (!stack.run.build.hasLimits) return [];
   const project = mkdtempSync(join(stack.run.home, 'loop-'));
@@ -46,12 +46,12 @@ export async function loop(stack: Stack): Promise<Line[]> {
 /** Runs the looping app against the Worker whose entry module is `main`. */
 async function flood(stack: Stack, main: string, isObject: boolean) {
   let alarms = 0;
-  const listening = serve('127.0.0.1:0', async (call, response) => {
-    const posted = JSON.parse((await bodyOf(call)).toString());
+  const startingServer = serve('127.0.0.1:0', async (request, response) => {
+    const posted = JSON.parse((await bodyOf(request)).toString());
     alarms += posted.alarms.length;
     response.end();
   });
-  const alarmReceiver = await stack.track(listening.then(({ url, close }) => ({ url, stop: close })));
+  const alarmReceiver = await stack.track(startingServer.then(({ url, close }) => ({ url, stop: close })));
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outbox = await stack.sealpost(provider, { main, isObject, variables: { ALARM_URL: alarmReceiver.url } });
   await warmUp(provider, [outbox]);

@@ -16,12 +16,12 @@ import { search } from './search.ts';
 import { size } from './size.ts';
 import { smtp } from './smtp.ts';
 import { type Run, Stack } from './stack.ts';
-import { type Line, table, tableLine } from './table.ts';
+import { type Result, table, tableRow } from './table.ts';
 import { backlog, burst, codeBesideWork, codeLatency, crashRecovery, responseTimes } from './waits.ts';
 import { growth, memory, throughput } from './work.ts';
 
 /** Each benchmark by its name in `--only`. It starts its servers through `stack`, and returns rows for the table. */
-const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
+const BENCHMARKS: Record<MeasureName, (stack: Stack) => Promise<Result[]>> = {
   code: codeLatency,
   beside: codeBesideWork,
   backlog: (stack) => backlog(stack, 'single', 'with a call each'),
@@ -46,10 +46,10 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   growth,
 };
 
-async function measure(name: MeasureName, run: Run): Promise<Line[]> {
+async function runBenchmark(name: MeasureName, run: Run): Promise<Result[]> {
   const stack = new Stack(run);
   try {
-    return await MEASURES[name](stack);
+    return await BENCHMARKS[name](stack);
   } catch (error) {
     if (!(error instanceof Unavailable)) throw error;
     sayPart('', `left out, since it needs a real sqld: ${error.message}`);
@@ -65,19 +65,24 @@ await main(async () => {
   process.once('exit', () => rmSync(home, { recursive: true, force: true }));
   const run = { home, build: await loadBuild(checkout, home, isProfiled), variables, isProfiled };
   const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-')), isProfiled) };
-  const lines: Line[] = [];
+  const results: Result[] = [];
   for (const [index, name] of measures.entries()) {
     sayPart('bench', `${name}: ${index + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
-    const [ownLines, otherLines] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
+    const [buildResults, otherResults] = [
+      await runBenchmark(name, run),
+      otherRun ? await runBenchmark(name, otherRun) : [],
+    ];
     // Put each row of the other build directly below the same row of this build.
-    const measured = ownLines.flatMap((line) => [
-      line,
-      ...otherLines.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' })),
+    const measured = buildResults.flatMap((result) => [
+      result,
+      ...otherResults
+        .filter(({ what }) => what === result.what)
+        .map((otherResult) => ({ ...otherResult, what: 'The other build' })),
     ]);
-    if (measures.length > 1) for (const line of measured) sayPart('', tableLine(line));
-    lines.push(...measured);
+    if (measures.length > 1) for (const result of measured) sayPart('', tableRow(result));
+    results.push(...measured);
   }
   say(
-    `\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(lines)}`,
+    `\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(results)}`,
   );
 });

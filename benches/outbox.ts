@@ -90,7 +90,7 @@ export class Outbox {
     const { name, home, main, config, databaseUrl, providerUrl, variables, isInspected } = this.#options;
     const settings = { ...readSettings({}), workerUrl: this.#url, databaseUrl, providerUrl };
     // `cpuMs` needs the id of the new workerd process, which is found by comparing the lists before and after.
-    const before = new Set(workerdPids());
+    const earlierPids = new Set(workerdPids());
     this.#worker = await startRuntime({
       ...{ home, name, config, main, port: this.#port, consumer: {}, hasObject: !databaseUrl },
       front: join(home, 'front.mjs'),
@@ -103,7 +103,7 @@ export class Outbox {
       },
       inspectorPort: isInspected ? this.#inspectorPort : undefined,
     });
-    this.#pid = workerdPids().find((pid) => !before.has(pid));
+    this.#pid = workerdPids().find((pid) => !earlierPids.has(pid));
   }
 
   /** Passes a batch of queue messages to the Worker. */
@@ -127,11 +127,11 @@ export class Outbox {
   /** Submits mails in as few requests as possible. Throws unless each response is 202. */
   async post(mails: Mail[]): Promise<void> {
     const headers = { authorization: `Bearer ${this.#secrets.producerToken}` };
-    for (let at = 0; at < mails.length; at += REQUEST_MAILS) {
+    for (let start = 0; start < mails.length; start += REQUEST_MAILS) {
       const { status, body } = await request(`${this.#url}/v1/intents`, {
         method: 'POST',
         headers,
-        body: { intents: mails.slice(at, at + REQUEST_MAILS) },
+        body: { intents: mails.slice(start, start + REQUEST_MAILS) },
       });
       if (status !== 202)
         throw new Error(`${this.name} responded with ${status}: ${JSON.stringify(body).slice(0, 500)}`);
@@ -195,7 +195,7 @@ export class Outbox {
   #transact(sql: string): ReturnType<typeof request> {
     const { databaseUrl } = this.#options;
     // The Durable Object accepts only a transaction of this shape.
-    const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((each) => ({ stmt: { sql: each, want_rows: true } }));
+    const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((text) => ({ stmt: { sql: text, want_rows: true } }));
     const requests = [{ type: 'batch', batch: { steps } }, { type: 'close' }];
     return request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, {
       method: 'POST',
@@ -280,10 +280,10 @@ export class Outbox {
 /** Returns the ids of the workerd processes that are children of this process. */
 function workerdPids(): string[] {
   if (process.platform !== 'linux') return [];
-  const isOurs = new RegExp(`\\(workerd\\) \\S ${process.pid} `);
+  const childWorkerdPattern = new RegExp(`\\(workerd\\) \\S ${process.pid} `);
   return readdirSync('/proc').filter((pid) => {
     try {
-      return /^\d+$/.test(pid) && isOurs.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
+      return /^\d+$/.test(pid) && childWorkerdPattern.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
     } catch {
       return false;
     }

@@ -47,18 +47,20 @@ export async function profile(
     id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))];
   const stacks = cpuProfile.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
   const topFunctions = (functions: string[]): string[] =>
-    [...Map.groupBy(functions, (each) => each)]
+    [...Map.groupBy(functions, (functionName) => functionName)]
       .sort(([, a], [, b]) => b.length - a.length)
       .slice(0, LISTED_MAX)
       .map(
-        ([each, { length }]) =>
-          `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${each.slice(0, NAME_CHARS_MAX)}`,
+        ([functionName, { length }]) =>
+          `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${functionName.slice(0, NAME_CHARS_MAX)}`,
       );
   return [
     `${path}: ${stacks.length} samples. In the function itself:`,
     ...topFunctions(stacks.flatMap((stack) => stack.slice(0, 1))),
     "In Sealpost's functions, with what they call:",
-    ...topFunctions(stacks.flatMap((stack) => [...new Set(stack)].filter((each) => /^<?sealpost::/.test(each)))),
+    ...topFunctions(
+      stacks.flatMap((stack) => [...new Set(stack)].filter((functionName) => /^<?sealpost::/.test(functionName))),
+    ),
   ];
 }
 

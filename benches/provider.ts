@@ -86,8 +86,10 @@ export class Provider {
 
   /** The id of each of these mails and when it was accepted (Unix ms); `Infinity` for one that was not. */
   async accepted(mails: Mail[]): Promise<{ id: string; at: number }[]> {
-    const all = (await this.control.accepted()) as { id: string; to: string[]; acceptedAt: string }[];
-    const byRecipient = new Map(all.map(({ id, to, acceptedAt }) => [to[0], { id, at: Date.parse(acceptedAt) }]));
+    const acceptedMails = (await this.control.accepted()) as { id: string; to: string[]; acceptedAt: string }[];
+    const byRecipient = new Map(
+      acceptedMails.map(({ id, to, acceptedAt }) => [to[0], { id, at: Date.parse(acceptedAt) }]),
+    );
     return mails.map(({ to }) => byRecipient.get(to) ?? { id: '', at: Infinity });
   }
 
@@ -98,11 +100,11 @@ export class Provider {
     await this.untilAllAccepted();
     const [accepted, events] = [await this.accepted(mails), [] as Event[]];
     // Have the provider post the events to a temporary server, which captures them with their signature headers.
-    const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
+    const { url, close } = await serve('127.0.0.1:0', async (webhookRequest, response) => {
       const headers = Object.fromEntries(
-        Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name)),
+        Object.entries(webhookRequest.headers).filter(([name]) => /^(svix-|content-type)/.test(name)),
       ) as Event['headers'];
-      events.push({ headers, body: (await bodyOf(call)).toString() });
+      events.push({ headers, body: (await bodyOf(webhookRequest)).toString() });
       response.end();
     });
     await connectWebhook(this.url, { url, secret });
@@ -119,10 +121,10 @@ export class Provider {
   }
 }
 
-/** Polls until `holds` returns true. `what` describes the condition in the timeout's message. */
-export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
+/** Polls until `condition` returns true. `what` describes the condition in the timeout's message. */
+export async function until(what: string, condition: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
-  while (!(await holds())) {
+  while (!(await condition())) {
     if (performance.now() > deadline) throw new Error(`timed out waiting until ${what}`);
     await sleep(POLL_MS);
   }

@@ -4,19 +4,20 @@ import { PAST_RETENTION_MS } from './database.ts';
 import { mailHtml } from './html.ts';
 import type { Outbox } from './outbox.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
-import type { Line } from './table.ts';
+import type { Result } from './table.ts';
 
 const MAILS = 500;
 const MAILS_AT_ONCE = 20;
 
-export async function size(stack: Stack): Promise<Line[]> {
+export async function size(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   /** Returns the bytes per mail: with text only, with HTML, and after retention. */
   const measure = async (outbox: Outbox): Promise<number[]> => {
-    const send = async ({ hasHtml }: { hasHtml: boolean }): Promise<number> => {
+    const bytesPerSentMail = async ({ hasHtml }: { hasHtml: boolean }): Promise<number> => {
       const [before, mails] = [await outbox.bytes(), provider.mails(MAILS, 'ordinary')];
       if (hasHtml) for (const [seed, { content }] of mails.entries()) content.html = mailHtml(seed);
-      for (let at = 0; at < MAILS; at += MAILS_AT_ONCE) await outbox.post(mails.slice(at, at + MAILS_AT_ONCE));
+      for (let start = 0; start < MAILS; start += MAILS_AT_ONCE)
+        await outbox.post(mails.slice(start, start + MAILS_AT_ONCE));
       const events = await provider.events(mails, outbox.webhook.secret);
       while (events.length > 0)
         await Promise.all(events.splice(0, MAILS_AT_ONCE).map((event) => outbox.postEvent(event)));
@@ -26,8 +27,8 @@ export async function size(stack: Stack): Promise<Line[]> {
     // A tick is one run of the cron job. The first one makes the Durable Object create its schema.
     await outbox.tick();
     const emptyBytes = await outbox.bytes();
-    const textMailBytes = await send({ hasHtml: false });
-    const htmlMailBytes = await send({ hasHtml: true });
+    const textMailBytes = await bytesPerSentMail({ hasHtml: false });
+    const htmlMailBytes = await bytesPerSentMail({ hasHtml: true });
     await outbox.tick();
     // Advance the clock, so that the next tick prunes the mails of both rounds.
     await outbox.skip(PAST_RETENTION_MS);

@@ -7,7 +7,7 @@ import { SMTPServer } from 'smtp-server';
 import { LATENCY_MS, type Outbox } from './outbox.ts';
 import { type Mail, until } from './provider.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
-import { inTurns, type Line, median } from './table.ts';
+import { inTurns, median, type Result } from './table.ts';
 
 const HOST = '127.0.0.1';
 /** The number of measured rounds, and of mails in each. A warm-up round comes first. */
@@ -17,7 +17,7 @@ const MAILS = 200;
 /** Sends mails, and returns the time at which sending began (Unix ms). */
 type Sender = (mails: Mail[]) => Promise<number>;
 
-export async function smtp(stack: Stack): Promise<Line[]> {
+export async function smtp(stack: Stack): Promise<Result[]> {
   // `provider` only generates the mails here; they are sent to `server`.
   const [provider, server] = [await stack.provider(), await stack.track(startServer())];
   const variables = { ...NO_RATE_LIMITS, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
@@ -27,16 +27,16 @@ export async function smtp(stack: Stack): Promise<Line[]> {
     ...(await stack.sealpostOnEachDatabase(provider, { variables, consumer: { max_concurrency: 1 } })),
     ...(await stack.sealpostOnEachDatabase(provider, { variables })),
   ];
-  const senders = [withNodemailer(server.port), ...outboxes.map(withOutbox)];
-  const round = async (send: Sender): Promise<number> => {
+  const senders = [nodemailerSender(server.port), ...outboxes.map(outboxSender)];
+  const measureRate = async (send: Sender): Promise<number> => {
     const began = await send(provider.mails(MAILS, 'single'));
     await until('the mail server has all mails', async () => server.acceptedAt.length >= MAILS);
     const times = server.acceptedAt.splice(0);
     if (times.length > MAILS) throw new Error(`${times.length} mails went out instead of ${MAILS}`);
     return (MAILS * 1_000) / (Math.max(...times) - began);
   };
-  await inTurns(1, senders, round);
-  const [direct, ...rates] = (await inTurns(ROUNDS, senders, round)).map(median);
+  await inTurns(1, senders, measureRate);
+  const [direct, ...rates] = (await inTurns(ROUNDS, senders, measureRate)).map(median);
   return ['one consumer', 'two consumers, the default'].map((consumers) => {
     // Each half has the rate on Turso (`sealpost`), and then on a Durable Object if the build supports one.
     const [sealpost = Number.NaN, object] = rates.splice(0, outboxes.length / 2);
@@ -52,7 +52,7 @@ export async function smtp(stack: Stack): Promise<Line[]> {
 }
 
 /** Records all mails while the queue is held, so that only their sending is timed. */
-function withOutbox(outbox: Outbox): Sender {
+function outboxSender(outbox: Outbox): Sender {
   return async (mails) => {
     await outbox.queue.hold(true);
     await outbox.post(mails);
@@ -65,7 +65,7 @@ function withOutbox(outbox: Outbox): Sender {
   };
 }
 
-function withNodemailer(port: number): Sender {
+function nodemailerSender(port: number): Sender {
   // This version of nodemailer leaves Nagle's algorithm on, which delays each mail. Later versions turn it off.
   const getSocket = (_options: unknown, done: (error: Error | null, socket: object) => void): void => {
     const connection = connect({ host: HOST, port, noDelay: true }, () => done(null, { connection }));

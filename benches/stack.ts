@@ -14,7 +14,7 @@ export const PROVIDER_LIMIT = 10;
 /** Settings that turn the rate limits off, and allow as many subrequests as Cloudflare's paid plan does. */
 export const NO_RATE_LIMITS = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQUEST_BUDGET: '1000' };
 
-const PEER = join(import.meta.dirname, 'peer');
+const PEER_FOLDER = join(import.meta.dirname, 'peer');
 
 /** The options that all benchmarks of one `npm run bench` share. */
 export interface Run {
@@ -78,9 +78,11 @@ export class Stack {
   }
 
   /** Starts one Sealpost on Turso's protocol and, if the build supports it, a second one on the Durable Object. */
-  async sealpostOnEachDatabase(provider: Provider, changes: Overrides = {}): Promise<Outbox[]> {
-    const turso = await this.sealpost(provider, changes);
-    return this.run.build.hasObject ? [turso, await this.sealpost(provider, { ...changes, isObject: true })] : [turso];
+  async sealpostOnEachDatabase(provider: Provider, overrides: Overrides = {}): Promise<Outbox[]> {
+    const turso = await this.sealpost(provider, overrides);
+    return this.run.build.hasObject
+      ? [turso, await this.sealpost(provider, { ...overrides, isObject: true })]
+      : [turso];
   }
 
   /** Starts the minimal outbox in peer/, with which Sealpost is compared. It gets the same queue settings. */
@@ -90,13 +92,13 @@ export class Stack {
       Outbox.start({
         name: 'peer',
         home,
-        config: join(PEER, 'wrangler.toml'),
+        config: join(PEER_FOLDER, 'wrangler.toml'),
         providerUrl: provider.url,
         isInspected: false,
         variables: {},
-        main: await bundle(join(PEER, 'index.ts'), join(home, 'worker', 'index.js')),
+        main: await bundle(join(PEER_FOLDER, 'index.ts'), join(home, 'worker', 'index.js')),
         databaseUrl: await this.#database((url) =>
-          createClient({ url }).executeMultiple(readFileSync(join(PEER, 'schema.sql'), 'utf8')),
+          createClient({ url }).executeMultiple(readFileSync(join(PEER_FOLDER, 'schema.sql'), 'utf8')),
         ),
         consumer: this.run.build.consumer,
       }),
@@ -112,13 +114,13 @@ export class Stack {
 
   /** Waits for a server to start, and registers it for `stop`, which stops the newest first. */
   async track<Part extends { stop(): Promise<unknown> }>(starting: Promise<Part>): Promise<Part> {
-    const part = await starting;
-    this.#started.unshift(part);
-    return part;
+    const server = await starting;
+    this.#started.unshift(server);
+    return server;
   }
 
   async stop(): Promise<void> {
-    for (const part of this.#started.splice(0)) await part.stop();
+    for (const server of this.#started.splice(0)) await server.stop();
   }
 
   async #database(prepare: (url: string) => Promise<unknown>): Promise<string> {

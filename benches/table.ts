@@ -1,7 +1,7 @@
 // Computes statistics from the benchmarks' results, and formats them as the Markdown table of docs/performance.md.
 
 /** One row of the table. A figure is `Infinity` after a timeout, and `NaN` if this system cannot measure it. */
-export interface Line {
+export interface Result {
   what: string;
   unit: 'ms' | 's' | 'kB' | 'MB' | '';
   /** Sealpost on Turso's protocol, and on the Durable Object. */
@@ -14,16 +14,16 @@ export interface Line {
   isRate?: boolean;
 }
 
-export function table(lines: Line[]): string {
+export function table(results: Result[]): string {
   return [
     '| | Turso | Durable Object | Tuned peer | Direct call | Ratios to the better |',
     '|---|---|---|---|---|---|',
-    ...lines.map(tableLine),
+    ...results.map(tableRow),
   ].join('\n');
 }
 
 /** Formats one row. Its last cell divides each of Sealpost's two figures by the better of the baselines. */
-export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }: Line): string {
+export function tableRow({ what, unit, sealpost, object, peer, direct, isRate }: Result): string {
   const baselines = [peer, direct].filter((figure) => figure !== undefined);
   const bestBaseline = isRate ? Math.max(...baselines) : Math.min(...baselines);
   const ratios = [sealpost, object ?? Number.NaN]
@@ -41,7 +41,7 @@ export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }
     cell(direct),
     ratios.map((ratio) => ratio.toFixed(2)).join(', '),
   ];
-  return `|${cells.map((each) => (each ? ` ${each} ` : ' ')).join('|')}|`;
+  return `|${cells.map((text) => (text ? ` ${text} ` : ' ')).join('|')}|`;
 }
 
 /** Formats a figure with three significant digits, or from 100 on as a whole number. */
@@ -49,9 +49,9 @@ export function rounded(figure: number): string {
   return figure.toLocaleString('en', figure < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
 }
 
-/** Returns a quantile by the nearest-rank method. A `part` of 0.99 gives the 99th percentile. */
-export function quantile(figures: number[], part: number): number {
-  return figures.toSorted((a, b) => a - b)[Math.ceil(part * figures.length) - 1] ?? Number.NaN;
+/** Returns a quantile by the nearest-rank method. A `fraction` of 0.99 gives the 99th percentile. */
+export function quantile(figures: number[], fraction: number): number {
+  return figures.toSorted((a, b) => a - b)[Math.ceil(fraction * figures.length) - 1] ?? Number.NaN;
 }
 
 export function median(figures: number[]): number {

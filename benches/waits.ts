@@ -1,7 +1,7 @@
 // The latency benchmarks: how long a person waits for a mail, and an app for a response. Sealpost runs with a new
 // project's settings. A "code" is a mail with a sign-in code.
 //
-// A result (`Line`) has up to four figures: Sealpost on Turso's protocol (`sealpost`), Sealpost on the Durable Object
+// A result (`Result`) has up to four figures: Sealpost on Turso's protocol (`sealpost`), Sealpost on the Durable Object
 // (`object`), the minimal outbox in peer/ (`peer`), and no outbox at all (`direct`). `inTurns(n, contenders, measure)`
 // measures each contender `n` times, and returns a list of figures for each.
 import { randomBytes } from 'node:crypto';
@@ -10,12 +10,12 @@ import { sayPart } from '../npm/lib/say.mjs';
 import { type Outbox, REQUEST_MAILS, TICK_MS } from './outbox.ts';
 import { type Family, type Mail, type Provider, until } from './provider.ts';
 import { PROVIDER_LIMIT, type Stack } from './stack.ts';
-import { inTurns, type Line, median, quantile, rounded } from './table.ts';
+import { inTurns, median, quantile, type Result, rounded } from './table.ts';
 
 /** How many codes are sent one at a time. */
-const LONE_CODES = 15;
+const SINGLE_CODES = 15;
 /** The pause between two such codes, in which Sealpost's and the provider's rate limits recover. */
-const REST_MS = 150;
+const PAUSE_MS = 150;
 /** The size of the backlog, and the number of codes that have to overtake it. */
 const BACKLOG_MAILS = 10_000;
 const BACKLOG_CODES = 100;
@@ -42,48 +42,48 @@ export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<vo
     await outbox.untilIdle();
   }
   await provider.untilAllAccepted();
-  await sleep(REST_MS);
+  await sleep(PAUSE_MS);
 }
 
 /** Times a code on an idle system. Posting straight to `provider` gives the baseline without an outbox. */
-export async function codeLatency(stack: Stack): Promise<Line[]> {
+export async function codeLatency(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
-  const times = await inTurns(LONE_CODES, [provider, ...outboxes], (sender) => codeMs(provider, sender));
+  const times = await inTurns(SINGLE_CODES, [provider, ...outboxes], (sender) => timeOneCode(provider, sender));
   const [direct, peer, sealpost = Number.NaN, object] = times.map(median);
   return [
     { what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, object, peer, direct },
   ];
 }
 
-async function codeMs(provider: Provider, sender: Provider | Outbox): Promise<number> {
-  await sleep(REST_MS);
+async function timeOneCode(provider: Provider, sender: Provider | Outbox): Promise<number> {
+  await sleep(PAUSE_MS);
   const [mails, began] = [provider.mails(1, 'sign_in'), Date.now()];
   await sender.post(mails);
   return (await provider.lastAcceptedAt(mails)) - began;
 }
 
 /** Times codes while the same Worker is kept busy with attachments of the maximum size, or with its dashboard. */
-export async function codeBesideWork(stack: Stack): Promise<Line[]> {
+export async function codeBesideWork(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const outboxes = await stack.sealpostOnEachDatabase(provider);
   await warmUp(provider, outboxes);
   const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
   /** `prepareWork` returns the background work, which is repeated for as long as codes are being timed. */
-  const line = async (
+  const measure = async (
     what: string,
     prepareWork: (outbox: Outbox) => Promise<() => Promise<unknown>>,
-  ): Promise<Line> => {
+  ): Promise<Result> => {
     const times = await inTurns(1, outboxes, async (outbox) => {
       let isOver = false;
       const work = await prepareWork(outbox);
-      const busy = (async () => {
+      const backgroundWork = (async () => {
         while (!isOver) await work();
       })();
-      const codes = await inTurns(LONE_CODES, [outbox], () => codeMs(provider, outbox));
+      const codes = await inTurns(SINGLE_CODES, [outbox], () => timeOneCode(provider, outbox));
       isOver = true;
-      await busy;
+      await backgroundWork;
       return median(codes.flat());
     });
     const [sealpost = Number.NaN, object] = times.flat();
@@ -95,13 +95,13 @@ export async function codeBesideWork(stack: Stack): Promise<Line[]> {
     return provider.lastAcceptedAt(mails);
   };
   return [
-    await line('pages of the dashboard', (outbox) => outbox.dashboard()),
-    await line('files of 20 MiB', async (outbox) => () => sendFile(outbox)),
+    await measure('pages of the dashboard', (outbox) => outbox.dashboard()),
+    await measure('files of 20 MiB', async (outbox) => () => sendFile(outbox)),
   ];
 }
 
 /** Times codes while a backlog of this family is being sent. The backlog is refilled to keep its size. */
-export async function backlog(stack: Stack, family: Family, what: string): Promise<Line[]> {
+export async function backlog(stack: Stack, family: Family, what: string): Promise<Result[]> {
   const sealpost = await codeBehindBacklog(stack, family, { isObject: false });
   await stack.stop();
   const object = stack.run.build.hasObject ? await codeBehindBacklog(stack, family, { isObject: true }) : undefined;
@@ -126,7 +126,7 @@ async function codeBehindBacklog(stack: Stack, family: Family, { isObject }: { i
   const refill = async (): Promise<void> => {
     while (codes.length < BACKLOG_CODES) {
       if ((await provider.missing()) < BACKLOG_MAILS) await outbox.post(provider.mails(REQUEST_MAILS, family));
-      else await sleep(REST_MS);
+      else await sleep(PAUSE_MS);
     }
   };
   const requests = [refill()];
@@ -143,15 +143,15 @@ async function codeBehindBacklog(stack: Stack, family: Family, { isObject }: { i
   );
   // A code that has not gone out has the time `Infinity`.
   const sent = times.filter(Number.isFinite);
-  const others = (await provider.control.accepted()).length - sent.length;
+  const otherMailsSent = (await provider.control.accepted()).length - sent.length;
   sayPart(
     '',
-    `${sent.length} of ${times.length} codes and ${others} other mails went out; median ${rounded(median(times))} ms`,
+    `${sent.length} of ${times.length} codes and ${otherMailsSent} other mails went out; median ${rounded(median(times))} ms`,
   );
   return quantile(times, 0.99);
 }
 
-export async function burst(stack: Stack): Promise<Line[]> {
+export async function burst(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outbox = await stack.sealpost(provider);
   await warmUp(provider, [outbox]);
@@ -171,7 +171,7 @@ export async function burst(stack: Stack): Promise<Line[]> {
  * Kills a consumer during a provider call, and measures how soon the first of its mails goes out. The clocks of the
  * Worker and the queue are advanced instead of waiting.
  */
-export async function crashRecovery(stack: Stack): Promise<Line[]> {
+export async function crashRecovery(stack: Stack): Promise<Result[]> {
   const recoverySeconds = async (kind: 'sealpost' | 'peer'): Promise<number> => {
     // Each outbox gets its own provider, which keeps counting a stalled call after the caller has crashed.
     const provider = await stack.provider();
@@ -215,12 +215,12 @@ export async function crashRecovery(stack: Stack): Promise<Line[]> {
  * Times the 202 response. The queues are held meanwhile, because on one machine the consumers of one outbox would delay
  * the responses of the other.
  */
-export async function responseTimes(stack: Stack): Promise<Line[]> {
+export async function responseTimes(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
   for (const outbox of outboxes) await outbox.queue.hold(true);
-  const line = async (what: string, requests: number, mailsEach: number): Promise<Line> => {
+  const measure = async (what: string, requests: number, mailsEach: number): Promise<Result> => {
     const times = await inTurns(requests, outboxes, async (outbox) => {
       const [mails, began] = [provider.mails(mailsEach, 'ordinary'), performance.now()];
       await outbox.post(mails);
@@ -230,7 +230,7 @@ export async function responseTimes(stack: Stack): Promise<Line[]> {
     return { what: `202 for ${what}, median`, unit: 'ms', sealpost, object, peer };
   };
   return [
-    await line('one mail', SMALL_REQUESTS, 1),
-    await line(`${LARGE_REQUEST_MAILS} mails`, LARGE_REQUESTS, LARGE_REQUEST_MAILS),
+    await measure('one mail', SMALL_REQUESTS, 1),
+    await measure(`${LARGE_REQUEST_MAILS} mails`, LARGE_REQUESTS, LARGE_REQUEST_MAILS),
   ];
 }

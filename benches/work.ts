@@ -3,7 +3,7 @@
 import { say, sayPart } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
-import { inTurns, type Line, median, quantile, rounded } from './table.ts';
+import { inTurns, median, quantile, type Result, rounded } from './table.ts';
 
 /** The number of measured rounds, and of mails in each, which fill whole batches. A warm-up round comes first. */
 const SENDING_ROUNDS = 5;
@@ -19,14 +19,14 @@ const CAMPAIGN_MAILS = 100_000;
  * Measures mails per second. All mails are recorded before the queue delivers any, so that its batches are full. The
  * CPU time includes both recording and sending.
  */
-export async function throughput(stack: Stack): Promise<Line[]> {
+export async function throughput(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const outboxes = [
     await stack.peer(provider),
     ...(await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS })),
   ];
   const [, turso] = outboxes as [Outbox, Outbox];
-  const round = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
+  const measureRound = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
     const [mails, cpuBefore] = [provider.mails(SENDING_MAILS, 'single'), outbox.cpuMs()];
     await outbox.queue.hold(true);
     await outbox.post(mails);
@@ -37,11 +37,13 @@ export async function throughput(stack: Stack): Promise<Line[]> {
     await outbox.untilIdle();
     return { perSecond, cpuMs: (outbox.cpuMs() - cpuBefore) / SENDING_MAILS };
   };
-  await inTurns(1, outboxes, round);
-  if (stack.run.isProfiled) say((await turso.profile('sending', () => round(turso))).join('\n'));
-  const rounds = await inTurns(SENDING_ROUNDS, outboxes, round);
+  await inTurns(1, outboxes, measureRound);
+  if (stack.run.isProfiled) say((await turso.profile('sending', () => measureRound(turso))).join('\n'));
+  const rounds = await inTurns(SENDING_ROUNDS, outboxes, measureRound);
   const medians = (figure: 'perSecond' | 'cpuMs') => {
-    const [peer, sealpost = Number.NaN, object] = rounds.map((each) => median(each.map((figures) => figures[figure])));
+    const [peer, sealpost = Number.NaN, object] = rounds.map((outboxRounds) =>
+      median(outboxRounds.map((figures) => figures[figure])),
+    );
     return { sealpost, object, peer };
   };
   return [
@@ -51,9 +53,9 @@ export async function throughput(stack: Stack): Promise<Line[]> {
 }
 
 /** Measures the peak memory, Wasm and JavaScript together, while the largest possible mails are sent. */
-export async function memory(stack: Stack): Promise<Line[]> {
+export async function memory(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
-  const lines: Line[] = [];
+  const results: Result[] = [];
   // `before` requests are made while the queue is held, enough to give each consumer more mails than it can claim.
   // `meanwhile` requests follow while the consumers run.
   for (const { what, consumers, before, meanwhile } of [
@@ -80,17 +82,17 @@ export async function memory(stack: Stack): Promise<Line[]> {
       '',
       `${what}: ${rounded(memoryBytes / 1e6)} MB in Wasm, up to ${rounded(heapBytes / 1e6)} MB in JavaScript`,
     );
-    lines.push({
+    results.push({
       what: `Memory for the largest mails: ${what}`,
       unit: 'MB',
       sealpost: (memoryBytes + heapBytes) / 1e6,
     });
   }
-  return lines;
+  return results;
 }
 
 /** Measures whether the last mails of a large campaign go out as fast as the first. */
-export async function growth(stack: Stack): Promise<Line[]> {
+export async function growth(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const outbox = await stack.sealpost(provider, { variables: NO_RATE_LIMITS });
   const mails = provider.mails(CAMPAIGN_MAILS, 'campaign');
@@ -100,11 +102,15 @@ export async function growth(stack: Stack): Promise<Line[]> {
   await Promise.all([outbox.tick(), provider.untilAllAccepted()]);
   const times = (await provider.accepted(mails)).map(({ at }) => at);
   /** The rate between two points of the campaign, each given as the fraction of its mails that has gone out. */
-  const line = (part: string, from: number, to: number): Line => ({
+  const rateBetween = (part: string, from: number, to: number): Result => ({
     what: `Mails a second in a campaign of ${rounded(CAMPAIGN_MAILS)}: ${part}`,
     unit: '',
     sealpost: ((to - from) * CAMPAIGN_MAILS * 1_000) / (quantile(times, to) - quantile(times, from)),
   });
   const firstMail = 1 / CAMPAIGN_MAILS;
-  return [line('all', firstMail, 1), line('the first tenth', firstMail, 0.1), line('the last tenth', 0.9, 1)];
+  return [
+    rateBetween('all', firstMail, 1),
+    rateBetween('the first tenth', firstMail, 0.1),
+    rateBetween('the last tenth', 0.9, 1),
+  ];
 }

@@ -10,8 +10,8 @@ import { ensureNodeModules } from './lib/npm.mjs';
 
 await main(async () => {
   await ensureNodeModules();
-  const words = ['--disable-warning=ExperimentalWarning', join(root, 'tests', 'live', 'main.ts')];
-  const child = spawn(pinnedNode, [...words, ...process.argv.slice(2)], { stdio: 'inherit' });
+  const nodeArgs = ['--disable-warning=ExperimentalWarning', join(root, 'tests', 'live', 'main.ts')];
+  const child = spawn(pinnedNode, [...nodeArgs, ...process.argv.slice(2)], { stdio: 'inherit' });
   // The terminal sends Ctrl-C to the child too. Keep waiting, because the test needs time to clean up.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill());

@@ -18,8 +18,8 @@ interface Crate {
   manifest_path: string;
 }
 
-const cargo = (words: string): string =>
-  execFileSync('cargo', [...words.split(' '), '--locked'], { encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
+const cargo = (commandLine: string): string =>
+  execFileSync('cargo', [...commandLine.split(' '), '--locked'], { encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
 
 function noticesOf({ manifest_path, license, authors }: Crate): string[] {
   const cwd = dirname(manifest_path);
@@ -32,13 +32,13 @@ function noticesOf({ manifest_path, license, authors }: Crate): string[] {
 
 const tree = cargo(`tree --edges normal,no-proc-macro --prefix none ${WASM_PACKAGES.join(' ')}`);
 // Each line of the tree begins with "name vVERSION".
-const linked = new Set(tree.match(/^\S+ \S+/gm));
+const linkedCrates = new Set(tree.match(/^\S+ \S+/gm));
 const crates: Crate[] = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${WASM_TARGET}`)).packages;
 const notices = crates.flatMap((crate) => {
   const title = `${crate.name} v${crate.version}`;
-  return crate.source && linked.has(title) ? noticesOf(crate).map((text) => ({ title, text })) : [];
+  return crate.source && linkedCrates.has(title) ? noticesOf(crate).map((text) => ({ title, text })) : [];
 });
 const sections = [...Map.groupBy(notices, ({ text }) => text)].map(
-  ([text, same]) => `=== ${same.map(({ title }) => title).join(', ')}\n\n${text}\n`,
+  ([text, sharingCrates]) => `=== ${sharingCrates.map(({ title }) => title).join(', ')}\n\n${text}\n`,
 );
 writeFileSync(process.argv[2] ?? '', sections.join('\n'));

@@ -20,7 +20,7 @@ const POLL_MS = 100;
 /** Windows frees the files of a process a little after its end. */
 const REMOVAL_RETRIES = 10;
 
-const APP = `import { createClient } from 'sealpost';
+const APP_SOURCE = `import { createClient } from 'sealpost';
 import stack from './.sealpost/dev.json' with { type: 'json' };
 const name = process.argv[2];
 const data = { name, company: 'Acme', startUrl: 'https://example.com/' };
@@ -28,7 +28,7 @@ const sealpost = createClient({ url: stack.workerUrl, token: stack.producerToken
 await sealpost.send({ family: 'welcome', key: { userId: name }, to: 'ada@example.com', data });
 `;
 
-const [tarball, wrangler] = process.argv.slice(2);
+const [tarball, wranglerVersion] = process.argv.slice(2);
 assert.ok(tarball, 'Name the tarball that `npm pack` has made.');
 
 // Many home folders have a space or an umlaut.
@@ -55,7 +55,7 @@ async function until(what: string, condition: () => boolean | Promise<boolean>):
 }
 
 /** Starts the stack, sends a mail to this name, and ends the stack. Resolves with its exit code. */
-async function sendAndEnd(name: string, end: (dev: ChildProcess) => void): Promise<number | null> {
+async function sendMailAndStop(name: string, stop: (dev: ChildProcess) => void): Promise<number | null> {
   const command = join(cwd, 'node_modules', 'sealpost', 'npm', 'sealpost.mjs');
   // The stack ends when its channel closes, and so also when this script fails.
   const dev = spawn(process.execPath, [command, 'dev'], { cwd, env, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
@@ -71,7 +71,7 @@ async function sendAndEnd(name: string, end: (dev: ChildProcess) => void): Promi
   await until('the mail is in the inbox', async () => (await inbox()).includes(`Welcome to Acme, ${name}`));
   sh('npx sealpost stats');
 
-  end(dev);
+  stop(dev);
   const [code] = await exited;
   await until('no process is left', () => !Object.values(pids).some(groupLives));
   await until('the ports are free', async () => !(await Promise.all(Object.values(ports).map(listens))).includes(true));
@@ -82,9 +82,9 @@ copyFileSync(tarball, join(cwd, 'sealpost.tgz'));
 // `sideEffects: false` lets a bundler drop imports. The last check below shows that the project's code survives it.
 writeFileSync(
   join(cwd, 'package.json'),
-  JSON.stringify({ private: true, sideEffects: false, dependencies: { wrangler } }),
+  JSON.stringify({ private: true, sideEffects: false, dependencies: { wrangler: wranglerVersion } }),
 );
-writeFileSync(join(cwd, 'app.mjs'), APP);
+writeFileSync(join(cwd, 'app.mjs'), APP_SOURCE);
 sh('npm install --no-audit --no-fund ./sealpost.tgz');
 assert.ok(
   !existsSync(join(cwd, 'node_modules', 'sealpost', 'node_modules', 'wrangler')),
@@ -93,9 +93,9 @@ assert.ok(
 sh('npx sealpost init');
 
 // First kill the stack. Then check that it starts again, and that an orderly stop removes its record.
-await sendAndEnd('Ada', (dev) => dev.kill('SIGKILL'));
+await sendMailAndStop('Ada', (dev) => dev.kill('SIGKILL'));
 // On Windows, any signal from another process kills at once. So close the IPC channel there, as the Vite plugin does.
-assert.equal(await sendAndEnd('Grace', (dev) => (isWindows ? dev.disconnect() : dev.kill('SIGINT'))), 0);
+assert.equal(await sendMailAndStop('Grace', (dev) => (isWindows ? dev.disconnect() : dev.kill('SIGINT'))), 0);
 assert.equal(readRecord(home), undefined);
 
 sh('npx wrangler deploy --dry-run --env= --outdir bundle');

@@ -67,14 +67,14 @@ export default class extends WorkerEntrypoint<Env> {
     const refused = new Set<unknown>();
     // The lanes share one iterator, so each mail is taken once.
     const waiting = rows.values();
-    const lane = async (): Promise<void> => {
+    const sendWaitingMails = async (): Promise<void> => {
       for (const mail of waiting) {
         const response = await this.#call(mail);
         if (response.ok) sent.push([mail.id, ((await response.json()) as { id: string }).id]);
         else refused.add(mail.id);
       }
     };
-    await Promise.all(Array.from({ length: CALLS_AT_ONCE }, lane));
+    await Promise.all(Array.from({ length: CALLS_AT_ONCE }, sendWaitingMails));
     await this.#database.execute(MARK_SENT, [JSON.stringify(sent)]);
     for (const message of messages) {
       if (refused.has(message.body)) message.retry({ delaySeconds: RETRY_SECONDS });

@@ -27,7 +27,7 @@ const INPUTS = [
 const ALLOW_LINTS = '#![allow(dead_code, unused_imports, missing_docs)]\n';
 
 /** The module `provider` of the crate `smtp`. `ALL` makes the tests for all providers run on SMTP alone. */
-const SMTP_ALONE = `mod provider {
+const SMTP_PROVIDER_MODULE = `mod provider {
     pub use sealpost::provider::*;
     static ALL: [&dyn Provider; 1] = [&smtp::Smtp];
     mod smtp;
@@ -41,9 +41,9 @@ export function writeCrates(folder: string): void {
     rmSync(join(folder, to), { recursive: true, force: true });
     cpSync(join(root, from), join(folder, to), { recursive: true, preserveTimestamps: true });
   };
-  const replace = (pattern: string, old: RegExp, text: string) => {
-    for (const path of globSync(pattern, { cwd: folder }).map((name) => join(folder, name))) {
-      writeFileSync(path, readFileSync(path, 'utf8').replace(old, text));
+  const replaceInFiles = (glob: string, pattern: RegExp, text: string) => {
+    for (const path of globSync(glob, { cwd: folder }).map((name) => join(folder, name))) {
+      writeFileSync(path, readFileSync(path, 'utf8').replace(pattern, text));
     }
   };
   mkdirSync(folder, { recursive: true });
@@ -51,15 +51,15 @@ export function writeCrates(folder: string): void {
   for (const name of DECISIONS) copy(`src/pipeline/consume/${name}`, `decisions/${name}`);
   // The tests of `route` use the fixtures of `next_step`.
   for (const name of ['route', 'next_step']) copy(`src/mail/${name}`, `decisions/${name}`);
-  replace('decisions/route/tests.rs', /mail::next_step/, 'next_step');
-  replace('src/mail/facts.rs', /pub\(super\)/g, 'pub');
+  replaceInFiles('decisions/route/tests.rs', /mail::next_step/, 'next_step');
+  replaceInFiles('src/mail/facts.rs', /pub\(super\)/g, 'pub');
   for (const name of ['smtp', 'tests.rs']) copy(`src/provider/${name}`, `smtp/provider/${name}`);
   // Make items public that are used across the new crate boundaries. A macro's `use` cannot be public.
-  replace('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
-  replace('src/provider/{words,mime/mod,smtp/server}.rs', /pub\(super\)/g, 'pub');
-  replace('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
+  replaceInFiles('src/**/*.rs', /pub\(crate\)(?! use )/g, 'pub');
+  replaceInFiles('src/provider/{words,mime/mod,smtp/server}.rs', /pub\(super\)/g, 'pub');
+  replaceInFiles('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
   // `Call` is defined in the base crate, so it needs that crate's `Server` and not the copy.
-  replace('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
+  replaceInFiles('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
 
   // Assemble the manifests from sections of the real Cargo.toml, without the test dependencies that need a database.
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
@@ -79,7 +79,11 @@ export function writeCrates(folder: string): void {
       'mod route;\n#[cfg(test)]\nmod next_step;',
       ...DECISIONS.map((name) => `mod ${name};`),
     ],
-    'smtp/lib.rs': [ALLOW_LINTS, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
+    'smtp/lib.rs': [
+      ALLOW_LINTS,
+      `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`,
+      SMTP_PROVIDER_MODULE,
+    ],
     'Cargo.toml': [
       ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),
       testDependencies,

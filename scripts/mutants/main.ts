@@ -12,18 +12,18 @@ import { faultsOf } from './survivors.ts';
 
 const VERSION = '27.1.0';
 
-/** The mutants of `SHARDED` are divided into this many shards, one for each day. */
-const DAYS = 14;
-const SHARDED = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
+/** The mutants of `SHARDED_PATHS` are divided into this many shards, one for each day. */
+const SHARD_COUNT = 14;
+const SHARDED_PATHS = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
 
 /** The folder for the generated crates and the results. */
 const FOLDER = join(nativeTargetDir, 'mutants');
 
 /** The exit codes of a complete run of cargo-mutants: all mutants caught, some missed, and some timed out. */
-const FINISHED = [0, 2, 3];
+const COMPLETED_EXIT_CODES = [0, 2, 3];
 
 /** Cases for each property test. A few catch a relevant mutant, and more would slow the run of every mutant. */
-const CASES = 32;
+const PROPERTY_TEST_CASES = 32;
 
 async function mutate(options: string[]): Promise<{ passed: number; survivors: string[] }> {
   const program = await ensureCargoTool('cargo-mutants', VERSION, 'cargo-mutants', '2 min');
@@ -31,13 +31,13 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
   const args = ['mutants', '--dir', FOLDER, '--output', FOLDER, '--colors', 'never', '--cargo-arg=--lib', ...options];
   // Most test runs are meant to fail, so backtraces and shrinking would only cost time.
   const env = {
-    PROPTEST_CASES: CASES,
+    PROPTEST_CASES: PROPERTY_TEST_CASES,
     PROPTEST_MAX_SHRINK_ITERS: '0',
     RUST_BACKTRACE: '0',
     CARGO_TARGET_DIR: undefined,
   };
   const { code, stdout, stderr } = await run(program, args, { env });
-  if (!FINISHED.includes(code))
+  if (!COMPLETED_EXIT_CODES.includes(code))
     throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
   say(stdout);
   const mutantsListedAs = (name: string) =>
@@ -62,16 +62,20 @@ async function mutateDecisions(): Promise<object> {
 }
 
 async function mutateTodaysShard(): Promise<object> {
-  const day = Math.floor(Date.now() / 86_400_000) % DAYS;
+  const shard = Math.floor(Date.now() / 86_400_000) % SHARD_COUNT;
   // The run for `decisions` covers the excluded folders.
-  const files = [...SHARDED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
-  const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
+  const files = [
+    ...SHARDED_PATHS.flatMap((path) => ['--file', path]),
+    '--exclude',
+    'src/{provider/smtp,mail/route}/**',
+  ];
+  const { passed, survivors } = await mutate(['--shard', `${shard}/${SHARD_COUNT}`, '--jobs', '2', ...files]);
   // Some mutants do not change behaviour, so survivors are listed for review instead of failing the run.
   return {
     passed,
     skipped:
       survivors.length > 0
-        ? `in share ${day + 1} of ${DAYS}, no unit test notices\n${survivors.join('\n')}`
+        ? `in share ${shard + 1} of ${SHARD_COUNT}, no unit test notices\n${survivors.join('\n')}`
         : undefined,
   };
 }

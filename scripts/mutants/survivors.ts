@@ -11,12 +11,12 @@ export const EXCUSED: [mutant: string, reason: string][] = [
 
 /** Returns an error message for each survivor that is not listed, and for each entry that matches no survivor. */
 export function faultsOf(survivors: string[], excused = EXCUSED): string[] {
-  const unused = excused.map(([mutant]) => mutant);
+  const unmatchedEntries = excused.map(([mutant]) => mutant);
   const faults = [];
   for (const survivor of survivors) {
-    const at = unused.indexOf(survivor.replace(/:\d+:\d+:/, ':'));
-    if (at < 0) faults.push(`no unit test notices ${survivor}`);
-    else unused.splice(at, 1);
+    const index = unmatchedEntries.indexOf(survivor.replace(/:\d+:\d+:/, ':'));
+    if (index < 0) faults.push(`no unit test notices ${survivor}`);
+    else unmatchedEntries.splice(index, 1);
   }
-  return [...faults, ...unused.map((mutant) => `listed, but no survivor: ${mutant}`)];
+  return [...faults, ...unmatchedEntries.map((mutant) => `listed, but no survivor: ${mutant}`)];
 }

@@ -22,7 +22,7 @@ import { Reader, stepsOf, TEMPLATE } from './guide/reader.ts';
 /** The most shell commands that first-app.md may contain. */
 const COMMANDS_MAX = 7;
 /** How long the app may take to show a page or to load an edit. */
-const SHOWN_MS_MAX = 120_000;
+const PAGE_TIMEOUT_MS = 120_000;
 /** The limit on sign-in codes for one recipient (`max_per_recipient`) in a new project. */
 const CODES_MAX = 10;
 const ADA = 'ada@example.com';
@@ -56,7 +56,7 @@ before(async () => {
 });
 after(async () => {
   await browser?.close();
-  for (const each of [reader, oldGuideReader]) console.log(await each.stop());
+  for (const user of [reader, oldGuideReader]) console.log(await user.stop());
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -70,16 +70,16 @@ async function followUpTo(command, remainingSteps = steps) {
   return command;
 }
 
-async function open(url) {
-  const opened = await browser.newPage();
-  opened.setDefaultTimeout(SHOWN_MS_MAX);
+async function openPage(url) {
+  const newPage = await browser.newPage();
+  newPage.setDefaultTimeout(PAGE_TIMEOUT_MS);
   // Vite discovers a page's dependencies on the first visit, and may then reload the page.
-  await opened.goto(url, { waitUntil: 'networkidle' });
-  return opened;
+  await newPage.goto(url, { waitUntil: 'networkidle' });
+  return newPage;
 }
 
 /** Follows a guide until its dev server is ready, and returns the app's URL. */
-async function serve(remainingSteps) {
+async function followUntilServing(remainingSteps) {
   waitForOutput = reader.start(await followUpTo('npm run dev', remainingSteps));
   await waitForOutput(/sealpost ready/);
   stack = JSON.parse(reader.read('mail/.sealpost/dev.json'));
@@ -93,17 +93,17 @@ async function pressCtrlC() {
 }
 
 /** Submits the home page's form, and returns what the page then shows beside its button. */
-async function submit() {
+async function submitHomeForm() {
   const html = await (await fetch(`${appUrl}?index`, { method: 'POST', body: new URLSearchParams() })).text();
   return /<\/button>(.*?)<\/form>/.exec(html)?.[1].replaceAll('<!-- -->', '').trim();
 }
 
 /** Waits until React has attached its handlers to the form. */
-const hydrated = () =>
+const waitForHydration = () =>
   page.waitForFunction(() =>
     Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')),
   );
-const asOperator = async (path, body) =>
+const postAsOperator = async (path, body) =>
   (
     await request(stack.workerUrl + path, {
       method: 'POST',
@@ -112,7 +112,7 @@ const asOperator = async (path, body) =>
     })
   ).body;
 /** Lists Ada's mails of one family, which is a kind of mail defined in families.toml. */
-const recordedMails = async (family) => (await asOperator('/v1/mails/search', { family, q: ADA })).items;
+const recordedMails = async (family) => (await postAsOperator('/v1/mails/search', { family, q: ADA })).items;
 
 /** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
 async function waitInInbox(subject, count = 1) {
@@ -124,16 +124,16 @@ async function waitInInbox(subject, count = 1) {
   return (await request(`${stack.providerUrl}/_/mails?${new URLSearchParams({ to: ADA, subject })}`)).body[0].text;
 }
 
-async function requestCode(email, response) {
+async function requestCode(email, expectedText) {
   // Use a new IP address each time, so that Better Auth's own rate limit does not apply.
   await page.setExtraHTTPHeaders({ 'cf-connecting-ip': `192.0.2.${++visitors}` });
-  await hydrated();
+  await waitForHydration();
   await page.getByLabel('Email').fill(email);
   await Promise.all([
     page.waitForResponse(/send-verification-otp/),
     page.getByRole('button', { name: 'Send a code' }).click(),
   ]);
-  await page.getByText(response).waitFor();
+  await page.getByText(expectedText).waitFor();
 }
 
 test('the first guide has at most seven commands, and neither guide chains commands or bypasses types', () => {
@@ -142,23 +142,25 @@ test('the first guide has at most seven commands, and neither guide chains comma
 });
 
 test('the app sends its first mail, and submitting again sends no second one', async () => {
-  appUrl = await serve(steps);
-  assert.equal(await submit(), 'on_its_way');
+  appUrl = await followUntilServing(steps);
+  assert.equal(await submitHomeForm(), 'on_its_way');
   assert.match(await waitInInbox('Welcome'), /example\.com\/start/);
-  await until(async () => (await submit()) === 'sent');
+  await until(async () => (await submitHomeForm()) === 'sent');
   assert.equal((await recordedMails('welcome')).length, 1);
 });
 
 test('a bounce reaches the event handler, and the next order reports the suppressed recipient', async () => {
   // Write the guide's files up to its section on testing. The new home page sends to an address that bounces.
   while (steps[0].file !== 'vitest.config.ts') reader.write(steps.shift());
-  await until(async () => (await (await fetch(appUrl)).text()).includes('<button>Order<'), { timeoutMs: SHOWN_MS_MAX });
+  await until(async () => (await (await fetch(appUrl)).text()).includes('<button>Order<'), {
+    timeoutMs: PAGE_TIMEOUT_MS,
+  });
   // Sealpost refuses the order's mail until it has loaded the changed families.toml.
-  await until(submit, { timeoutMs: SHOWN_MS_MAX });
+  await until(submitHomeForm, { timeoutMs: PAGE_TIMEOUT_MS });
   await waitForOutput(/Bounced: \w+/);
   // A new order number makes a new mail. The bounce has blocked (suppressed) its address.
   reader.edit('app/routes/home.tsx', 'A-1', 'A-2');
-  await until(async () => (await submit()) === 'will_not_send recipient_suppressed');
+  await until(async () => (await submitHomeForm()) === 'will_not_send recipient_suppressed');
 });
 
 test("after Ctrl-C, the guide's Vitest test passes", async () => {
@@ -170,17 +172,18 @@ test('the app starts with Better Auth and needs no secrets file', async () => {
   // When a user installs Better Auth, the lockfile changes and Vite drops this cache. Our lockfile already contains
   // Better Auth, so the test drops the cache itself.
   rmSync(join(reader.app, 'node_modules/.vite'), { recursive: true });
-  const url = await serve(authSteps);
+  const url = await followUntilServing(authSteps);
   assert.deepEqual(authSteps, []);
   // Three concurrent first requests must all succeed, although the database is still empty.
-  for (const { status } of await Promise.all([url, url, url].map((each) => fetch(each)))) assert.equal(status, 200);
-  page = await open(url);
+  for (const { status } of await Promise.all([url, url, url].map((sameUrl) => fetch(sameUrl))))
+    assert.equal(status, 200);
+  page = await openPage(url);
   for (const file of ['.dev.vars', '.env']) assert.ok(!existsSync(join(reader.app, file)), file);
 });
 
 test("the template's lockfile has every package that the guides install, except Sealpost", () => {
   const [locked, installed] = [TEMPLATE, reader.app].map(
-    (each) => JSON.parse(readFileSync(join(each, 'package-lock.json'), 'utf8')).packages,
+    (project) => JSON.parse(readFileSync(join(project, 'package-lock.json'), 'utf8')).packages,
   );
   const added = Object.keys(installed).filter((path) => installed[path].version !== locked[path]?.version);
   assert.deepEqual(added, ['node_modules/sealpost']);
@@ -189,11 +192,11 @@ test("the template's lockfile has every package that the guides install, except 
 test('a code is resent, is hidden from operators, and still signs in once the recipient is at the limit', async () => {
   for (let count = 0; count < CODES_MAX; count++) await requestCode(ADA, 'Your code is on its way.');
   const [code] = /\b\d{6}\b/.exec(await waitInInbox('Your sign-in code', CODES_MAX));
-  const shown = JSON.stringify(
-    await asOperator(`/v1/intents/${(await recordedMails('sign_in_code'))[0].id}/message`, {}),
+  const operatorView = JSON.stringify(
+    await postAsOperator(`/v1/intents/${(await recordedMails('sign_in_code'))[0].id}/message`, {}),
   );
-  assert.match(shown, /Enter this code/);
-  assert.doesNotMatch(shown, new RegExp(`\\b${code}\\b`));
+  assert.match(operatorView, /Enter this code/);
+  assert.doesNotMatch(operatorView, new RegExp(`\\b${code}\\b`));
 
   await requestCode(ADA, 'Too many codes.');
   await page.getByLabel('Code').fill(code);
@@ -215,18 +218,18 @@ test('a repeated order sends no second receipt even after rewording, but a chang
   await button.click();
   assert.equal(await waitInInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
 
-  const repeat = async () =>
+  const repeatOrder = async () =>
     (
       await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })
     ).text();
   reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
   // This second edit is visible in the response, which shows when the server has loaded both edits.
   reader.edit('app/routes/home.tsx', 'Thank you for your order.', 'Ordered anew.');
-  await until(async () => (await repeat()).includes('Ordered anew.'));
+  await until(async () => (await repeatOrder()).includes('Ordered anew.'));
   assert.equal((await recordedMails('receipt')).length, 1);
 
   reader.edit('app/routes/home.tsx', 'cents: 1900', 'cents: 2900');
-  await until(async () => (await repeat()) && (await recordedMails('receipt')).length === 2);
+  await until(async () => (await repeatOrder()) && (await recordedMails('receipt')).length === 2);
   assert.equal(await waitInInbox('Your receipt', 2), `Many thanks. You paid $29.00 for order ${orderId}.`);
 });
 
@@ -236,36 +239,36 @@ test('the typecheck passes, also for the code of events.md and the README', asyn
     ...readFileSync(join(root, name), 'utf8').matchAll(/```ts\n(.*?)```/gs),
   ]);
   assert.equal(blocks.length, 3);
-  for (const [at, [, text]] of blocks.entries()) reader.write({ kind: 'ts', text, file: `app/block-${at}.ts` });
-  for (const [at, step] of homePages.entries()) reader.write({ ...step, file: `app/routes/home-${at}.tsx` });
+  for (const [index, [, text]] of blocks.entries()) reader.write({ kind: 'ts', text, file: `app/block-${index}.ts` });
+  for (const [index, step] of homePages.entries()) reader.write({ ...step, file: `app/routes/home-${index}.tsx` });
   await reader.run('npm run typecheck');
 });
 
 test('the deployed app and Sealpost sign a user in, send a receipt and handle a bounce', async (context) => {
   const command = await followUpTo('npx sealpost deploy');
   assert.deepEqual(steps, []);
-  async function send(url, sent) {
+  async function send(url, sentBatches) {
     const headers = { origin: url, 'content-type': 'application/json', 'cf-connecting-ip': '192.0.2.1' };
-    const auth = (path, body) =>
+    const postAuth = (path, body) =>
       fetch(`${url}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify({ email: ADA, ...body }) });
-    const order = (cookie) =>
+    const placeOrder = (cookie) =>
       fetch(`${url}/?index`, {
         method: 'POST',
         headers: { origin: url, cookie },
         body: new URLSearchParams({ orderId: 'A-1' }),
         redirect: 'manual',
       });
-    const arrived = (pattern) =>
-      until(() => sent.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
+    const waitForMailText = (pattern) =>
+      until(() => sentBatches.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
 
     // Better Auth's rate limit refuses the fourth request from one IP address.
     for (const status of [200, 200, 200, 429])
-      assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
-    const signedIn = await auth('sign-in/email-otp', { otp: await arrived(/\b\d{6}\b/) });
+      assert.equal((await postAuth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
+    const signedIn = await postAuth('sign-in/email-otp', { otp: await waitForMailText(/\b\d{6}\b/) });
     // Without a session cookie, the order is redirected.
-    assert.equal((await order('')).status, 302);
-    assert.equal((await order(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
-    await arrived(/for order A-1/);
+    assert.equal((await placeOrder('')).status, 302);
+    assert.equal((await placeOrder(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
+    await waitForMailText(/for order A-1/);
   }
   // Deploys to a mock of Cloudflare, calls `send`, bounces the first mail, and expects `heard` in the app's log.
   await deployBoth(context, { folder: reader.app, env, command, send, heard: /Bounced: \w+/ });

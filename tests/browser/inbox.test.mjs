@@ -13,7 +13,7 @@ import { look, pages } from './browser.mjs';
 /** A PNG of 1 by 1 pixel, in base64. */
 const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 /** A long unbreakable word, to check that the layout does not overflow. */
-const LONG = 'W'.repeat(120);
+const LONG_WORD = 'W'.repeat(120);
 
 /** Starts a provider model for one test. Its preview shows a copy of the starter project. */
 async function startInbox(context) {
@@ -33,40 +33,40 @@ async function startInbox(context) {
 }
 
 /** Returns 1 if the browser has loaded the `PIXEL` image, and 0 if not. */
-const widthOf = (image) => image.evaluate((each) => each.naturalWidth);
+const widthOf = (image) => image.evaluate((element) => element.naturalWidth);
 
 test('a mail shows its inline logo, remote pictures on request, and its files', async (context) => {
   const { send, visit } = await startInbox(context);
-  const requested = [];
-  const pictures = await serve('127.0.0.1:0', async (request, response) => {
-    requested.push(request.url);
+  const requestedPaths = [];
+  const pictureServer = await serve('127.0.0.1:0', async (request, response) => {
+    requestedPaths.push(request.url);
     response.end(Buffer.from(PIXEL, 'base64'));
   });
-  context.after(() => pictures.close());
-  const filename = `Übersicht-${LONG}.csv`;
-  const html = `<img src="cid:logo" alt="Logo"><img src="${pictures.url}/far.png" alt="Far"><script src="${pictures.url}/script"></script>`;
+  context.after(() => pictureServer.close());
+  const filename = `Übersicht-${LONG_WORD}.csv`;
+  const html = `<img src="cid:logo" alt="Logo"><img src="${pictureServer.url}/far.png" alt="Far"><script src="${pictureServer.url}/script"></script>`;
   const attachments = [
     { filename: 'logo', content: PIXEL, content_id: 'logo' },
     { filename, content: btoa('a;b') },
   ];
   await send({ subject: 'Another', html });
   const page = await visit(
-    `/inbox/${await send({ subject: 'Your invoice', cc: `${LONG} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`,
+    `/inbox/${await send({ subject: 'Your invoice', cc: `${LONG_WORD} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`,
   );
   const image = (name) => page.frameLocator('iframe').getByAltText(name);
-  const follow = async (name) => {
+  const clickLink = async (name) => {
     await page.getByRole('link', { name }).click();
     await page.waitForLoadState();
   };
-  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), requested], [1, 0, []]);
-  await follow('Load remote pictures');
-  assert.deepEqual([await widthOf(image('Far')), requested], [1, ['/far.png']]);
+  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), requestedPaths], [1, 0, []]);
+  await clickLink('Load remote pictures');
+  assert.deepEqual([await widthOf(image('Far')), requestedPaths], [1, ['/far.png']]);
 
-  const [opened] = await Promise.all([
+  const [popup] = await Promise.all([
     page.waitForEvent('popup'),
     page.getByRole('link', { name: filename, exact: true }).click(),
   ]);
-  await opened.getByText('a;b').waitFor();
+  await popup.getByText('a;b').waitFor();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('link', { name: `Save ${filename}` }).click(),
@@ -74,9 +74,9 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
   assert.equal(download.suggestedFilename(), filename);
 
   // The permission to load remote pictures must not carry over to another mail.
-  await follow('Another');
-  assert.deepEqual([await widthOf(image('Far')), requested], [0, ['/far.png']]);
-  await follow('Your invoice');
+  await clickLink('Another');
+  assert.deepEqual([await widthOf(image('Far')), requestedPaths], [0, ['/far.png']]);
+  await clickLink('Your invoice');
   await look(page, 'inbox-mail');
 });
 
@@ -106,19 +106,19 @@ test('the preview has languages, widths and dark mode, and is redrawn on save an
     phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
   // The phone frame is 375 px wide, and has the starter template's dark background.
   assert.deepEqual(await widthAndBackground(), [375, 'rgb(17, 19, 24)']);
-  await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), {
+  await until(() => phone.locator('html').evaluate((html) => html.scrollHeight === innerHeight), {
     what: 'the frame is as high as its mail',
   });
 
   const path = join(home, 'templates', 'sign_in_code', 'body.de.html');
-  const before = readFileSync(path, 'utf8');
-  writeFileSync(path, before.replace('Ihr Anmeldecode', '{% <b>wrong %}'));
+  const original = readFileSync(path, 'utf8');
+  writeFileSync(path, original.replace('Ihr Anmeldecode', '{% <b>wrong %}'));
   await page
     .getByRole('alert')
     .filter({ hasText: 'templates/sign_in_code/body.de.html: line 3' })
     .filter({ hasText: '<b>wrong' })
     .waitFor();
-  writeFileSync(path, before.replace('Ihr Anmeldecode', 'Guten Tag'));
+  writeFileSync(path, original.replace('Ihr Anmeldecode', 'Guten Tag'));
   await phone.getByRole('heading', { name: 'Guten Tag' }).waitFor();
   await page.locator('pre').getByText('Guten Tag').waitFor();
   assert.equal(await page.getByRole('alert').count(), 0);

@@ -5,18 +5,18 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { Webhook } from 'svix';
-import { against, answer, client, problem } from './hand.mjs';
+import { client, against as clientWithResponses, problem, answer as response } from './hand.mjs';
 
 const NOW_MS = Date.parse('2026-12-17T09:00:00Z');
 const EVENT = { id: 'evt_1', type: 'email.sent', data: { email_id: 'ntc_1', subject: 'Grüße 💌' } };
-const [SECRET, OTHER] = [32, 25].map((bytes) => `whsec_${randomBytes(bytes).toString('base64')}`);
+const [SECRET, OTHER_SECRET] = [32, 25].map((bytes) => `whsec_${randomBytes(bytes).toString('base64')}`);
 
 /** Builds a webhook request whose `body` was signed `ageS` seconds ago. `sent` replaces the body after signing. */
 function signedRequest({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), sent = body, headers } = {}) {
-  const at = new Date(NOW_MS - ageS * 1_000);
-  const signature = secrets.map((secret) => new Webhook(secret).sign('evt_1', at, body)).join(' ');
-  const usual = { 'svix-id': 'evt_1', 'svix-timestamp': String(at / 1_000), 'svix-signature': signature };
-  return new Request('http://127.0.0.1/', { method: 'POST', headers: { ...usual, ...headers }, body: sent });
+  const signedAt = new Date(NOW_MS - ageS * 1_000);
+  const signature = secrets.map((secret) => new Webhook(secret).sign('evt_1', signedAt, body)).join(' ');
+  const signedHeaders = { 'svix-id': 'evt_1', 'svix-timestamp': String(signedAt / 1_000), 'svix-signature': signature };
+  return new Request('http://127.0.0.1/', { method: 'POST', headers: { ...signedHeaders, ...headers }, body: sent });
 }
 
 test('an event is accepted if any signature matches any secret and its timestamp is within five minutes', async (context) => {
@@ -24,9 +24,9 @@ test('an event is accepted if any signature matches any secret and its timestamp
   // Columns: the options of `signedRequest`, and the secret or secrets that the app passes.
   for (const [options, secret] of [
     [{}, SECRET],
-    [{ secrets: [OTHER, SECRET] }, SECRET],
-    [{}, [OTHER, SECRET]],
-    [{ secrets: [OTHER] }, `${SECRET}, ${OTHER}\n`],
+    [{ secrets: [OTHER_SECRET, SECRET] }, SECRET],
+    [{}, [OTHER_SECRET, SECRET]],
+    [{ secrets: [OTHER_SECRET] }, `${SECRET}, ${OTHER_SECRET}\n`],
     [{ ageS: 300 }, SECRET],
     [{ ageS: -300 }, SECRET],
   ]) {
@@ -36,12 +36,15 @@ test('an event is accepted if any signature matches any secret and its timestamp
 
 test('a missing event id is read from the header, and forwarded Resend events need an option', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
-  const { id: _, ...bare } = EVENT;
+  const { id: _, ...eventWithoutId } = EVENT;
   const [id, contact] = [
     signedRequest().headers.get('svix-id'),
     { type: 'contact.created', data: { email: 'ada@example.org' } },
   ];
-  assert.deepEqual(await client.verifyEvent(signedRequest({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
+  assert.deepEqual(await client.verifyEvent(signedRequest({ body: JSON.stringify(eventWithoutId) }), SECRET), {
+    id,
+    ...eventWithoutId,
+  });
   assert.deepEqual(
     await client.verifyEvent(signedRequest({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }),
     {
@@ -54,21 +57,23 @@ test('a missing event id is read from the header, and forwarded Resend events ne
 
 test('an invalid request is rejected with a code that names the reason', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
-  const right = signedRequest().headers.get('svix-signature');
+  const validSignature = signedRequest().headers.get('svix-signature');
   const withSignature = (signature) => ({ headers: { 'svix-signature': signature } });
-  const refused = {
+  const casesByErrorCode = {
     headers_missing: ['id', 'timestamp', 'signature'].map((name) => ({ headers: { [`svix-${name}`]: '' } })),
     signature_invalid: [
-      { secrets: [OTHER] },
+      { secrets: [OTHER_SECRET] },
       { sent: `${JSON.stringify(EVENT)} ` },
       { headers: { 'svix-id': 'evt_2' } },
       { ageS: 600, headers: { 'svix-timestamp': String(NOW_MS / 1_000) } },
-      ...['v1,', right.slice(0, -1), `${right}A`, right.replace('v1', 'v2')].map(withSignature),
+      ...['v1,', validSignature.slice(0, -1), `${validSignature}A`, validSignature.replace('v1', 'v2')].map(
+        withSignature,
+      ),
     ],
     timestamp_invalid: [{ ageS: 301 }, { ageS: -301 }],
     body_invalid: ['', 'null', '{"type":"contact.created","data":{}}'].map((body) => ({ body })),
   };
-  for (const [code, cases] of Object.entries(refused)) {
+  for (const [code, cases] of Object.entries(casesByErrorCode)) {
     for (const options of cases)
       await assert.rejects(
         client.verifyEvent(signedRequest(options), SECRET),
@@ -86,19 +91,19 @@ test('a malformed secret or an already read body throws a TypeError that does no
       message: /^verifyEvent needs the secret [^=]*$/,
     });
   }
-  const read = signedRequest();
-  await read.text();
-  await assert.rejects(client.verifyEvent(read, SECRET), { name: 'TypeError', message: /body is unread/ });
+  const consumedRequest = signedRequest();
+  await consumedRequest.text();
+  await assert.rejects(client.verifyEvent(consumedRequest, SECRET), { name: 'TypeError', message: /body is unread/ });
 });
 
-const page = (ids, next, hasMore) => answer(200, { items: ids.map((id) => ({ id })), next, hasMore });
+const page = (ids, next, hasMore) => response(200, { items: ids.map((id) => ({ id })), next, hasMore });
 
 test('the feed continues past an empty page, never skips an unhandled event, and reports an expired cursor', async () => {
-  const first = page(['a', 'b'], '2', true);
-  // `against` creates a client that gets these responses in order. `seen` collects its requests.
-  const { sealpost, seen } = against([
-    first,
-    first,
+  const firstPage = page(['a', 'b'], '2', true);
+  // `clientWithResponses` creates a client that gets these responses in order. `requests` collects its requests.
+  const { sealpost, seen: requests } = clientWithResponses([
+    firstPage,
+    firstPage,
     page([], '7', true),
     page(['c'], '9', false),
     problem(410, 'cursor_expired'),
@@ -114,7 +119,7 @@ test('the feed continues past an empty page, never skips an unhandled event, and
 
   await assert.rejects(Array.fromAsync(feed), { name: 'SealpostError', status: 410, code: 'cursor_expired' });
   assert.deepEqual(
-    seen.map(({ url }) => url),
+    requests.map(({ url }) => url),
     ['0', '0', '2', '7', '9'].map((after) => `https://mail.example.com/v1/events?after=${after}&limit=2`),
   );
 });

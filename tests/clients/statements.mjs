@@ -5,16 +5,16 @@ import { root } from '../../npm/lib/paths.mjs';
 
 const QUERIES = join(root, 'src', 'db', 'queries');
 
-function textOf(path) {
+function expandedSql(path) {
   const text = readFileSync(path, 'utf8').replace(/^ *--.*\n/gm, '');
-  return text.replace(/\{(\w+)\}/g, (_, name) => textOf(join(QUERIES, '..', 'fragments', `${name}.sql`)));
+  return text.replace(/\{(\w+)\}/g, (_, name) => expandedSql(join(QUERIES, '..', 'fragments', `${name}.sql`)));
 }
 
 /** Returns each statement's file, its SQL, and its parameter names, such as `:id`. */
 export function statements() {
   const files = readdirSync(QUERIES, { recursive: true }).filter((name) => name.endsWith('.sql'));
   return files.map((file) => {
-    const sql = textOf(join(QUERIES, file));
+    const sql = expandedSql(join(QUERIES, file));
     // Comments and string literals are removed first, because a colon in them does not start a parameter.
     return { file, sql, names: [...new Set(sql.replace(/--.*|'[^']*'/g, '').match(/:[a-z_]\w*/g))] };
   });

@@ -11,11 +11,11 @@ import { request } from '../e2e/control.mjs';
 import { isObject, stack } from './stack.mjs';
 import { mailed, notice, operator, received, signed, somebody } from './steps.mjs';
 
-const HEADER = 'cf-access-jwt-assertion';
-const CERTS = '/cdn-cgi/access/certs';
+const JWT_HEADER = 'cf-access-jwt-assertion';
+const KEYS_PATH = '/cdn-cgi/access/certs';
 const AUDIENCE = '4714c1358e65fe4b408ad6d432a5f878f08194bdb4752441fd56faefa9b2b6f2';
 const RULES = 'ada@acme.example: role=admin; vic@acme.example: role=viewer; @acme.example: role=support';
-const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+const FORM_HEADERS = { 'content-type': 'application/x-www-form-urlencoded' };
 
 /** A page for each role that no lower role may open. */
 const PAGES = { viewer: '/dashboard/rates', support: '/dashboard/suppressions', admin: '/dashboard/audit' };
@@ -26,12 +26,12 @@ async function keyPair(kid) {
 }
 
 const inHours = (hours) => Math.floor(Date.now() / 1_000) + hours * 3_600;
-const encoded = (value) => base64url.encode(JSON.stringify(value));
+const encodeJson = (value) => base64url.encode(JSON.stringify(value));
 const fieldOf = (page, name) => page.body.match(new RegExp(`name="${name}" value="([^"]*)"`))[1];
 
 describe('Cloudflare Access', () => {
-  // Key pairs: the published one, its successor, and an unpublished one that reuses the key id of `current`.
-  let [current, next, foreign] = [];
+  // Key pairs: the published one, its successor, and an unpublished one that reuses the key id of `currentKey`.
+  let [currentKey, nextKey, foreignKey] = [];
   let issuer;
   /** Responds to a request for the team's public keys. Tests replace it to rotate keys or to inject failures. */
   let respondWithKeys;
@@ -42,22 +42,22 @@ describe('Cloudflare Access', () => {
         .end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
   };
   /** The paths requested from the key server during the current test. */
-  const requested = [];
+  const requestedPaths = [];
   const keyServer = createServer(({ url }, response) => {
-    requested.push(url);
-    if (url === CERTS) respondWithKeys(response);
+    requestedPaths.push(url);
+    if (url === KEYS_PATH) respondWithKeys(response);
     else response.writeHead(404).end();
   });
 
   before(async () => {
-    [current, next, foreign] = await Promise.all(['current', 'next', 'current'].map(keyPair));
+    [currentKey, nextKey, foreignKey] = await Promise.all(['current', 'next', 'current'].map(keyPair));
     await once(keyServer.listen(0, '127.0.0.1'), 'listening');
     issuer = `http://127.0.0.1:${keyServer.address().port}`;
     await stack.configure({ ACCESS_TEAM_DOMAIN: issuer, ACCESS_AUDIENCE: AUDIENCE, OPERATOR_RULES: RULES });
   });
   beforeEach(() => {
-    publish(current);
-    requested.length = 0;
+    publish(currentKey);
+    requestedPaths.length = 0;
   });
   after(async () => {
     await stack.configure({});
@@ -65,8 +65,8 @@ describe('Cloudflare Access', () => {
     keyServer.close();
   });
 
-  /** Returns the JWT claims of an admin, with `more` overriding single claims. */
-  const claims = (more) => ({
+  /** Returns the JWT claims of an admin, with `overrides` overriding single claims. */
+  const claims = (overrides) => ({
     aud: [AUDIENCE],
     email: 'ada@acme.example',
     exp: inHours(1),
@@ -75,17 +75,17 @@ describe('Cloudflare Access', () => {
     iss: issuer,
     type: 'app',
     sub: randomUUID(),
-    ...more,
+    ...overrides,
   });
-  const token = (more, { kid, privateKey } = current, header = {}) =>
-    new SignJWT(claims(more)).setProtectedHeader({ alg: 'RS256', kid, ...header }).sign(privateKey);
+  const signToken = (overrides, { kid, privateKey } = currentKey, header = {}) =>
+    new SignJWT(claims(overrides)).setProtectedHeader({ alg: 'RS256', kid, ...header }).sign(privateKey);
 
   const open = (path, jwt, headers = {}) =>
-    request(stack.settings.workerUrl + path, { headers: { [HEADER]: jwt, ...headers } });
+    request(stack.settings.workerUrl + path, { headers: { [JWT_HEADER]: jwt, ...headers } });
   const post = (path, jwt, fields) =>
     request(stack.settings.workerUrl + path, {
       method: 'POST',
-      headers: { [HEADER]: jwt, ...FORM },
+      headers: { [JWT_HEADER]: jwt, ...FORM_HEADERS },
       body: String(new URLSearchParams(fields)),
     });
   const statusWith = async (jwt) => (await open(PAGES.viewer, jwt)).status;
@@ -105,7 +105,7 @@ describe('Cloudflare Access', () => {
       ['bo@acme.example', [200, 200, 403]],
       ['vic@acme.example', [200, 403, 403]],
     ]) {
-      const jwt = await token({ email });
+      const jwt = await signToken({ email });
       const pages = await Promise.all(Object.values(PAGES).map((path) => open(path, jwt)));
       assert.deepEqual(
         pages.map(({ status }) => status),
@@ -118,7 +118,7 @@ describe('Cloudflare Access', () => {
         'no session outlives the token',
       );
     }
-    for (const aud of [AUDIENCE, ['another', AUDIENCE]]) assert.equal(await statusWith(await token({ aud })), 200);
+    for (const aud of [AUDIENCE, ['another', AUDIENCE]]) assert.equal(await statusWith(await signToken({ aud })), 200);
   });
 
   test('a person without a rule gets a 403 page that mentions OPERATOR_RULES', async () => {
@@ -129,81 +129,88 @@ describe('Cloudflare Access', () => {
       'ada@acme.example.org',
       'acme.example',
     ]) {
-      await assertRefused(await token({ email }), 403, /no role here.*OPERATOR_RULES/, email);
+      await assertRefused(await signToken({ email }), 403, /no role here.*OPERATOR_RULES/, email);
     }
   });
 
   test('a form is accepted only from the person who opened it, and the operator log names that person', async () => {
-    const [ada, bo] = [await token({ email: 'Ada@acme.example' }), await token({ email: 'bo@acme.example' })];
+    const [ada, bo] = [await signToken({ email: 'Ada@acme.example' }), await signToken({ email: 'bo@acme.example' })];
     const address = somebody('access');
-    const entries = async () =>
+    const countSuppressions = async () =>
       (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
     /** Posts a form once to get its confirmation page, and returns the fields that carry out the operation. */
-    const confirmed = async (path, jwt) => {
+    const confirmationFields = async (path, jwt) => {
       const fields = { address, formWord: fieldOf(await open(PAGES.viewer, jwt), 'formWord') };
       return { ...fields, confirm: fieldOf(await post(path, jwt, fields), 'confirm') };
     };
 
-    const suppress = await confirmed('/dashboard/suppress', ada);
+    const suppressFields = await confirmationFields('/dashboard/suppress', ada);
     // Access also adds its header to cross-site posts, so the Worker must check the CSRF token (`formWord`).
     for (const formWord of ['', fieldOf(await open(PAGES.viewer, bo), 'formWord')])
-      assert.equal((await post('/dashboard/suppress', ada, { ...suppress, formWord })).status, 403);
-    assert.equal(await entries(), 0);
+      assert.equal((await post('/dashboard/suppress', ada, { ...suppressFields, formWord })).status, 403);
+    assert.equal(await countSuppressions(), 0);
     // Access may renew the token while a page is open.
-    assert.equal((await post('/dashboard/suppress', await token(), suppress)).status, 200);
-    assert.equal(await entries(), 1);
+    assert.equal((await post('/dashboard/suppress', await signToken(), suppressFields)).status, 200);
+    assert.equal(await countSuppressions(), 1);
     assert.equal(
-      (await post('/dashboard/lift_suppression', bo, await confirmed('/dashboard/lift_suppression', bo))).status,
+      (await post('/dashboard/lift_suppression', bo, await confirmationFields('/dashboard/lift_suppression', bo)))
+        .status,
       200,
     );
-    assert.equal(await entries(), 0);
+    assert.equal(await countSuppressions(), 0);
 
     const { items } = (await operator('/v1/audit?first=newest&limit=20')).body;
-    const named = items.filter((line) => line.operator.includes('@')).map((line) => `${line.operator} ${line.action}`);
-    assert.deepEqual(named, ['bo@acme.example suppression_lifted', 'ada@acme.example recipient_suppressed']);
+    const actionsByPeople = items
+      .filter((line) => line.operator.includes('@'))
+      .map((line) => `${line.operator} ${line.action}`);
+    assert.deepEqual(actionsByPeople, ['bo@acme.example suppression_lifted', 'ada@acme.example recipient_suppressed']);
   });
 
   // The next two tests do not depend on the database, so they are not repeated on the Durable Object.
   if (!isObject)
     test('a forged, expired or foreign token signs nobody in', async () => {
-      const [header, payload, signature] = (await token({ email: 'vic@acme.example' })).split('.');
+      const [header, payload, signature] = (await signToken({ email: 'vic@acme.example' })).split('.');
       const withSecret = (secret) =>
-        new SignJWT(claims()).setProtectedHeader({ alg: 'HS256', kid: current.kid }).sign(secret);
+        new SignJWT(claims()).setProtectedHeader({ alg: 'HS256', kid: currentKey.kid }).sign(secret);
       const tokens = {
-        'another key with the same kid': token({}, foreign),
-        'a key that the token brings': token({}, foreign, { jwk: foreign.jwk, jku: `${issuer}/other-keys` }),
-        'no kid': token({}, { ...current, kid: undefined }),
-        'a changed payload': `${header}.${encoded({ ...decodeJwt(`${header}.${payload}.`), email: 'ada@acme.example' })}.${signature}`,
+        'another key with the same kid': signToken({}, foreignKey),
+        'a key that the token brings': signToken({}, foreignKey, { jwk: foreignKey.jwk, jku: `${issuer}/other-keys` }),
+        'no kid': signToken({}, { ...currentKey, kid: undefined }),
+        'a changed payload': `${header}.${encodeJson({ ...decodeJwt(`${header}.${payload}.`), email: 'ada@acme.example' })}.${signature}`,
         'no signature': `${header}.${payload}.`,
         'a signature of zeros': `${header}.${payload}.${base64url.encode(new Uint8Array(256))}`,
         'a signature above the modulus': `${header}.${payload}.${base64url.encode(new Uint8Array(256).fill(255))}`,
         'alg none': new UnsecuredJWT(claims()).encode(),
-        'alg none with a kid and a signature': `${encoded({ alg: 'none', kid: current.kid })}.${payload}.${signature}`,
-        'HS256 with the public key in PEM': withSecret(Buffer.from(await exportSPKI(current.publicKey))),
-        'HS256 with the modulus': withSecret(base64url.decode(current.jwk.n)),
-        expired: token({ exp: inHours(-1) }),
-        'no end': token({ exp: undefined }),
-        'not yet valid': token({ nbf: inHours(1), exp: inHours(2) }),
-        'another audience': token({ aud: [`${AUDIENCE}0`] }),
-        'no audience': token({ aud: [] }),
-        'another issuer': token({ iss: `${issuer}/other` }),
-        'a service token': token({ email: undefined, sub: '', common_name: 'e367826f93b8d71185e03fe518aff3b4.access' }),
-        'an empty address': token({ email: '' }),
-        'a list of addresses': token({ email: ['ada@acme.example'] }),
-        'too long': token({ custom: 'x'.repeat(16 * 1024) }),
+        'alg none with a kid and a signature': `${encodeJson({ alg: 'none', kid: currentKey.kid })}.${payload}.${signature}`,
+        'HS256 with the public key in PEM': withSecret(Buffer.from(await exportSPKI(currentKey.publicKey))),
+        'HS256 with the modulus': withSecret(base64url.decode(currentKey.jwk.n)),
+        expired: signToken({ exp: inHours(-1) }),
+        'no end': signToken({ exp: undefined }),
+        'not yet valid': signToken({ nbf: inHours(1), exp: inHours(2) }),
+        'another audience': signToken({ aud: [`${AUDIENCE}0`] }),
+        'no audience': signToken({ aud: [] }),
+        'another issuer': signToken({ iss: `${issuer}/other` }),
+        'a service token': signToken({
+          email: undefined,
+          sub: '',
+          common_name: 'e367826f93b8d71185e03fe518aff3b4.access',
+        }),
+        'an empty address': signToken({ email: '' }),
+        'a list of addresses': signToken({ email: ['ada@acme.example'] }),
+        'too long': signToken({ custom: 'x'.repeat(16 * 1024) }),
         'a word': 'garbage',
         'dots alone': '..',
-        'parts that are no objects': `${encoded(null)}.${encoded([])}.${signature}`,
+        'parts that are no objects': `${encodeJson(null)}.${encodeJson([])}.${signature}`,
         'deep JSON': `${header}.${base64url.encode('['.repeat(10_000))}.${signature}`,
         "an operator's token": stack.secrets.operatorToken,
       };
       for (const [what, jwt] of Object.entries(tokens)) await assertRefused(await jwt, 401, /not valid here/, what);
-      assert.deepEqual([...new Set(requested)], [CERTS], 'no token chooses where the keys come from');
+      assert.deepEqual([...new Set(requestedPaths)], [KEYS_PATH], 'no token chooses where the keys come from');
     });
 
   if (!isObject)
     test('no mutation of a good token signs in, or breaks the Worker', async () => {
-      const good = await token();
+      const validToken = await signToken();
       const CHARACTERS = 'AQgw09-_.=+/%"';
       const MUTATIONS = {
         replace: (text, at, character) => text.slice(0, at) + character + text.slice(at + 1),
@@ -222,7 +229,7 @@ describe('Cloudflare Access', () => {
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
         for (let seed = 0; seed < 15; seed += 1) {
           const random = createHash('sha256').update(`${name} ${seed}`).digest();
-          const parts = good.split('.');
+          const parts = validToken.split('.');
           // Mutate the header, the payload and the signature in turn.
           const part = parts[seed % 3];
           const jwt = parts
@@ -231,30 +238,30 @@ describe('Cloudflare Access', () => {
               mutate(part, random.readUInt16BE() % part.length, CHARACTERS[random[2] % CHARACTERS.length]),
             )
             .join('.');
-          if (jwt !== good) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
+          if (jwt !== validToken) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
         }
       }
-      assert.equal(await statusWith(good), 200);
+      assert.equal(await statusWith(validToken), 200);
     });
 
   test('the keys are fetched again only for a new key, which works at once', async () => {
-    const [old, fresh] = [await token({}, current), await token({}, next)];
+    const [oldToken, newToken] = [await signToken({}, currentKey), await signToken({}, nextKey)];
     // The unpublished key causes one fetch and is refused. The published key then comes from the cache.
     assert.deepEqual(
-      [await statusWith(fresh), await statusWith(old), await statusWith(old), requested.length],
+      [await statusWith(newToken), await statusWith(oldToken), await statusWith(oldToken), requestedPaths.length],
       [401, 200, 200, 1],
     );
-    publish(next);
+    publish(nextKey);
     assert.deepEqual(
-      [await statusWith(fresh), await statusWith(fresh), requested.length, await statusWith(old)],
+      [await statusWith(newToken), await statusWith(newToken), requestedPaths.length, await statusWith(oldToken)],
       [200, 200, 2, 401],
     );
   });
 
   test('if the keys cannot be fetched the response is 503, and an operator token still signs in', async () => {
-    const jwt = await token({}, { ...current, kid: 'not-cached' });
+    const jwt = await signToken({}, { ...currentKey, kid: 'not-cached' });
     const failures = {
-      'an error': (response) => response.writeHead(500).end(JSON.stringify({ keys: [current.jwk] })),
+      'an error': (response) => response.writeHead(500).end(JSON.stringify({ keys: [currentKey.jwk] })),
       'no JSON': (response) => response.end('<html>'),
       'no keys': (response) => response.end('{}'),
       'a redirect': (response) => response.writeHead(302, { location: `${issuer}/other-keys` }).end(),
@@ -264,7 +271,7 @@ describe('Cloudflare Access', () => {
       respondWithKeys = fail;
       await assertRefused(jwt, 503, /did not give its keys.*name="token"/s, what);
     }
-    assert.deepEqual([...new Set(requested)], [CERTS]);
+    assert.deepEqual([...new Set(requestedPaths)], [KEYS_PATH]);
     const signedIn = await post('/dashboard/sign-in', jwt, { token: stack.secrets.operatorToken });
     assert.equal(signedIn.status, 303);
     assert.equal(
@@ -274,8 +281,8 @@ describe('Cloudflare Access', () => {
   });
 
   test('an Access token grants nothing outside the dashboard', async () => {
-    const jwt = await token();
-    for (const headers of [{ [HEADER]: jwt }, { authorization: `Bearer ${jwt}` }]) {
+    const jwt = await signToken();
+    for (const headers of [{ [JWT_HEADER]: jwt }, { authorization: `Bearer ${jwt}` }]) {
       for (const route of [
         'GET /v1/audit',
         'GET /v1/queues',
@@ -299,14 +306,19 @@ describe('Cloudflare Access', () => {
       }
     }
     assert.equal(
-      (await request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers: { [HEADER]: jwt }, body: {} }))
-        .status,
+      (
+        await request(`${stack.settings.workerUrl}/emails`, {
+          method: 'POST',
+          headers: { [JWT_HEADER]: jwt },
+          body: {},
+        })
+      ).status,
       401,
     );
     // `/health` shows more fields to an operator. The Access token must not reveal them.
-    const members = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
-    assert.deepEqual(await members({ [HEADER]: jwt }), await members({}));
-    assert.deepEqual(requested, []);
+    const healthFields = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
+    assert.deepEqual(await healthFields({ [JWT_HEADER]: jwt }), await healthFields({}));
+    assert.deepEqual(requestedPaths, []);
   });
 
   test("apps, the provider's events and unsubscribe links need no sign-in", async () => {
@@ -326,10 +338,10 @@ describe('Cloudflare Access', () => {
     const link = headers['List-Unsubscribe'].slice(1, -1);
     assert.equal((await request(link)).status, 200);
     assert.equal(
-      (await request(link, { method: 'POST', headers: FORM, body: 'List-Unsubscribe=One-Click' })).status,
+      (await request(link, { method: 'POST', headers: FORM_HEADERS, body: 'List-Unsubscribe=One-Click' })).status,
       200,
     );
     assert.equal((await operator('/v1/suppressions/lift', { address: to, family: 'announcement' })).status, 200);
-    assert.deepEqual(requested, []);
+    assert.deepEqual(requestedPaths, []);
   });
 });

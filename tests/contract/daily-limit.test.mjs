@@ -40,12 +40,12 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   assert.notDeepEqual(await stack.sql("SELECT 1 FROM alarms WHERE code = 'app_limit'"), []);
   await setLimit(12);
   assert.equal(await sentAfterTick(), 12);
-  const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
+  const purgeRequest = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
   // A purge cancels the waiting mails. Of the 41 submitted, 12 were sent and 29 are waiting.
-  assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 29);
+  assert.equal((await stack.fetch('/v1/queues/main/purge', purgeRequest)).body.purged, 29);
   // The limit also applies to Sealpost's own API. Only this one mail is left to send when the limit is raised.
-  const intents = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
-  const [{ status, cause }] = (await stack.fetch('/v1/intents', intents)).body.intents;
+  const intentsRequest = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
+  const [{ status, cause }] = (await stack.fetch('/v1/intents', intentsRequest)).body.intents;
   assert.deepEqual([status, cause], ['retry', 'app_limit']);
   await setLimit(1_000);
   assert.equal(await sentAfterTick(), 13);

@@ -16,9 +16,9 @@ export const routes = Object.entries(paths).flatMap(([path, methods]) =>
 /** Finds the route of a request such as `GET /v1/queues`. If several match, the one with fewest parameters wins. */
 export function routeOf(request) {
   const [method, path] = request.split(/[ ?]/);
-  const fits = (route) =>
+  const matches = (route) =>
     route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
-  return routes.filter(fits).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
+  return routes.filter(matches).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
 }
 
 /** The schema that a reference names, or the schema itself. */
@@ -28,22 +28,22 @@ export const resolved = (schema) => (schema.$ref ? components.schemas[schema.$re
  * Makes a schema reject undescribed fields. The document itself allows extra fields in responses, so that generated
  * clients survive additions, but the tests require every field to be documented.
  */
-const closed = (schema) => (schema === true ? schema : { ...closedInside(schema), unevaluatedProperties: false });
+const strict = (schema) => (schema === true ? schema : { ...strictInside(schema), unevaluatedProperties: false });
 
 /** Leaves a schema as permissive as published, and adds the components that its references need. */
-const open = (schema) => ({ ...schema, components });
+const permissive = (schema) => ({ ...schema, components });
 
-/** Applies `closed` to the properties and items nested in a schema, but not to the schema's own level. */
-function closedInside(schema) {
+/** Applies `strict` to the properties and items nested in a schema, but not to the schema's own level. */
+function strictInside(schema) {
   const copy = {
     ...schema,
     // Point references at the strict copies of the components, which are registered below as "closed".
     ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }),
   };
-  if (schema.properties) copy.properties = mapValues(schema.properties, closed);
-  if (schema.items) copy.items = closed(schema.items);
+  if (schema.properties) copy.properties = mapValues(schema.properties, strict);
+  if (schema.items) copy.items = strict(schema.items);
   for (const keyword of ['allOf', 'anyOf', 'oneOf'])
-    if (schema[keyword]) copy[keyword] = schema[keyword].map(closedInside);
+    if (schema[keyword]) copy[keyword] = schema[keyword].map(strictInside);
   return copy;
 }
 
@@ -54,11 +54,11 @@ const mapValues = (object, change) =>
 const ajv = addFormats(
   new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }),
 );
-ajv.addSchema({ $defs: mapValues(components.schemas, closedInside) }, 'closed');
+ajv.addSchema({ $defs: mapValues(components.schemas, strictInside) }, 'closed');
 
 const validators = new Map();
 
-/** Returns the validation errors of `value`, if any. `prepare` is `closed` or `open`. */
+/** Returns the validation errors of `value`, if any. `prepare` is `strict` or `permissive`. */
 function errorsOf(schema, value, prepare) {
   const key = prepare.name + JSON.stringify(schema);
   if (!validators.has(key)) validators.set(key, ajv.compile(prepare(schema)));
@@ -71,24 +71,24 @@ function errorsOf(schema, value, prepare) {
 }
 
 /** Lists the ways in which a response violates the document. Also checks the JSON body of an accepted request. */
-export function misfits(request, body, answer) {
+export function misfits(request, body, response) {
   const route = routeOf(request);
   if (!route) return [];
   const { responses, requestBody } = route.described;
-  const type = answer.headers.get('content-type')?.split(';')[0];
-  const response = responses[answer.status] ?? (answer.status >= 400 ? responses.default : undefined);
-  const schema = response?.content?.[type]?.schema;
+  const type = response.headers.get('content-type')?.split(';')[0];
+  const documented = responses[response.status] ?? (response.status >= 400 ? responses.default : undefined);
+  const schema = documented?.content?.[type]?.schema;
   // A missing schema is acceptable only for a response that is documented as having no body.
-  const found = schema
-    ? errorsOf(schema, answer.body, closed)
-    : response && !response.content
+  const violations = schema
+    ? errorsOf(schema, response.body, strict)
+    : documented && !documented.content
       ? []
       : [`${type} is not described`];
   const requestSchema = requestBody?.content['application/json']?.schema;
-  if (requestSchema && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
+  if (requestSchema && response.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
     const sent = JSON.parse(JSON.stringify(body));
-    const errors = errorsOf(requestSchema, sent, open);
-    found.push(...errors.map((error) => `the request: ${error}`));
+    const errors = errorsOf(requestSchema, sent, permissive);
+    violations.push(...errors.map((error) => `the request: ${error}`));
   }
-  return found.map((what) => `${route.name}, ${answer.status}: ${what}`);
+  return violations.map((violation) => `${route.name}, ${response.status}: ${violation}`);
 }

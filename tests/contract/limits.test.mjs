@@ -11,25 +11,25 @@ import { drained, stack } from './stack.mjs';
 import { notice, signed, somebody } from './steps.mjs';
 
 describe('limits', () => {
-  const guarded = (to, more) => notice(to, { family: 'guarded', ...more });
-  const alarms = async () => {
+  const guardedMail = (to, fields) => notice(to, { family: 'guarded', ...fields });
+  const alarmCodesAfterTick = async () => {
     await stack.tick();
     return (await stack.sql('SELECT code FROM alarms')).map(({ code }) => code);
   };
 
   test('a recipient over the limit gets no mail, and is left out of a mail to several people', async () => {
     const to = somebody('flooded');
-    const mails = await recorded([guarded(to), guarded(to), guarded([somebody('other'), to])]);
+    const mails = await recorded([guardedMail(to), guardedMail(to), guardedMail([somebody('other'), to])]);
     const ids = mails.map(({ id }) => id);
     assert.equal(mails[1].cause, 'recipient_limit');
     assert.deepEqual(await settled(ids), ['sent', 'suppressed', 'sent']);
-    const reached = (await arrived(ids)).map((accepted) => JSON.stringify(accepted).includes(to));
-    assert.deepEqual(reached, [true, false, false]);
-    assert.ok((await alarms()).includes('recipient_limit'));
+    const includesRecipient = (await arrived(ids)).map((accepted) => JSON.stringify(accepted).includes(to));
+    assert.deepEqual(includesRecipient, [true, false, false]);
+    assert.ok((await alarmCodesAfterTick()).includes('recipient_limit'));
   });
 
   test('bounces pause their family, and the same bounces do not pause it again once it is resumed', async () => {
-    const ids = await record(Array.from({ length: 50 }, () => guarded(somebody('bouncing'))));
+    const ids = await record(Array.from({ length: 50 }, () => guardedMail(somebody('bouncing'))));
     await settled(ids);
     // Five bounces in 50 mails exceed the threshold of 3%.
     for (const [{ id, to }] of await arrived(ids.slice(0, 5))) {
@@ -47,12 +47,12 @@ describe('limits', () => {
     assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), [
       { reason: 'bounces_high' },
     ]);
-    const waiting = await record([guarded(somebody('later'))]);
+    const waitingIds = await record([guardedMail(somebody('later'))]);
     // Wait until the queue has processed the new mail.
     await drained();
-    assert.equal((await stack.intent(waiting[0])).cause, 'paused');
+    assert.equal((await stack.intent(waitingIds[0])).cause, 'paused');
     assert.equal((await call('POST /v1/pauses/guarded/lift', {})).status, 200);
-    assert.deepEqual(await settled(waiting, { ticks: true }), ['sent']);
+    assert.deepEqual(await settled(waitingIds, { ticks: true }), ['sent']);
     await stack.tick();
     assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), []);
   });

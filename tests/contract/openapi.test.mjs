@@ -42,31 +42,31 @@ function* violations(schema, value, name) {
     enum: allowedValues,
   } = lastAlternative(schema);
   /** Builds a list with one item more than the limit `count`. */
-  const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
+  const oneMoreThan = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
   // 0.5 is an invalid value for every field, so an error about it proves that the parser reads the field. `/emails` has
   // exceptions: it converts a numeric subject or file name to text, and drops an invalid `content_type`.
   if (name && name !== 'content_type') yield [name, ['subject', 'filename'].includes(name) ? {} : 0.5];
   if (allowedValues) yield [name, 'other'];
   if (maxLength) yield [name, 'x'.repeat(maxLength + 1)];
   if (maximum) yield [name, maximum + 1];
-  if (maxProperties) yield [name, Object.fromEntries(many(maxProperties, (index) => [`x${index}`, 'x']))];
-  if (maxItems) yield [name, many(maxItems, (index) => value?.[0] ?? `x${index}@example.org`)];
+  if (maxProperties) yield [name, Object.fromEntries(oneMoreThan(maxProperties, (index) => [`x${index}`, 'x']))];
+  if (maxItems) yield [name, oneMoreThan(maxItems, (index) => value?.[0] ?? `x${index}@example.org`)];
   if (items && typeof value?.[0] === 'object')
-    for (const [inner, item] of violations(items, value[0])) yield [inner, [item]];
+    for (const [violatedField, item] of violations(items, value[0])) yield [violatedField, [item]];
   if (typeof value !== 'object') return;
-  for (const member of required) yield [member, { ...value, [member]: undefined }];
-  for (const [member, rules] of Object.entries(properties)) {
-    for (const [inner, changed] of violations(rules, value[member], member))
-      yield [inner, { ...value, [member]: changed }];
+  for (const field of required) yield [field, { ...value, [field]: undefined }];
+  for (const [field, fieldSchema] of Object.entries(properties)) {
+    for (const [violatedField, changed] of violations(fieldSchema, value[field], field))
+      yield [violatedField, { ...value, [field]: changed }];
   }
 }
 
 // These tests do not depend on the database, so they are not repeated on the Durable Object.
 if (!isObject)
   describe('the OpenAPI document', () => {
-    test('a client that is generated from it sends mails', async (t) => {
+    test('a client that is generated from it sends mails', async (context) => {
       const folder = mkdtempSync(join(tmpdir(), 'sealpost-generated-'));
-      t.after(() => rmSync(folder, { recursive: true }));
+      context.after(() => rmSync(folder, { recursive: true }));
       const types = join(folder, 'api.d.ts');
       await mustRun('openapi-typescript', pinnedNode, [
         join(GENERATED, 'node_modules', 'openapi-typescript', 'bin', 'cli.js'),
@@ -112,41 +112,41 @@ if (!isObject)
         text: 'Good news.',
         scheduled_at: 'in 1 day',
       });
-      const wrong = [];
-      const tried = [];
+      const failures = [];
+      const testedRoutes = [];
       for (const { name, described } of routes) {
         const schema = described.requestBody?.content['application/json']?.schema;
         const [example] = (schema && resolved(schema).examples) ?? [];
         if (!example) continue;
-        tried.push(name);
+        testedRoutes.push(name);
         const request = name.replace('{id}', (name.includes('/emails') ? email : application).body.id);
         const accepted = await callAsApp(request, example);
-        if (accepted.status >= 300) wrong.push(`${name}: ${JSON.stringify(accepted.body)}`);
-        for (const [member = '', body] of violations(schema, withAttachment(name, example))) {
+        if (accepted.status >= 300) failures.push(`${name}: ${JSON.stringify(accepted.body)}`);
+        for (const [field = '', body] of violations(schema, withAttachment(name, example))) {
           // `/emails` accepts a `secret` of any type.
-          if (member === 'secret' && name.includes('/emails')) continue;
+          if (field === 'secret' && name.includes('/emails')) continue;
           // Only a family with a template accepts a `subject` outside `content`.
           if (body?.intents?.[0]?.subject) body.intents[0].family = 'invitation';
           const { status, body: response } = await callAsApp(request, body);
           // Errors in Resend's format have only a message, so look for the field's name there.
           const errors = response.errors ?? [{ path: response.message }];
           // `inline_content_id` is an alias of `content_id`, so an error may use the shorter name.
-          const isNamed = errors.some(
-            ({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown',
+          const namesField = errors.some(
+            ({ path, code }) => path?.includes(field.replace('inline_', '')) && code !== 'field_unknown',
           );
-          const isRight = TEXT_OR_IGNORED.includes(member) ? status === 202 : status === 422 && isNamed;
-          if (!isRight) wrong.push(`${name}, ${member}: ${status} ${JSON.stringify(errors)}`);
+          const isExpected = TEXT_OR_IGNORED.includes(field) ? status === 202 : status === 422 && namesField;
+          if (!isExpected) failures.push(`${name}, ${field}: ${status} ${JSON.stringify(errors)}`);
         }
       }
       await callAsApp(`POST /emails/${email.body.id}/cancel`);
-      assert.deepEqual(wrong, []);
-      assert.ok(tried.includes('POST /v1/intents'));
+      assert.deepEqual(failures, []);
+      assert.ok(testedRoutes.includes('POST /v1/intents'));
     });
 
     test('validation fails for a response with a missing or extra field, a wrong type or a wrong status', async () => {
       const response = await call('GET /v1/queues/main/stats');
-      const { dead, ...without } = response.body;
-      const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...response.body, ready: '1' }];
+      const { dead, ...withoutDead } = response.body;
+      const bodies = [withoutDead, { ...withoutDead, dead: { ...dead, colour: 1 } }, { ...response.body, ready: '1' }];
       // `misfits` lists how a response violates the document. Each change must cause exactly one violation.
       for (const change of [{ status: 201 }, { status: 404 }, ...bodies.map((body) => ({ body }))]) {
         assert.equal(

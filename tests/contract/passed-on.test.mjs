@@ -9,10 +9,17 @@ import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { stack } from './stack.mjs';
 
 test('contact requests are forwarded to Resend, and its responses are returned to the app', async (context) => {
-  const calls = [];
-  const account = await serve('127.0.0.1:0', async (request, response) => {
+  const forwarded = [];
+  const mockResend = await serve('127.0.0.1:0', async (request, response) => {
     const { authorization, 'content-type': type, 'user-agent': agent } = request.headers;
-    calls.push([request.method, request.url, String(await bodyOf(request)), authorization, type, agent.split('/')[0]]);
+    forwarded.push([
+      request.method,
+      request.url,
+      String(await bodyOf(request)),
+      authorization,
+      type,
+      agent.split('/')[0],
+    ]);
     const [status, body] = {
       POST: [201, '{"id":"1"}'],
       GET: [404, '{"statusCode":404,"name":"not_found","message":"Nein, größer"}'],
@@ -20,11 +27,11 @@ test('contact requests are forwarded to Resend, and its responses are returned t
     }[request.method];
     response.writeHead(status, { 'content-type': 'application/json', 'ratelimit-remaining': '9' }).end(body);
   });
-  context.after(() => account.close());
+  context.after(() => mockResend.close());
   // The app "shop", whose token is also "shop", may use Resend's contacts.
   const tokens = `shop:${createHash('sha256').update('shop').digest('hex')}`;
   await stack.configure({
-    PROVIDER_URL: account.url,
+    PROVIDER_URL: mockResend.url,
     RESEND_ACCOUNT_KEY: 're_account',
     PRODUCER_TOKENS: tokens,
     PRODUCER_RULES: 'shop: resend=contacts',
@@ -32,8 +39,8 @@ test('contact requests are forwarded to Resend, and its responses are returned t
   context.after(() => stack.configure({}));
 
   const { contacts } = new Resend('shop', { baseUrl: stack.settings.workerUrl });
-  const made = await contacts.create({ email: 'ada+1@example.org', firstName: 'Äda' });
-  assert.deepEqual([made.data, made.headers['ratelimit-remaining']], [{ id: '1' }, '9']);
+  const created = await contacts.create({ email: 'ada+1@example.org', firstName: 'Äda' });
+  assert.deepEqual([created.data, created.headers['ratelimit-remaining']], [{ id: '1' }, '9']);
   assert.deepEqual((await contacts.get({ email: 'eve@example.org' })).error, {
     statusCode: 404,
     name: 'not_found',
@@ -45,7 +52,7 @@ test('contact requests are forwarded to Resend, and its responses are returned t
   });
   assert.equal(removed.status, 204);
   // Resend must see the account's key and Sealpost's user agent, and not the app's token.
-  assert.deepEqual(calls, [
+  assert.deepEqual(forwarded, [
     [
       'POST',
       '/contacts',

@@ -7,7 +7,7 @@ import { startStack } from '../e2e/harness.mjs';
 import { buildUsual } from './builds.mjs';
 import { DOCUMENT } from './document.mjs';
 
-const [python, ...more] = process.argv.slice(2);
+const [python, ...extraArgs] = process.argv.slice(2);
 // `STEADY` turns off rate limits, and `buildUsual` builds the Worker with the repository's mail templates.
 const stack = await startStack({ vars: STEADY, build: buildUsual() });
 try {
@@ -24,7 +24,7 @@ try {
     DOCUMENT,
     '--url',
     stack.settings.workerUrl,
-    ...more,
+    ...extraArgs,
   ];
   const env = {
     PRODUCER_TOKEN: stack.secrets.producerToken,

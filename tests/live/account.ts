@@ -1,7 +1,7 @@
 // The live test's client for Cloudflare's API. It is separate from npm/deploy/api.ts, because cleaning up the real
 // account must not depend on the code under test.
 import { requestJson } from '../../npm/deploy/worker.ts';
-import { hide } from './report.ts';
+import { redactInOutput } from './report.ts';
 import type { Shell } from './shell.ts';
 
 const { CLOUDFLARE_API_BASE_URL, CF_API_BASE_URL } = process.env;
@@ -54,17 +54,17 @@ export class Account {
     account.#id = process.env.CLOUDFLARE_ACCOUNT_ID || (await account.#onlyId());
     // The commands must create things in the very account from which they are removed.
     process.env.CLOUDFLARE_ACCOUNT_ID = account.#id;
-    hide(account.#id);
+    redactInOutput(account.#id);
     account.subdomain = (await account.request<{ subdomain: string }>('GET', 'workers/subdomain')).subdomain;
     return account;
   }
 
-  /** Gets a current API token from wrangler. `hide` redacts it in the test's output. */
+  /** Gets a current API token from wrangler. `redactInOutput` redacts it in the test's output. */
   async logIn(): Promise<void> {
-    const printed = await this.#shell.run('wrangler', ['auth', 'token', '--json'], this.#shell.folder).catch(() => '');
-    const token = /"token": *"(.+?)"/.exec(printed)?.[1];
+    const output = await this.#shell.run('wrangler', ['auth', 'token', '--json'], this.#shell.folder).catch(() => '');
+    const token = /"token": *"(.+?)"/.exec(output)?.[1];
     if (!token) throw new Error('wrangler has no token. Run `npx wrangler login`, or set CLOUDFLARE_API_TOKEN.');
-    hide(token);
+    redactInOutput(token);
     this.#token = token;
   }
 
@@ -83,13 +83,13 @@ export class Account {
     throw new ApiError(status, body.errors?.[0]?.message ?? error, body.errors?.[0]?.code);
   }
 
-  /** Returns whether a resource exists. `absent` is Cloudflare's error code for a missing one; other errors throw. */
-  async has(path: string, absent: number): Promise<boolean> {
+  /** Returns whether a resource exists. `notFoundCode` is Cloudflare's error code for a missing one; other errors throw. */
+  async has(path: string, notFoundCode: number): Promise<boolean> {
     try {
       await this.request('GET', path);
       return true;
     } catch (error) {
-      if ((error as ApiError).code === absent) return false;
+      if ((error as ApiError).code === notFoundCode) return false;
       throw error;
     }
   }
@@ -104,7 +104,7 @@ export class Account {
     type Listed = { id: string; destination: { queue_id: string } }[];
     const id = (await this.queue(queue))?.queue_id;
     const listed = id ? await this.request<Listed>('GET', `event_subscriptions/subscriptions?queue_id=${id}`) : [];
-    return listed.filter(({ destination }) => destination.queue_id === id).map((each) => each.id);
+    return listed.filter(({ destination }) => destination.queue_id === id).map((subscription) => subscription.id);
   }
 
   /** Returns the domain's settings in Cloudflare Email Service, or undefined if sending is not enabled for it. */
@@ -114,7 +114,7 @@ export class Account {
       const [zone] = await this.request<{ id: string }[]>('GET', `/zones?name=${name}&account.id=${this.#id}`);
       if (!zone) continue;
       const domains = await this.request<SendingDomain[]>('GET', `/zones/${zone.id}/email/sending/subdomains`);
-      return domains.find((each) => each.name === domain && each.enabled !== false);
+      return domains.find((entry) => entry.name === domain && entry.enabled !== false);
     }
     return undefined;
   }

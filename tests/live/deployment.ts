@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { requestJson } from '../../npm/deploy/worker.ts';
 import type { Account } from './account.ts';
 import type { Plan } from './plan.ts';
-import { hide, hideSecrets } from './report.ts';
+import { redactInOutput, redactSecretsInOutput } from './report.ts';
 import { type Shell, stopped } from './shell.ts';
 
 /** How long a new Worker, a mail or an event may take. */
@@ -61,9 +61,9 @@ export class Deployment {
   readonly url: string;
   readonly appUrl: string;
   /** Sealpost's id of each test mail that has gone out, by the mail's name in app.ts. */
-  readonly sent: Record<string, string> = {};
+  readonly sentIds: Record<string, string> = {};
   /** The secrets and notes that `deploy` has written into deployed.json. */
-  kept: Record<string, string | undefined> = {};
+  deployed: Record<string, string | undefined> = {};
   // resources.ts sets these two: whether the credentials allow R2, and Resend's webhook API.
   hasR2 = false;
   mayUseWebhooks = false;
@@ -87,18 +87,18 @@ export class Deployment {
     this.appUrl = `https://${this.appName}.${account.subdomain}.workers.dev`;
     this.#shell = shell;
     this.#home = mkdtempSync(join(shell.folder, 'mail-'));
-    hide(this.#appToken);
+    redactInOutput(this.#appToken);
   }
 
   /** Runs a `sealpost` command. Even if it fails, the secrets that it has saved are redacted in later output. */
-  async sealpost(...words: string[]): Promise<string> {
+  async sealpost(...args: string[]): Promise<string> {
     stopped.throwIfAborted();
     try {
-      return await this.#shell.run('sealpost', words, this.#home);
+      return await this.#shell.run('sealpost', args, this.#home);
     } finally {
       const path = join(this.#home, '.sealpost', 'deployed.json');
-      if (existsSync(path)) this.kept = JSON.parse(readFileSync(path, 'utf8'));
-      hideSecrets(this.kept);
+      if (existsSync(path)) this.deployed = JSON.parse(readFileSync(path, 'utf8'));
+      redactSecretsInOutput(this.deployed);
     }
   }
 
@@ -127,7 +127,7 @@ export class Deployment {
     await this.sealpost('deploy', `--wait=${WAIT_S}`);
   }
 
-  async deployApp(...moreServices: object[]): Promise<void> {
+  async deployApp(...extraServices: object[]): Promise<void> {
     const folder = mkdtempSync(join(this.#shell.folder, 'app-'));
     const binding = { binding: 'SEALPOST', service: this.name, entrypoint: 'SealpostBinding', props: { app: 'app' } };
     const config = {
@@ -137,7 +137,7 @@ export class Deployment {
       workers_dev: true,
       preview_urls: false,
       vars: { FROM: this.plan.from, TO: this.plan.to, PROVIDER: this.provider },
-      services: [binding, ...moreServices],
+      services: [binding, ...extraServices],
       send_email: this.provider === 'cloudflare' ? [{ name: 'EMAIL' }] : [],
     };
     copyFileSync(join(import.meta.dirname, 'app.ts'), join(folder, 'app.ts'));
@@ -151,19 +151,19 @@ export class Deployment {
    * Calls the app. Retries, because a new Worker's URL responds only intermittently at first. Every request is safe to
    * repeat.
    */
-  async askApp(path: string): Promise<AppResponse> {
-    const response = await until(() => bodyOf<AppResponse>(`${this.appUrl}/${path}`, this.#appToken));
+  async callApp(path: string): Promise<AppResponse> {
+    const response = await until(() => fetchBody<AppResponse>(`${this.appUrl}/${path}`, this.#appToken));
     if (response.failure) throw new Error(response.failure);
     return response;
   }
 
   /** Reads from Sealpost as an operator. */
   read<Body>(path: string): Promise<Body> {
-    return bodyOf(this.url + path, this.kept.operatorToken);
+    return fetchBody(this.url + path, this.deployed.operatorToken);
   }
 }
 
-async function bodyOf<Body>(url: string, token: string | undefined): Promise<Body> {
+async function fetchBody<Body>(url: string, token: string | undefined): Promise<Body> {
   const { status, body, error } = await requestJson(url, token);
   // An unhealthy Worker's `/health` responds with 503, but still returns its full report, including `troubles`.
   if (status === 200 || 'troubles' in body) return body as Body;

@@ -4,46 +4,47 @@ import { main } from '../../npm/lib/say.mjs';
 import { INTERRUPTED } from '../../npm/lib/stop.mjs';
 import { Account } from './account.ts';
 import { Deployment } from './deployment.ts';
-import { isAgreed, type Plan, type Provider, readPlan } from './plan.ts';
-import { hasFailed, hide, print, report, UNSETTLED, verdictOf } from './report.ts';
+import { askForConsent, type Plan, type Provider, readPlan } from './plan.ts';
+import { hasFailed, print, redactInOutput, report, UNTESTABLE_ASSUMPTIONS, verdictOf } from './report.ts';
 import { removeAll, resourcesOf } from './resources.ts';
 import { install, listenForStop, type Shell, stopped } from './shell.ts';
 import { TRIALS } from './trials.ts';
 
 /** The resources that could not be removed. */
-const left: string[] = [];
+const leftovers: string[] = [];
 
 await main(async () => {
   const plan = readPlan();
-  if (!(await isAgreed(plan))) {
+  if (!(await askForConsent(plan))) {
     print('\nNothing was started.');
     return 1;
   }
   // Redact both addresses in all later output.
-  hide(plan.to, plan.from);
+  redactInOutput(plan.to, plan.from);
   // From here on, Ctrl-C only aborts the signal `stopped`, so that the clean-up still runs.
   listenForStop();
   try {
     const shell = await install();
     const account = await Account.open(shell);
-    for (const provider of plan.providers) await tryProvider(plan, provider, shell, account);
+    for (const provider of plan.providers) await testProvider(plan, provider, shell, account);
   } catch (error) {
     report('The test can run to its end', verdictOf(error));
   }
   print('\nBeyond this test');
   // List the assumptions that no trial can check.
-  for (const [assumption, why] of UNSETTLED) report(assumption, ['not tried', why]);
-  if (left.length === 0) print('\nNothing that the test made is left.');
-  else print(`\nThese may be left. Remove them in the dashboard, in this order:\n  ${left.join('\n  ')}`);
-  return stopped.aborted ? INTERRUPTED : Number(hasFailed() || left.length > 0);
+  for (const [assumption, reason] of UNTESTABLE_ASSUMPTIONS) report(assumption, ['not tried', reason]);
+  if (leftovers.length === 0) print('\nNothing that the test made is left.');
+  else print(`\nThese may be left. Remove them in the dashboard, in this order:\n  ${leftovers.join('\n  ')}`);
+  return stopped.aborted ? INTERRUPTED : Number(hasFailed() || leftovers.length > 0);
 });
 
-async function tryProvider(plan: Plan, provider: Provider, shell: Shell, account: Account): Promise<void> {
+async function testProvider(plan: Plan, provider: Provider, shell: Shell, account: Account): Promise<void> {
   stopped.throwIfAborted();
   print(`\nWith ${provider.name}`);
   // The reason why this provider cannot be tested, if any.
-  const lack = provider.lack ?? (provider.name === 'cloudflare' ? await account.whyNotSending(plan.domain) : undefined);
-  if (lack) return report(`Sealpost works with ${provider.name}`, ['not tried', lack]);
+  const skipReason =
+    provider.skipReason ?? (provider.name === 'cloudflare' ? await account.whyNotSending(plan.domain) : undefined);
+  if (skipReason) return report(`Sealpost works with ${provider.name}`, ['not tried', skipReason]);
 
   const deployment = new Deployment(plan, provider.name, shell, account);
   // List the resources before creating them. This throws if a name is in use, so that nothing else gets deleted.
@@ -53,14 +54,14 @@ async function tryProvider(plan: Plan, provider: Provider, shell: Shell, account
   } finally {
     // Refresh the token of `wrangler login`, which may have expired. If that fails, try the clean-up with the old one.
     await account.logIn().catch(() => {});
-    left.push(...(await removeAll(resources)));
+    leftovers.push(...(await removeAll(resources)));
   }
 }
 
-/** Runs the trials in order. `only` limits one to a provider. If one with `isNeeded` fails, the rest are skipped. */
+/** Runs the trials in order. `only` limits one to a provider. If one with `isPrerequisite` fails, the rest are skipped. */
 async function runTrials(deployment: Deployment): Promise<void> {
   let isBlocked = false;
-  for (const { assumption, only, isNeeded, run } of TRIALS) {
+  for (const { assumption, only, isPrerequisite, run } of TRIALS) {
     if (only && only !== deployment.provider) continue;
     if (isBlocked || stopped.aborted) {
       report(assumption, ['not tried', stopped.aborted ? 'interrupted' : 'it needs an earlier step']);
@@ -70,7 +71,7 @@ async function runTrials(deployment: Deployment): Promise<void> {
       report(assumption, ['held', await run(deployment)]);
     } catch (error) {
       report(assumption, verdictOf(error));
-      isBlocked = Boolean(isNeeded);
+      isBlocked = Boolean(isPrerequisite);
     }
   }
 }

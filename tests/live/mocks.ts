@@ -29,15 +29,15 @@ type Reply = { status: number; text: string };
 type Account = Awaited<ReturnType<typeof startAccount>>;
 
 const json = (status: number, body: unknown): Reply => ({ status, text: JSON.stringify(body) });
-const done = (result: unknown = null): Reply => json(200, { success: true, errors: [], result });
+const success = (result: unknown = null): Reply => json(200, { success: true, errors: [], result });
 
 export function refused(status: number, code: number, message: string): Reply {
   return json(status, { success: false, errors: [{ code, message }] });
 }
 
-async function forward(origin: string, call: IncomingMessage): Promise<Reply> {
-  const { method, headers, url } = call;
-  return exchange(origin + url, { method, headers, body: await buffer(call), timeoutMs: TIMEOUT_MS });
+async function forward(origin: string, request: IncomingMessage): Promise<Reply> {
+  const { method, headers, url } = request;
+  return exchange(origin + url, { method, headers, body: await buffer(request), timeoutMs: TIMEOUT_MS });
 }
 
 /**
@@ -54,7 +54,7 @@ export async function startMocks(context: TestContext, provider: string, resendU
   const edge = await startEdge({ account, name, app: `${name}-app`, home, resendUrl, hosts, isDirect });
   context.after(() => Promise.all([edge.stop(), account.stop()]));
   // The buckets whose file has been deleted.
-  const emptied = new Set<string>();
+  const emptiedBuckets = new Set<string>();
   const mocks = {
     name,
     account,
@@ -67,9 +67,9 @@ export async function startMocks(context: TestContext, provider: string, resendU
     run,
   };
 
-  async function server(reply: (call: IncomingMessage) => Promise<Reply>): Promise<string> {
-    const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
-      const replied = (await mocks.intercept(`${call.method} ${call.url}`)) ?? (await reply(call));
+  async function startServer(reply: (request: IncomingMessage) => Promise<Reply>): Promise<string> {
+    const { url, close } = await serve('127.0.0.1:0', async (request, response) => {
+      const replied = (await mocks.intercept(`${request.method} ${request.url}`)) ?? (await reply(request));
       response.writeHead(replied.status, { 'content-type': 'application/json', connection: 'close' }).end(replied.text);
     });
     context.after(close);
@@ -77,18 +77,22 @@ export async function startMocks(context: TestContext, provider: string, resendU
   }
 
   const { origin } = new URL(account.url);
-  const api = await server(async (call) => removal(account, emptied, call) ?? forward(origin, call));
-  hosts[`${name}-app.acme.workers.dev`] = await server(async (call) => forward(await edge.appUrl(), call));
-  hosts[`${name}.acme.workers.dev`] = await server(async (call) => {
+  const api = await startServer(
+    async (request) => respondToCleanUp(account, emptiedBuckets, request) ?? forward(origin, request),
+  );
+  hosts[`${name}-app.acme.workers.dev`] = await startServer(async (request) => forward(await edge.appUrl(), request));
+  hosts[`${name}.acme.workers.dev`] = await startServer(async (request) => {
     // The cron trigger runs at each authorised GET, so that the test need not wait a minute.
-    if (call.method === 'GET' && call.headers.authorization && account.workers[name]?.schedules) await edge.tick();
-    return forward(edge.url, call);
+    if (request.method === 'GET' && request.headers.authorization && account.workers[name]?.schedules)
+      await edge.tick();
+    return forward(edge.url, request);
   });
-  hosts['api.resend.com'] = await server(async (call) => {
-    if (call.method === 'DELETE') mocks.webhooks = mocks.webhooks.filter(({ id }) => call.url !== `/webhooks/${id}`);
-    if (call.method !== 'POST') return json(200, { data: mocks.webhooks });
+  hosts['api.resend.com'] = await startServer(async (request) => {
+    if (request.method === 'DELETE')
+      mocks.webhooks = mocks.webhooks.filter(({ id }) => request.url !== `/webhooks/${id}`);
+    if (request.method !== 'POST') return json(200, { data: mocks.webhooks });
     const secret = `whsec_${randomBytes(32).toString('base64')}`;
-    mocks.webhooks.push({ id: 'new', endpoint: JSON.parse(await text(call)).endpoint });
+    mocks.webhooks.push({ id: 'new', endpoint: JSON.parse(await text(request)).endpoint });
     await connectWebhook(resendUrl, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
     return json(201, { id: 'new', signing_secret: secret });
   });
@@ -99,10 +103,10 @@ export async function startMocks(context: TestContext, provider: string, resendU
    */
   async function run(variables: object, { answer = 'y\n', to = TO, isRandom = false } = {}) {
     // Point the commands at the mocks, and run them in preloaded processes (`pooled`) for speed.
-    const led = accountEnv({ url: `${api}/client/v4` }, home, hosts);
-    const env = overlay(pooled({ ...led, SEALPOST_TARBALL: process.env.SEALPOST_TARBALL, ...variables }));
-    const words = [...(isRandom ? [] : [FIXED_NAME]), join(import.meta.dirname, 'main.ts'), '--from', FROM, '--to', to];
-    const child = spawn(process.execPath, words, { env });
+    const mockEnv = accountEnv({ url: `${api}/client/v4` }, home, hosts);
+    const env = overlay(pooled({ ...mockEnv, SEALPOST_TARBALL: process.env.SEALPOST_TARBALL, ...variables }));
+    const args = [...(isRandom ? [] : [FIXED_NAME]), join(import.meta.dirname, 'main.ts'), '--from', FROM, '--to', to];
+    const child = spawn(process.execPath, args, { env });
     mocks.child = child;
     child.stdin.end(answer);
     const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
@@ -115,35 +119,41 @@ export async function startMocks(context: TestContext, provider: string, resendU
 /**
  * Responds to the requests of the clean-up. As Cloudflare is reported to do, it refuses to delete a resource in use.
  */
-function removal(account: Account, emptied: Set<string>, { method, url = '' }: IncomingMessage): Reply | undefined {
-  const [, kind, id = '', rest] = /\/(scripts|queues|buckets|subscriptions)\/(?:id-)?([\w-]+)(.*)/.exec(url) ?? [];
+function respondToCleanUp(
+  account: Account,
+  emptiedBuckets: Set<string>,
+  { method, url = '' }: IncomingMessage,
+): Reply | undefined {
+  const [, kind, id = '', pathSuffix] =
+    /\/(scripts|queues|buckets|subscriptions)\/(?:id-)?([\w-]+)(.*)/.exec(url) ?? [];
   // Pretend that each bucket holds one file.
-  if (rest === '/objects') return done(emptied.has(id) ? [] : [{ key: 'a/file' }]);
+  if (pathSuffix === '/objects') return success(emptiedBuckets.has(id) ? [] : [{ key: 'a/file' }]);
   if (method !== 'DELETE') return undefined;
   const bindings = Object.values(account.workers).flatMap(({ metadata }) => metadata.bindings);
   const consumers = Object.values(account.queues).flatMap((queue) => queue.consumers);
-  switch (`${kind}${rest}`) {
+  switch (`${kind}${pathSuffix}`) {
     case 'subscriptions':
-      account.subscriptions = account.subscriptions.filter((each) => each.id !== id);
-      return done();
+      account.subscriptions = account.subscriptions.filter((subscription) => subscription.id !== id);
+      return success();
     case 'queues/consumers/consumer':
       account.queues[id].consumers = [];
-      return done();
+      return success();
     case 'scripts?force=true':
       if (consumers.some(({ script }) => script === id)) return refused(403, 10_064, 'The Worker consumes a queue.');
       delete account.workers[id];
-      return done();
+      return success();
     case 'queues':
-      if (bindings.some((each) => each.queue_name === id)) return refused(400, 11_005, 'A Worker binds the queue.');
+      if (bindings.some((binding) => binding.queue_name === id))
+        return refused(400, 11_005, 'A Worker binds the queue.');
       delete account.queues[id];
-      return done();
+      return success();
     case 'buckets/objects/a/file':
-      emptied.add(id);
-      return done();
+      emptiedBuckets.add(id);
+      return success();
     case 'buckets':
-      if (!emptied.has(id)) return refused(409, 10_008, 'The bucket is not empty.');
-      account.buckets = account.buckets.filter((each) => each !== id);
-      return done();
+      if (!emptiedBuckets.has(id)) return refused(409, 10_008, 'The bucket is not empty.');
+      account.buckets = account.buckets.filter((bucket) => bucket !== id);
+      return success();
     default:
       return refused(404, 7_003, 'No such route.');
   }

@@ -33,7 +33,7 @@ const USAGE = `Give one sender that your providers accept, and one mailbox of yo
 export interface Provider {
   name: string;
   /** Why the provider cannot be tested, or undefined if it can. */
-  lack: string | undefined;
+  skipReason: string | undefined;
 }
 
 export interface Plan {
@@ -51,7 +51,7 @@ export function readPlan(): Plan {
   if (!ADDRESS.test(from) || !ADDRESS.test(to)) throw new WrongArguments(USAGE);
   const providers = Object.entries(VARIABLES).map(([name, variables]) => {
     const unset = variables.filter((variable) => !process.env[variable]?.trim());
-    return { name, lack: unset.length > 0 ? `set ${unset.join(', ')} to try it` : undefined };
+    return { name, skipReason: unset.length > 0 ? `set ${unset.join(', ')} to try it` : undefined };
   });
   const prefix = `sealpost-live-${crypto.randomUUID().split('-').at(-1)}`;
   return { from, domain: from.replace(/.*@/, '').toLowerCase(), to, prefix, providers };
@@ -65,15 +65,15 @@ function readArguments(): { from?: string; to?: string } {
   }
 }
 
-export async function isAgreed({ from, to, prefix, providers }: Plan): Promise<boolean> {
-  const mails = providers.filter(({ lack }) => !lack).length * MAILS_PER_PROVIDER;
+export async function askForConsent({ from, to, prefix, providers }: Plan): Promise<boolean> {
+  const mails = providers.filter(({ skipReason }) => !skipReason).length * MAILS_PER_PROVIDER;
   const login = process.env.CLOUDFLARE_API_TOKEN ? 'CLOUDFLARE_API_TOKEN' : "wrangler's login";
   say(`This test packs and installs Sealpost, and deploys it to the real Cloudflare account of ${login};
 \`npx wrangler whoami\` names it.
 For each provider it creates two Workers, a Durable Object, a cron trigger, two queues and an R2 bucket, and gives
 one Worker that provider's secret. All names begin with ${prefix}.
 
-${providers.map(({ name, lack }) => `  ${name}: ${lack ? `Left out; ${lack}.` : NOTES[name]}`).join('\n')}
+${providers.map(({ name, skipReason }) => `  ${name}: ${skipReason ? `Left out; ${skipReason}.` : NOTES[name]}`).join('\n')}
 
 It sends at most ${mails} mails, from ${from} and only to ${to}. Your plans' prices apply.
 It changes no DNS record. It removes what it made, also after a failure or Ctrl-C.

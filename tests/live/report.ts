@@ -14,7 +14,7 @@ export type Verdict = [result: 'held' | 'did not hold' | 'not tried', why: strin
 export class NotTried extends Error {}
 
 /** The assumptions that the live test cannot check, each with the reason. */
-export const UNSETTLED = Object.entries({
+export const UNTESTABLE_ASSUMPTIONS = Object.entries({
   'A Worker of Workers Builds holds only secrets before its first build': 'it needs a connected repository',
   "An upload after a rollback keeps the newest version's secrets": 'the test makes no rollback',
   'The Durable Object stays in its jurisdiction': 'a Worker cannot see where data is stored',
@@ -30,28 +30,31 @@ export const UNSETTLED = Object.entries({
   "Turso's cloud takes a backup's triggers and a restore's sequences": 'the test uses the Durable Object',
 });
 
-const hidden = new Set<string>();
+const secrets = new Set<string>();
 let failures = 0;
 
 export const hasFailed = (): boolean => failures > 0;
 
 /** Keeps these values out of all later lines. */
-export function hide(...values: (string | undefined)[]): void {
-  for (const value of values) if (value && value.trim().length >= SECRET_CHARS_MIN) hidden.add(value.trim());
+export function redactInOutput(...values: (string | undefined)[]): void {
+  for (const value of values) if (value && value.trim().length >= SECRET_CHARS_MIN) secrets.add(value.trim());
 }
 
 /** Redacts the values of variables whose names suggest a secret, and the password in an SMTP URL. */
-export function hideSecrets(variables: Record<string, string | undefined>): void {
-  for (const [name, value] of Object.entries(variables)) if (/token|secret|_key|smtp_url/i.test(name)) hide(value);
+export function redactSecretsInOutput(variables: Record<string, string | undefined>): void {
+  for (const [name, value] of Object.entries(variables))
+    if (/token|secret|_key|smtp_url/i.test(name)) redactInOutput(value);
   const { password = '' } = URL.parse(variables.SMTP_URL ?? '') ?? {};
-  hide(password, percentDecode(password));
+  redactInOutput(password, percentDecode(password));
 }
 
 function redact(text: string): string {
   // Replace longer values first, because one secret may contain another.
-  const longestFirst = [...hidden].sort((one, other) => other.length - one.length);
+  const longestFirst = [...secrets].sort((one, other) => other.length - one.length);
   // Also redact every email address, because wrangler's errors can name the account's owner.
-  return longestFirst.reduce((rest, value) => rest.replaceAll(value, '***'), text).replace(/[\w.+-]+@[\w.-]+/g, '***');
+  return longestFirst
+    .reduce((redacted, value) => redacted.replaceAll(value, '***'), text)
+    .replace(/[\w.+-]+@[\w.-]+/g, '***');
 }
 
 export function print(text: string): void {

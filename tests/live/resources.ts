@@ -33,12 +33,12 @@ export interface Resource {
  */
 export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
   const { account, provider, name, appName, eventsQueue, bucket } = deployment;
-  const events = provider === 'cloudflare' ? [eventsQueue] : [];
-  const queues = [`${name}-outbox`, `${name}-outbox-dead`, ...events];
-  const each = (kind: string, names: string[], pathsOf: Finder): Resource[] =>
-    names.map((own) => ({
-      title: `${kind} ${own}`,
-      find: async () => (await pathsOf(account, own)).map((path) => () => account.request('DELETE', path)),
+  const eventQueues = provider === 'cloudflare' ? [eventsQueue] : [];
+  const queues = [`${name}-outbox`, `${name}-outbox-dead`, ...eventQueues];
+  const resourcesNamed = (kind: string, names: string[], pathsOf: PathFinder): Resource[] =>
+    names.map((resourceName) => ({
+      title: `${kind} ${resourceName}`,
+      find: async () => (await pathsOf(account, resourceName)).map((path) => () => account.request('DELETE', path)),
     }));
   // This look-up only tests access to R2, so it does not matter whether the bucket exists.
   deployment.hasR2 = await account.has(`r2/buckets/${bucket}`, NO_BUCKET).then(
@@ -47,11 +47,11 @@ export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
   );
   const resources = [
     ...(provider === 'resend' ? [resendWebhook(deployment)] : []),
-    ...each('the event subscription of the queue', events, subscriptionPaths),
-    ...each('the consumer of the queue', queues, consumerPaths),
-    ...each('the Worker', [appName, name], workerPaths),
-    ...each('the queue', queues, queuePaths),
-    ...each('the bucket', deployment.hasR2 ? [bucket] : [], bucketPaths),
+    ...resourcesNamed('the event subscription of the queue', eventQueues, subscriptionPaths),
+    ...resourcesNamed('the consumer of the queue', queues, consumerPaths),
+    ...resourcesNamed('the Worker', [appName, name], workerPaths),
+    ...resourcesNamed('the queue', queues, queuePaths),
+    ...resourcesNamed('the bucket', deployment.hasR2 ? [bucket] : [], bucketPaths),
   ];
   for (const { title, find } of resources) {
     const found = await find().catch(({ message }) => Promise.reject(new Error(`looking for ${title}: ${message}`)));
@@ -73,25 +73,26 @@ export async function removeAll(resources: Resource[], round = 1): Promise<strin
     }
   }
   // Retrying is pointless if every failure is a missing permission.
-  const mayPass = [...failed.values()].some(({ status }) => status !== 401 && status !== 403);
-  if (!mayPass || round === ROUNDS_MAX) return [...failed].map(([{ title }, { message }]) => `${title} (${message})`);
+  const mayBeTemporary = [...failed.values()].some(({ status }) => status !== 401 && status !== 403);
+  if (!mayBeTemporary || round === ROUNDS_MAX)
+    return [...failed].map(([{ title }, { message }]) => `${title} (${message})`);
   await sleep(RETRY_MS);
   return removeAll([...failed.keys()], round + 1);
 }
 
 /** Returns the paths to delete at Cloudflare. */
-type Finder = (account: Account, name: string) => Promise<string[]>;
+type PathFinder = (account: Account, name: string) => Promise<string[]>;
 
-const subscriptionPaths: Finder = async (account, queue) => {
+const subscriptionPaths: PathFinder = async (account, queue) => {
   return (await account.subscriptions(queue)).map((id) => `event_subscriptions/subscriptions/${id}`);
 };
 
-const consumerPaths: Finder = async (account, name) => {
+const consumerPaths: PathFinder = async (account, name) => {
   const queue = await account.queue(name);
   return queue?.consumers?.map(({ consumer_id: id }) => `queues/${queue.queue_id}/consumers/${id}`) ?? [];
 };
 
-const workerPaths: Finder = async (account, name) => {
+const workerPaths: PathFinder = async (account, name) => {
   const exists = await account.has(`workers/scripts/${name}/settings`, NO_WORKER).catch((error) => {
     // The Worker exists, although no code was uploaded to it.
     if (error.code === NO_VERSION) return true;
@@ -101,12 +102,12 @@ const workerPaths: Finder = async (account, name) => {
   return exists ? [`workers/scripts/${name}?force=true`] : [];
 };
 
-const queuePaths: Finder = async (account, name) => {
+const queuePaths: PathFinder = async (account, name) => {
   const queue = await account.queue(name);
   return queue ? [`queues/${queue.queue_id}`] : [];
 };
 
-const bucketPaths: Finder = async (account, name) => {
+const bucketPaths: PathFinder = async (account, name) => {
   const path = `r2/buckets/${name}`;
   if (!(await account.has(path, NO_BUCKET))) return [];
   const objects = await account.request<{ key: string }[]>('GET', `${path}/objects`);
@@ -124,7 +125,7 @@ function resendWebhook(deployment: Deployment): Resource {
     title: `Resend's webhook to ${endpoint}`,
     async find() {
       // Prefer the id that `deploy` has saved in deployed.json.
-      if (deployment.kept.webhookId) return [deletion(deployment.kept.webhookId)];
+      if (deployment.deployed.webhookId) return [deletion(deployment.deployed.webhookId)];
       type Listed = { data: { id: string; endpoint: string }[] };
       const { status, body, error } = await requestJson<Listed>(`${WEBHOOKS}?limit=100`, key);
       // A key that may not list webhooks has not made one either.

@@ -4,19 +4,19 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { untilAskedToStop } from '../../npm/lib/stop.mjs';
-import { hideSecrets, NotTried, print } from './report.ts';
+import { NotTried, print, redactSecretsInOutput } from './report.ts';
 
 /** A command is killed after this time. */
 const COMMAND_MS_MAX = 600_000;
 
 /** These variables would lead a command to another project or Worker, or give it another deployment's secrets. */
-const FOREIGN = [
+const FOREIGN_VARIABLES = [
   /^(SEALPOST_(?!TEST_)|WRANGLER_CI_|WORKERS_CI|CLOUDFLARE_ENV$|DATABASE_)/,
   /^((APP_WEBHOOK|WEBHOOK|KEY)_SECRETS|RECIPIENT_SECRET|RESEND_ACCOUNT_KEY)$/,
 ];
 
 /** wrangler would copy the token that it prints into its log file. */
-const QUIET = { WRANGLER_WRITE_LOGS: 'false', WRANGLER_SEND_METRICS: 'false', NO_COLOR: '1', FORCE_COLOR: '0' };
+const QUIET_ENV = { WRANGLER_WRITE_LOGS: 'false', WRANGLER_SEND_METRICS: 'false', NO_COLOR: '1', FORCE_COLOR: '0' };
 
 const stop = new AbortController();
 
@@ -36,38 +36,39 @@ export interface Shell {
   /** The folder with the installed package. It is deleted when this process ends. */
   folder: string;
   /** Returns the standard output. If the command fails, the error has its message. */
-  run(program: 'sealpost' | 'wrangler', words: string[], cwd: string): Promise<string>;
+  run(program: 'sealpost' | 'wrangler', args: string[], cwd: string): Promise<string>;
 }
 
 export async function install(): Promise<Shell> {
-  hideSecrets(process.env);
+  redactSecretsInOutput(process.env);
   print('\nPacking and installing Sealpost. A first build takes some minutes.');
   // Importing this module performs the installation.
   const { command, env, folder } = await import('../package/installed.mjs');
-  for (const name of Object.keys(process.env)) if (FOREIGN.some((names) => names.test(name))) delete process.env[name];
-  Object.assign(process.env, env, QUIET);
+  for (const name of Object.keys(process.env))
+    if (FOREIGN_VARIABLES.some((pattern) => pattern.test(name))) delete process.env[name];
+  Object.assign(process.env, env, QUIET_ENV);
   const wrangler = join(createRequire(command).resolve('wrangler/package.json'), '..', 'bin', 'wrangler.js');
-  return { folder, run: (program, words, cwd) => runNode([{ sealpost: command, wrangler }[program], ...words], cwd) };
+  return { folder, run: (program, args, cwd) => runNode([{ sealpost: command, wrangler }[program], ...args], cwd) };
 }
 
-async function runNode(words: string[], cwd: string): Promise<string> {
+async function runNode(args: string[], cwd: string): Promise<string> {
   // The command is detached so that Ctrl-C lets it finish: an aborted upload could still arrive after the clean-up. It
   // has no standard input, so `deploy` can never get consent to change DNS records.
-  const child = spawn(process.execPath, words, {
+  const child = spawn(process.execPath, args, {
     cwd,
     env: process.env,
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const printed = { stdout: '', stderr: '' };
+  const output = { stdout: '', stderr: '' };
   for (const stream of ['stdout', 'stderr'] as const) {
     child[stream].setEncoding('utf8').on('data', (text) => {
-      printed[stream] += text;
+      output[stream] += text;
     });
   }
   // The negative id kills the whole process group.
-  const limit = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), COMMAND_MS_MAX);
-  const [code, signal] = await once(child, 'close').finally(() => clearTimeout(limit));
-  if (code !== 0) throw new Error(`${printed.stderr || printed.stdout} (\`${words[1]}\` ended with ${code ?? signal})`);
-  return printed.stdout;
+  const killTimer = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), COMMAND_MS_MAX);
+  const [code, signal] = await once(child, 'close').finally(() => clearTimeout(killTimer));
+  if (code !== 0) throw new Error(`${output.stderr || output.stdout} (\`${args[1]}\` ended with ${code ?? signal})`);
+  return output.stdout;
 }

@@ -1,8 +1,8 @@
 // The trials of the live test. Each checks on a real Cloudflare account an assumption that the mocks rest on. They run
 // in this order, once for each provider.
 //
-// `live` is a deployed Sealpost with a small app, and `live.kept` holds the values that `deploy` saved locally.
-// `live.askApp(name)` makes that app submit one of its fixed mails, always with the same idempotency key. It returns
+// `live` is a deployed Sealpost with a small app, and `live.deployed` holds the values that `deploy` saved locally.
+// `live.callApp(name)` makes that app submit one of its fixed mails, always with the same idempotency key. It returns
 // `receipts`: for each submission, the mail's id and whether it was a duplicate.
 import assert from 'node:assert/strict';
 import { type Deployment, until } from './deployment.ts';
@@ -14,7 +14,7 @@ const CALLS = 40;
 /** Cloudflare starts a new cron trigger within 15 minutes. */
 const CRON_WAIT_S = 17 * 60;
 
-const NO_EVENTS: Record<string, string> = {
+const NO_EVENTS_REASONS: Record<string, string> = {
   smtp: 'SMTP has no events',
   ses: 'it needs an SNS topic, and the test creates nothing at AWS',
 };
@@ -24,13 +24,13 @@ interface Trial {
   /** Restricts the trial to this provider. */
   only?: string;
   /** Whether the later trials depend on it. */
-  isNeeded?: true;
+  isPrerequisite?: true;
   /** Returns the evidence that the assumption held, or throws the reason why it did not. */
   run(live: Deployment): Promise<string>;
 }
 
 /** The members of a mail's status response that the trials use. */
-interface Story {
+interface MailStatus {
   status: string;
   cause: string;
   createdAt: string;
@@ -42,7 +42,7 @@ interface Story {
 export const TRIALS: Trial[] = [
   {
     assumption: "Cloudflare's API responds to a first `deploy` as the mock does",
-    isNeeded: true,
+    isPrerequisite: true,
     async run(live) {
       await live.init();
       await live.deploy();
@@ -54,7 +54,7 @@ export const TRIALS: Trial[] = [
     only: 'resend',
     async run(live) {
       if (!live.mayUseWebhooks) throw new NotTried('it needs a key with full access');
-      assert(live.kept.webhookId, "`deploy` got no webhook; check whether Resend's plan allows one more");
+      assert(live.deployed.webhookId, "`deploy` got no webhook; check whether Resend's plan allows one more");
       live.hasProviderEvents = true;
       return '`deploy` made a webhook, and got its secret';
     },
@@ -66,8 +66,8 @@ export const TRIALS: Trial[] = [
       live.hasProviderEvents = (await live.account.subscriptions(live.eventsQueue)).length > 0;
       if (live.hasProviderEvents) return '`deploy` made a subscription';
       type Listed = { source: { domain?: string } }[];
-      const all = await live.account.request<Listed>('GET', 'event_subscriptions/subscriptions?per_page=100');
-      const isTaken = all.some(({ source }) => source.domain === live.plan.domain);
+      const subscriptions = await live.account.request<Listed>('GET', 'event_subscriptions/subscriptions?per_page=100');
+      const isTaken = subscriptions.some(({ source }) => source.domain === live.plan.domain);
       throw isTaken ? new NotTried('the domain has its one subscription already') : new Error('`deploy` made none');
     },
   },
@@ -91,7 +91,7 @@ export const TRIALS: Trial[] = [
   },
   {
     assumption: 'An app sends over the binding, without a token',
-    isNeeded: true,
+    isPrerequisite: true,
     async run(live) {
       // The previous trial has deployed the app, unless it failed.
       if (!live.hasApp) await live.deployApp();
@@ -101,7 +101,7 @@ export const TRIALS: Trial[] = [
   {
     assumption: `One request can call the binding ${CALLS} times`,
     async run(live) {
-      return `all returned the first mail, in ${await repeat(live, 'plain', CALLS)} ms together`;
+      return `all returned the first mail, in ${await resubmit(live, 'plain', CALLS)} ms together`;
     },
   },
   { assumption: 'An urgent mail goes out although its caller ends at once', run: (live) => send(live, 'urgent') },
@@ -115,7 +115,7 @@ export const TRIALS: Trial[] = [
     assumption: 'The mail binding takes the `to: []` of a health check, or refuses it as invalid',
     only: 'cloudflare',
     async run(live) {
-      const { refusal } = await live.askApp('health-check');
+      const { refusal } = await live.callApp('health-check');
       assert(['none', 'E_VALIDATION_ERROR', 'E_FIELD_MISSING'].includes(refusal), `its error is ${refusal}`);
       return `its error is ${refusal}`;
     },
@@ -123,16 +123,20 @@ export const TRIALS: Trial[] = [
   {
     assumption: "The provider's event reaches Sealpost, and matches its mail",
     async run(live) {
-      if (!live.hasProviderEvents) throw new NotTried(NO_EVENTS[live.provider] ?? 'its events are not connected');
+      if (!live.hasProviderEvents)
+        throw new NotTried(NO_EVENTS_REASONS[live.provider] ?? 'its events are not connected');
       const hint = live.provider === 'cloudflare' ? '; a verified destination of Email Routing may get no event' : '';
       return until(async () => {
-        const { delivery } = await live.read<Story>(`/v1/intents/${live.sent.plain}`);
+        const { delivery } = await live.read<MailStatus>(`/v1/intents/${live.sentIds.plain}`);
         assert(delivery === 'delivered', `the delivery is ${delivery ?? 'not known'}${hint}`);
         return 'the mail is delivered';
       });
     },
   },
-  { assumption: 'A webhook reaches a Worker of the same workers.dev zone', run: (live) => eventOf(live, 'plain') },
+  {
+    assumption: 'A webhook reaches a Worker of the same workers.dev zone',
+    run: (live) => untilEventAccepted(live, 'plain'),
+  },
   {
     assumption: 'A second deployment keeps the mails and their keys',
     async run(live) {
@@ -142,7 +146,7 @@ export const TRIALS: Trial[] = [
       live.edit(/$/, `\n[[services]]\n${handler}\n`);
       await live.deploy();
       live.hasHandler = true;
-      return repeatAll(live);
+      return resubmitAll(live);
     },
   },
   {
@@ -157,8 +161,8 @@ export const TRIALS: Trial[] = [
   {
     assumption: "An event reaches the app's handler over a binding",
     async run(live) {
-      if (!live.hasHandler || !live.sent.scheduled) throw new NotTried('it needs the two steps before');
-      return eventOf(live, 'scheduled');
+      if (!live.hasHandler || !live.sentIds.scheduled) throw new NotTried('it needs the two steps before');
+      return untilEventAccepted(live, 'scheduled');
     },
   },
   {
@@ -174,54 +178,54 @@ export const TRIALS: Trial[] = [
     async run(live) {
       await live.sealpost('backup', '--file=mail.db', '--env=production');
       // Submit a mail that the backup lacks. After the restore, submitting it again must not count as a duplicate.
-      await live.askApp('marker');
+      await live.callApp('marker');
       // A restore requires that the database was first closed to new mail.
       await live.sealpost('backup', '--close', '--file=present.db', '--env=production');
       await live.sealpost('restore', '--file=mail.db', '--env=production');
-      assert(!(await live.askApp('marker')).receipts[0]?.duplicate, 'a mail from after the backup is still there');
-      return `a later mail is gone, and ${await repeatAll(live)}`;
+      assert(!(await live.callApp('marker')).receipts[0]?.duplicate, 'a mail from after the backup is still there');
+      return `a later mail is gone, and ${await resubmitAll(live)}`;
     },
   },
 ];
 
 /** Has the app send one of its mails, and waits until the provider has accepted it. */
 async function send(live: Deployment, mail: string): Promise<string> {
-  const id = (await live.askApp(mail)).receipts[0]?.id ?? '';
+  const id = (await live.callApp(mail)).receipts[0]?.id ?? '';
   const { createdAt, settledAt } = await untilSent(live, id);
-  live.sent[mail] = id;
+  live.sentIds[mail] = id;
   return `the provider took it after ${Date.parse(settledAt) - Date.parse(createdAt)} ms`;
 }
 
-function untilSent(live: Deployment, id: string): Promise<Story> {
+function untilSent(live: Deployment, id: string): Promise<MailStatus> {
   return until(async () => {
-    const story = await live.read<Story>(`/v1/intents/${id}`);
-    assert(story.status === 'sent', `the mail is ${story.status} (${story.lastError ?? story.cause})`);
-    return story;
+    const mail = await live.read<MailStatus>(`/v1/intents/${id}`);
+    assert(mail.status === 'sent', `the mail is ${mail.status} (${mail.lastError ?? mail.cause})`);
+    return mail;
   });
 }
 
 /** Has the app repeat its call for a sent mail, and returns the milliseconds that this took. */
-async function repeat(live: Deployment, mail: string, calls: number): Promise<number> {
-  const { receipts, ms } = await live.askApp(`${mail}/${calls}`);
-  const duplicates = receipts.filter(({ id, duplicate }) => duplicate && id === live.sent[mail]);
+async function resubmit(live: Deployment, mail: string, calls: number): Promise<number> {
+  const { receipts, ms } = await live.callApp(`${mail}/${calls}`);
+  const duplicates = receipts.filter(({ id, duplicate }) => duplicate && id === live.sentIds[mail]);
   assert(duplicates.length === calls, 'a repeated request made a second mail');
   return ms;
 }
 
-async function repeatAll(live: Deployment): Promise<string> {
-  for (const [mail, id] of Object.entries(live.sent)) {
+async function resubmitAll(live: Deployment): Promise<string> {
+  for (const [mail, id] of Object.entries(live.sentIds)) {
     // First check that the mail still exists. Repeating a lost one would send more mails than the user agreed to.
     await untilSent(live, id);
-    await repeat(live, mail, 1);
+    await resubmit(live, mail, 1);
   }
-  return `${Object.keys(live.sent).length} repeated requests returned their first mails`;
+  return `${Object.keys(live.sentIds).length} repeated requests returned their first mails`;
 }
 
 /** Waits until the app has accepted an event about this mail. */
-function eventOf(live: Deployment, mail: string): Promise<string> {
+function untilEventAccepted(live: Deployment, mail: string): Promise<string> {
   type Timeline = { timeline: { step: string; outcome?: string; text: string }[] };
   return until(async () => {
-    const { timeline } = await live.read<Timeline>(`/v1/intents/${live.sent[mail]}/timeline`);
+    const { timeline } = await live.read<Timeline>(`/v1/intents/${live.sentIds[mail]}/timeline`);
     const events = timeline.filter(({ step }) => step === 'app_event');
     const isAccepted = events.some(({ outcome }) => outcome === 'accepted');
     assert(isAccepted, events.at(-1)?.text ?? 'the mail has no event');

@@ -68,12 +68,12 @@ export const LANGUAGES = {
   },
 } satisfies Record<string, Language>;
 
-const words = (command: string) => command.split(' ') as [string, ...string[]];
-const textOf = (file: string) => readFileSync(join(import.meta.dirname, 'programs', file), 'utf8');
+const splitCommand = (command: string) => command.split(' ') as [string, ...string[]];
+const readProgramFile = (file: string) => readFileSync(join(import.meta.dirname, 'programs', file), 'utf8');
 
 /** Returns the program's cache folder, whose name changes with the pinned versions. */
 export function folderOf({ source, manifest, install }: Language): string {
-  const hash = createHash('sha256').update(JSON.stringify([install, manifest && textOf(manifest)]));
+  const hash = createHash('sha256').update(JSON.stringify([install, manifest && readProgramFile(manifest)]));
   return join(dirname(toolsCache), 'sdks', `${source.split('.')[1]}-${hash.digest('hex').slice(0, 12)}`);
 }
 
@@ -83,24 +83,25 @@ export async function prepare(language: Language): Promise<void> {
   const cwd = folderOf(language);
   // This marker is written only after a successful installation, so a failed one is repeated.
   const stamp = join(cwd, 'installed');
-  const missing = existsSync(stamp) ? [] : install;
-  for (const [tool] of [...missing, build ?? start].map(words)) {
+  const pendingInstalls = existsSync(stamp) ? [] : install;
+  for (const [tool] of [...pendingInstalls, build ?? start].map(splitCommand)) {
     // A tool with a path is created by an earlier command, so it need not exist yet.
     if (!tool.includes('/') && !which(tool)) throw new Unavailable(`${tool} is not installed`);
   }
   mkdirSync(cwd, { recursive: true });
   // Do not rewrite an unchanged source file, because a new modification time would cause a recompilation.
   const copy = join(cwd, source);
-  if (!existsSync(copy) || readFileSync(copy, 'utf8') !== textOf(source)) writeFileSync(copy, textOf(source));
-  if (manifest && missing.length > 0) writeFileSync(join(cwd, manifest), textOf(manifest));
-  for (const [tool, ...args] of missing.map(words)) {
+  if (!existsSync(copy) || readFileSync(copy, 'utf8') !== readProgramFile(source))
+    writeFileSync(copy, readProgramFile(source));
+  if (manifest && pendingInstalls.length > 0) writeFileSync(join(cwd, manifest), readProgramFile(manifest));
+  for (const [tool, ...args] of pendingInstalls.map(splitCommand)) {
     const { code, stdout, stderr } = await run(tool, args, { cwd, env });
     if (code !== 0)
       throw new Unavailable(`${tool} ${args[0]} failed: ${(stderr || stdout).replace(/\s+/g, ' ').trim().slice(-300)}`);
   }
   writeFileSync(stamp, '');
   if (!build) return;
-  const [tool, ...args] = words(build);
+  const [tool, ...args] = splitCommand(build);
   await mustRun(build, tool, args, { cwd, env });
 }
 
@@ -109,15 +110,15 @@ export async function prepare(language: Language): Promise<void> {
  * and rejects if the SDK reports an error.
  */
 export function connect(context: TestContext, language: Language, settings: Record<string, string>) {
-  const [tool, ...args] = words(language.start);
+  const [tool, ...args] = splitCommand(language.start);
   const env = overlay({ ...language.env, ...settings, no_proxy: '127.0.0.1', NO_PROXY: '127.0.0.1' });
   const child = spawn(tool, args, { cwd: folderOf(language), env, stdio: ['pipe', 'pipe', 'inherit'] });
   // Ignore write errors. If the program has exited, the missing response is reported below.
   child.stdin.on('error', () => {});
   context.after(() => child.stdin.end());
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
-  return async (call: string, members: object = {}) => {
-    child.stdin.write(`${JSON.stringify({ call, ...members })}\n`);
+  return async (call: string, fields: object = {}) => {
+    child.stdin.write(`${JSON.stringify({ call, ...fields })}\n`);
     const { done, value } = await lines.next();
     if (done) throw new Error(`${language.start} has ended`);
     const { data, error } = JSON.parse(value);

@@ -1,6 +1,6 @@
 // Tests that Resend's SDKs for other languages, and frameworks' Resend transports, work unchanged with Sealpost. Each
 // mail is sent twice and the results are compared: `direct` calls the provider model (our mock of Resend), and
-// `through` calls Sealpost, which then sends to that model.
+// `viaSealpost` calls Sealpost, which then sends to that model.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
@@ -15,22 +15,22 @@ const headers = { 'X-Entity-Ref-ID': 'a1' };
 const PLAIN = { from: 'shop@acme.test', to: ['ada@example.org'], subject: 'Hello', text: 'Good news.', headers };
 const CALENDAR = Buffer.from('BEGIN:VCALENDAR\r\nVERSION:2.0\r\nSUMMARY:Grüße\r\nEND:VCALENDAR\r\n');
 /** A header value that Symfony's Mime component, which Laravel also uses, encodes and folds. */
-const LONG = 'Größenänderung'.repeat(12);
+const LONG_HEADER = 'Größenänderung'.repeat(12);
 
-const file = (filename, content_type, bytes, more) => ({
+const attachment = (filename, content_type, bytes, fields) => ({
   filename,
   content_type,
   content: bytes.toString('base64'),
-  ...more,
+  ...fields,
 });
-const invoice = (filename) => ({ attachments: [file(filename, 'application/pdf', Buffer.from('%PDF-1.7'))] });
+const invoice = (filename) => ({ attachments: [attachment(filename, 'application/pdf', Buffer.from('%PDF-1.7'))] });
 
 /**
  * The test mails, by title. For a framework, `tags` become its metadata and `labels` become its tags.
  *
  * - `mail`: the fields that override `PLAIN`.
  * - `direct`: replaces `mail` in the direct call, where Sealpost is expected to normalise the mail.
- * - `arrives`: the fields that are expected to differ from the result of the direct call.
+ * - `differences`: the fields that are expected to differ from the result of the direct call.
  * - `only`: restricts the case to the `CLIENTS` whose name matches.
  */
 const MAILS = {
@@ -46,15 +46,15 @@ const MAILS = {
       headers: { 'List-Unsubscribe': `<https://acme.test/out?u=${'1'.repeat(300)}>` },
       tags: [{ name: 'invoice', value: 'V1--x_Z' }],
       attachments: [
-        file('logo.png', 'image/png', randomBytes(300), { content_id: 'logo@acme.test' }),
-        file('Übersicht.pdf', 'application/pdf', randomBytes(100_000)),
+        attachment('logo.png', 'image/png', randomBytes(300), { content_id: 'logo@acme.test' }),
+        attachment('Übersicht.pdf', 'application/pdf', randomBytes(100_000)),
       ],
     },
   },
   'a reply address': { mail: { reply_to: 'Jörg Müller <help@acme.test>' } },
   'headers that the mail system sets': {
     mail: { headers: { ...headers, 'Idempotency-Key': 'k1', 'Return-Path': 'back@acme.test' } },
-    arrives: { headers },
+    differences: { headers },
   },
   'a tab in the subject': { mail: { subject: 'one\ttwo' }, direct: { subject: 'one two' } },
   'a slash in the name of a file': { mail: invoice('2026/001.pdf'), direct: invoice('2026_001.pdf') },
@@ -66,28 +66,28 @@ const MAILS = {
   },
   'a long header': {
     only: /Symfony|Laravel/,
-    mail: { headers: { 'X-Note': LONG } },
+    mail: { headers: { 'X-Note': LONG_HEADER } },
     direct: {},
-    arrives: { headers: { 'X-Note': LONG } },
+    differences: { headers: { 'X-Note': LONG_HEADER } },
   },
   // Symfony sends the second address only in the Reply-To header.
   'two reply addresses': {
     only: /Symfony/,
     mail: { reply_to: ['a@acme.test', 'b@acme.test'] },
-    arrives: { replyTo: ['a@acme.test', 'b@acme.test'] },
+    differences: { replyTo: ['a@acme.test', 'b@acme.test'] },
   },
   'tags without names': {
     only: /Symfony/,
     mail: { labels: ['a', 'b'] },
     direct: {},
-    arrives: { tags: { 'X-Tag': 'a', 'X-Tag_2': 'b' } },
+    differences: { tags: { 'X-Tag': 'a', 'X-Tag_2': 'b' } },
   },
   'tags in a header': { only: /Laravel|Anymail/, mail: { labels: ['a', 'b'] } },
   'a calendar file as text': {
     only: /Laravel/,
-    mail: { attachments: [file('invite.ics', 'text/calendar', CALENDAR)] },
+    mail: { attachments: [attachment('invite.ics', 'text/calendar', CALENDAR)] },
     direct: {},
-    arrives: {
+    differences: {
       attachments: [
         {
           filename: 'invite.ics',
@@ -119,14 +119,14 @@ const EVENTS = {
 };
 
 /** The webhook requests that the app has received. */
-const posted = [];
+const webhookRequests = [];
 let app;
 let stack;
 
 before(async () => {
   app = await serve('127.0.0.1:0', async (request, response) => {
     const body = String(await bodyOf(request));
-    posted.push({ headers: request.headers, body, event: JSON.parse(body) });
+    webhookRequests.push({ headers: request.headers, body, event: JSON.parse(body) });
     response.end();
   });
   stack = await startStack({ vars: { ...STEADY, RESEND_IDS: 'uuid' }, webhookUrl: `${app.url}/` });
@@ -140,10 +140,10 @@ after(async () => {
 });
 
 /** Waits for the mail that has this id, at the provider or in Sealpost. */
-function accepted(id) {
+function waitUntilAccepted(id) {
   const matches = (mail) =>
     mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
-  return until(async () => (await stack.accepted()).find(matches), { what: `${id} arrives` });
+  return until(async () => (await stack.accepted()).find(matches), { what: `${id} differences` });
 }
 
 /** These two helpers undo differences without meaning: quoted names (RFC 5322, 3.2.4) and encoded words (RFC 2047). */
@@ -155,9 +155,9 @@ const decoded = (value) =>
   );
 
 /** Returns the mail that the provider received, without the provider's own fields or Sealpost's tags and Message-ID. */
-async function arrived(mailId) {
+async function comparableMail(mailId) {
   const { id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail } =
-    await accepted(mailId);
+    await waitUntilAccepted(mailId);
   const { body } = await request(`${stack.settings.providerUrl}/emails/${id}`, {
     headers: { authorization: `Bearer ${stack.secrets.providerKey}`, 'user-agent': 'test' },
   });
@@ -178,62 +178,68 @@ async function arrived(mailId) {
 
 /** Triggers a provider event for a mail, and returns the webhook request that the app then receives. */
 async function triggerEvent(id, type) {
-  const mail = await accepted(id);
+  const mail = await waitUntilAccepted(id);
   // Sealpost emits `email.sent` by itself.
   if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
-  return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), {
-    what: `the app hears ${type}`,
-  });
+  return until(
+    () => webhookRequests.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id),
+    {
+      what: `the app hears ${type}`,
+    },
+  );
 }
 
 /** A bounce suppresses its recipient, so each mail that gets events needs a new address. */
 const newRecipient = () => [`${randomUUID()}@example.org`];
 
-async function sendsMails(context, { direct, through }) {
-  for (const [what, { only = /./, mail, direct: normalised = mail, arrives }] of Object.entries(MAILS)) {
+async function checkMails(context, { direct, viaSealpost }) {
+  for (const [title, { only = /./, mail, direct: normalised = mail, differences }] of Object.entries(MAILS)) {
     if (!only.test(context.name)) continue;
-    await context.test(what, async () => {
-      const got = await arrived(await through('send', { mail: { ...PLAIN, ...mail } }));
-      const wanted = await arrived(await direct('send', { mail: { ...PLAIN, ...normalised } }));
+    await context.test(title, async () => {
+      const actual = await comparableMail(await viaSealpost('send', { mail: { ...PLAIN, ...mail } }));
+      const expected = await comparableMail(await direct('send', { mail: { ...PLAIN, ...normalised } }));
       // Symfony sends the reply address twice.
-      delete wanted.headers['Reply-To'];
-      assert.deepEqual(got, { ...wanted, ...arrives });
+      delete expected.headers['Reply-To'];
+      assert.deepEqual(actual, { ...expected, ...differences });
     });
   }
 }
 
-async function makesCalls(context, { direct, through }) {
+async function checkApiCalls(context, { direct, viaSealpost }) {
   await context.test('a batch is sent, and get and list return its mails', async () => {
     const mails = ['First', 'Second'].map((subject) => ({ ...PLAIN, subject, cc: ['copy@example.org'] }));
-    const [ours, theirs] = [await through('batch', { mails }), await direct('batch', { mails })];
-    assert.deepEqual(await Promise.all(ours.map(arrived)), await Promise.all(theirs.map(arrived)));
-    assert.deepEqual((await through('list', { limit: 2 })).toSorted(), ours.toSorted());
-    await triggerEvent(ours[0], 'delivered');
-    const { id, subject, cc, last_event, message_id } = await through('get', { id: ours[0] });
-    assert.deepEqual([id, subject, cc, last_event], [ours[0], 'First', mails[0].cc, 'delivered']);
-    assert.equal(message_id, (await accepted(id)).headers['Message-ID']);
+    const [sealpostIds, directIds] = [await viaSealpost('batch', { mails }), await direct('batch', { mails })];
+    assert.deepEqual(
+      await Promise.all(sealpostIds.map(comparableMail)),
+      await Promise.all(directIds.map(comparableMail)),
+    );
+    assert.deepEqual((await viaSealpost('list', { limit: 2 })).toSorted(), sealpostIds.toSorted());
+    await triggerEvent(sealpostIds[0], 'delivered');
+    const { id, subject, cc, last_event, message_id } = await viaSealpost('get', { id: sealpostIds[0] });
+    assert.deepEqual([id, subject, cc, last_event], [sealpostIds[0], 'First', mails[0].cc, 'delivered']);
+    assert.equal(message_id, (await waitUntilAccepted(id)).headers['Message-ID']);
     assert.match(id, /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
   });
   await context.test('a scheduled mail is deduplicated by its key, rescheduled and canceled', async () => {
     const call = { mail: { ...PLAIN, scheduled_at: 'in 1 hour' }, key: randomUUID() };
-    const id = await through('send', call);
-    assert.equal(await through('send', call), id);
-    await through('update', { id, scheduled_at: 'in 2 hours' });
-    assert.equal((await through('get', { id })).last_event, 'scheduled');
-    await through('cancel', { id });
-    assert.equal((await through('get', { id })).last_event, 'canceled');
+    const id = await viaSealpost('send', call);
+    assert.equal(await viaSealpost('send', call), id);
+    await viaSealpost('update', { id, scheduled_at: 'in 2 hours' });
+    assert.equal((await viaSealpost('get', { id })).last_event, 'scheduled');
+    await viaSealpost('cancel', { id });
+    assert.equal((await viaSealpost('get', { id })).last_event, 'canceled');
   });
   await context.test('an invalid mail causes the same kind of error as at the provider', async () => {
-    const refusal = (sdk) =>
+    const errorMessageFrom = (sdk) =>
       sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
-    const [ours, theirs] = [await refusal(through), await refusal(direct)];
+    const [sealpostError, directError] = [await errorMessageFrom(viaSealpost), await errorMessageFrom(direct)];
     // An error has the form "kind: message". Sealpost's message must name the field `to`.
-    assert.match(ours, /: `to/);
-    assert.equal(ours.split(': ')[0], theirs.split(': ')[0]);
+    assert.match(sealpostError, /: `to/);
+    assert.equal(sealpostError.split(': ')[0], directError.split(': ')[0]);
   });
 }
 
-async function parsesEvents(context, { through }) {
+async function checkEventParsing(context, { viaSealpost }) {
   for (const [type, detail] of Object.entries(EVENTS)) {
     await context.test(`the event ${type}`, async () => {
       const mail = { ...PLAIN, to: newRecipient(), tags: [{ name: 'plan', value: 'pro' }] };
@@ -241,9 +247,12 @@ async function parsesEvents(context, { through }) {
         .body;
       const { headers, body } = await triggerEvent(id, type);
       // The program parses the event with the SDK, and serialises the result again.
-      const { type: parsed, data } = await through('event', { headers, body });
-      assert.deepEqual([parsed, data.email_id, data.to, data.tags], [`email.${type}`, id, mail.to, { plan: 'pro' }]);
-      assert.equal(data.message_id, (await accepted(id)).headers['Message-ID']);
+      const { type: parsedType, data } = await viaSealpost('event', { headers, body });
+      assert.deepEqual(
+        [parsedType, data.email_id, data.to, data.tags],
+        [`email.${type}`, id, mail.to, { plan: 'pro' }],
+      );
+      assert.equal(data.message_id, (await waitUntilAccepted(id)).headers['Message-ID']);
       // The SDK for Rust has no `open`.
       for (const name of Object.keys(detail))
         if (name !== 'open' || !context.name.includes('Rust')) assert.deepEqual(data[name], detail[name]);
@@ -252,15 +261,17 @@ async function parsesEvents(context, { through }) {
 }
 
 /** Checks that the webhook view of Django's Anymail converts Sealpost's events into its own tracking events. */
-async function tracksMails(context, { through }) {
+async function checkAnymailTracking(context, { viaSealpost }) {
   const send = (to) =>
-    through('send', { mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] } });
+    viaSealpost('send', {
+      mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] },
+    });
   for (const type of ['sent', 'delivered', 'opened', 'clicked', 'bounced']) {
     await context.test(`the webhook view reads ${type}`, async () => {
       const to = newRecipient();
       const id = await send(to);
       const { headers, body } = await triggerEvent(id, type);
-      assert.deepEqual(await through('event', { headers, body }), {
+      assert.deepEqual(await viaSealpost('event', { headers, body }), {
         event_type: type,
         event_id: headers['svix-id'],
         message_id: id,
@@ -273,24 +284,27 @@ async function tracksMails(context, { through }) {
   }
   await context.test('the webhook view refuses a changed body', async () => {
     const { headers, body } = await triggerEvent(await send(newRecipient()), 'sent');
-    await assert.rejects(through('event', { headers, body: body.replace('Hello', 'Other') }), /incorrect signature/);
+    await assert.rejects(
+      viaSealpost('event', { headers, body: body.replace('Hello', 'Other') }),
+      /incorrect signature/,
+    );
   });
 }
 
 const CLIENTS = {
   // The Ruby SDK appends paths without a separator, so its base URL needs a trailing slash.
-  'the SDK for Ruby': { language: 'ruby', slash: '/', checks: [makesCalls] },
-  'the SDK for PHP': { language: 'php', checks: [makesCalls] },
-  'the SDK for Go': { language: 'go', checks: [makesCalls] },
-  'the SDK for Rust': { language: 'rust', checks: [makesCalls, parsesEvents] },
-  'the SDK for .NET': { language: 'dotnet', checks: [makesCalls, parsesEvents] },
+  'the SDK for Ruby': { language: 'ruby', urlSuffix: '/', checks: [checkApiCalls] },
+  'the SDK for PHP': { language: 'php', checks: [checkApiCalls] },
+  'the SDK for Go': { language: 'go', checks: [checkApiCalls] },
+  'the SDK for Rust': { language: 'rust', checks: [checkApiCalls, checkEventParsing] },
+  'the SDK for .NET': { language: 'dotnet', checks: [checkApiCalls, checkEventParsing] },
   "Symfony's transport": { language: 'php', env: { TRANSPORT: 'symfony' } },
   "Laravel's transport": { language: 'php', env: { TRANSPORT: 'laravel' } },
   "Resend's transport for Laravel": { language: 'php', env: { TRANSPORT: 'resend-laravel' } },
-  'Django with Anymail': { language: 'python', checks: [tracksMails] },
+  'Django with Anymail': { language: 'python', checks: [checkAnymailTracking] },
 };
 
-for (const [name, { language, slash = '', env, checks = [] }] of Object.entries(CLIENTS)) {
+for (const [name, { language, urlSuffix = '', env, checks = [] }] of Object.entries(CLIENTS)) {
   test(name, async (context) => {
     try {
       await prepare(LANGUAGES[language]);
@@ -299,17 +313,17 @@ for (const [name, { language, slash = '', env, checks = [] }] of Object.entries(
       return context.skip(error.message);
     }
     const { settings, secrets } = stack;
-    const to = (url, key) =>
+    const connectTo = (url, key) =>
       connect(context, LANGUAGES[language], {
         ...env,
-        RESEND_BASE_URL: url + slash,
+        RESEND_BASE_URL: url + urlSuffix,
         RESEND_API_KEY: key,
         WEBHOOK_SECRET: secrets.appWebhookSecret,
       });
     const sdks = {
-      direct: to(settings.providerUrl, secrets.providerKey),
-      through: to(settings.workerUrl, secrets.producerToken),
+      direct: connectTo(settings.providerUrl, secrets.providerKey),
+      viaSealpost: connectTo(settings.workerUrl, secrets.producerToken),
     };
-    for (const check of [sendsMails, ...checks]) await check(context, sdks);
+    for (const check of [checkMails, ...checks]) await check(context, sdks);
   });
 }

@@ -19,7 +19,7 @@ export interface Steps {
   mails: Record<string, { id: string }>;
   address(stage: string): string;
   /** Builds a plain mail for `/v1/intents`, addressed to the stage's own recipient. */
-  notice(stage: string, more?: Json): Json;
+  notice(stage: string, fields?: Json): Json;
   /** Returns the ISO time `ms` from now, on the simulated clock. */
   time(ms: number): string;
   /** Posts an app's request, and stores the mails in its response under these stage names, in order. */
@@ -38,7 +38,7 @@ export interface Steps {
   restart(vars: Json): Promise<void>;
 }
 
-const HOUR = 3_600_000;
+const HOUR_MS = 3_600_000;
 
 /** The smallest file that goes into R2. */
 const LARGE_FILE_BYTES = 64 * 1024 + 1;
@@ -62,15 +62,21 @@ export const APP_SETTINGS = {
   FORM_ORIGINS: PAGE_ORIGIN,
 };
 
-/** Returns a caller with this token and idempotency key, and `more` headers. */
-export const keyed = (token: string, key: string, more = {}): Caller => ({
+/** Returns a caller with this token and idempotency key, and `extraHeaders` headers. */
+export const keyed = (token: string, key: string, extraHeaders = {}): Caller => ({
   token,
-  headers: { 'idempotency-key': key, ...more },
+  headers: { 'idempotency-key': key, ...extraHeaders },
 });
 
 /** Builds a stage's mail in Resend's format, for `/emails`. */
-export function email({ address }: Steps, stage: string, more: Json = {}): Json {
-  return { from: 'mail@example.org', to: address(stage), subject: `The mail "${stage}"`, text: 'Good news.', ...more };
+export function email({ address }: Steps, stage: string, fields: Json = {}): Json {
+  return {
+    from: 'mail@example.org',
+    to: address(stage),
+    subject: `The mail "${stage}"`,
+    text: 'Good news.',
+    ...fields,
+  };
 }
 
 /**
@@ -78,64 +84,65 @@ export function email({ address }: Steps, stage: string, more: Json = {}): Json 
  * restricts it to its own mails.
  */
 export async function clubAsks(steps: Steps): Promise<void> {
-  await steps.ask(['club_intent'], '/v1/intents', { intents: [steps.notice('club_intent')] }, { token: 'club' });
-  await steps.ask(['club_email'], '/emails', email(steps, 'club_email'), keyed('club', 'order-1'));
-  for (const stage of ['club_intent', 'club_email']) await steps.reach(stage, 'sent');
+  const { ask: submit, notice, reach: waitForStatus } = steps;
+  await submit(['club_intent'], '/v1/intents', { intents: [notice('club_intent')] }, { token: 'club' });
+  await submit(['club_email'], '/emails', email(steps, 'club_email'), keyed('club', 'order-1'));
+  for (const stage of ['club_intent', 'club_email']) await waitForStatus(stage, 'sent');
 }
 
 /** Submits mails as one app through each endpoint. All apps use the same keys for `/emails`, where keys are per app. */
 async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
-  const { address, ask, notice, reach, time } = steps;
+  const { address, ask: submit, notice, reach: waitForStatus, time } = steps;
   // Prefixes a stage's name with the app's, as in "shop_email".
-  const of = (name: string) => `${token}_${name}`;
-  const person = (name: string) => ({ id: `form-${token}-${name}`, name: 'Ada', email: address(of(name)) });
+  const stageOf = (name: string) => `${token}_${name}`;
+  const person = (name: string) => ({ id: `form-${token}-${name}`, name: 'Ada', email: address(stageOf(name)) });
   const renewal = (name: string, hours: number) => ({
-    subscriptionId: of(name),
+    subscriptionId: stageOf(name),
     periodStart: '2027-01-01',
-    email: address(of(name)),
+    email: address(stageOf(name)),
     name: 'Ada',
-    chargeAt: time(hours * HOUR),
+    chargeAt: time(hours * HOUR_MS),
     plan: 'Tea',
     amount: 'EUR 9',
     manageUrl: 'https://www.example.org/m',
-    cancelUrl: `https://www.example.org/cancel/${of(name)}`,
+    cancelUrl: `https://www.example.org/cancel/${stageOf(name)}`,
   });
   const invitation = {
-    programmeId: of('programme'),
+    programmeId: stageOf('programme'),
     programme: 'Mentoring',
     inviterName: 'Grace',
     acceptUrl: 'https://www.example.org/invitations/{invitation}',
-    colleagues: [address(of('invited'))],
+    colleagues: [address(stageOf('invited'))],
   };
-  const batch = [of('batch_one'), of('batch_other')];
+  const batch = [stageOf('batch_one'), stageOf('batch_other')];
   const emails = batch.map((stage) => email(steps, stage));
-  await ask([of('intent')], '/v1/intents', { intents: [notice(of('intent'))] }, { token });
-  await ask([of('email')], '/emails', email(steps, of('email')), keyed(token, 'order-1'));
-  await ask(batch, '/emails/batch', emails, keyed(token, 'batch-1'));
+  await submit([stageOf('intent')], '/v1/intents', { intents: [notice(stageOf('intent'))] }, { token });
+  await submit([stageOf('email')], '/emails', email(steps, stageOf('email')), keyed(token, 'order-1'));
+  await submit(batch, '/emails/batch', emails, keyed(token, 'batch-1'));
   // The endpoints under `/v1/flows/` turn a form or a business event into mails.
-  await ask(
-    [of('pledge')],
+  await submit(
+    [stageOf('pledge')],
     '/v1/flows/pledges',
     { ...person('pledge'), amount: '5', currency: 'EUR', beneficiary: 'The library' },
     { token },
   );
-  await ask([of('demo'), of('demo_held')], '/v1/flows/demo-requests', person('demo'), { token });
-  await ask([of('invited')], '/v1/flows/invitations', invitation, { token });
+  await submit([stageOf('demo'), stageOf('demo_held')], '/v1/flows/demo-requests', person('demo'), { token });
+  await submit([stageOf('invited')], '/v1/flows/invitations', invitation, { token });
   // A renewal notice is sent 72 to 24 hours before the charge, so the first is due and the second waits.
-  await ask([of('renewal')], '/v1/flows/renewal-notices', { notices: [renewal('renewal', 60)] }, { token });
-  await ask(
-    [of('renewal_waiting')],
+  await submit([stageOf('renewal')], '/v1/flows/renewal-notices', { notices: [renewal('renewal', 60)] }, { token });
+  await submit(
+    [stageOf('renewal_waiting')],
     '/v1/flows/renewal-notices',
     { notices: [renewal('renewal_waiting', 96)] },
     { token },
   );
   for (const name of ['intent', 'email', 'batch_one', 'batch_other', 'pledge', 'demo', 'invited'])
-    await reach(of(name), 'sent');
-  await reach(of('renewal'), 'sent', { ticks: true });
+    await waitForStatus(stageOf(name), 'sent');
+  await waitForStatus(stageOf('renewal'), 'sent', { ticks: true });
 }
 
 /** Builds a mail to five recipients. Earlier stages have blocked (suppressed) `sent_bounced` and `until_next_month`. */
-function toSeveral({ address, notice }: Steps, stage: string): Json {
+function mailToSeveral({ address, notice }: Steps, stage: string): Json {
   return notice(stage, {
     to: [address(stage), address('sent_bounced')],
     cc: address(`${stage}_cc`),
@@ -145,7 +152,15 @@ function toSeveral({ address, notice }: Steps, stage: string): Json {
 
 /** Creates the apps' sent and scheduled mails. It needs the suppressions and dead letters of earlier stages. */
 export async function appsSend(steps: Steps): Promise<void> {
-  const { address, ask, hear, mails, order, reach, send } = steps;
+  const {
+    address,
+    ask: submit,
+    hear: postProviderEvent,
+    mails,
+    order: postAsOperator,
+    reach: waitForStatus,
+    send,
+  } = steps;
   for (const token of ['bare', 'shop', 'blog']) await callEveryEndpoint(steps, token);
   await clubAsks(steps);
 
@@ -159,7 +174,7 @@ export async function appsSend(steps: Steps): Promise<void> {
   };
   // Submit the same form twice: from a web page, and then as an app.
   await send('/v1/flows/pledges', pledge, undefined, { origin: PAGE_ORIGIN });
-  await ask(['page_pledge'], '/v1/flows/pledges', pledge, { token: 'shop' });
+  await submit(['page_pledge'], '/v1/flows/pledges', pledge, { token: 'shop' });
 
   // A rule refuses the first mail of one batch; the other batch has a wrong address in its middle.
   const permissive = (token: string) => keyed(token, 'batch-2', { 'x-batch-validation': 'permissive' });
@@ -168,20 +183,20 @@ export async function appsSend(steps: Steps): Promise<void> {
     email(steps, 'after_refused'),
     email(steps, 'last_after_refused'),
   ];
-  await ask(['after_refused', 'last_after_refused'], '/emails/batch', afterRefused, permissive('store'));
+  await submit(['after_refused', 'last_after_refused'], '/emails/batch', afterRefused, permissive('store'));
   const aroundInvalid = [
     email(steps, 'before_invalid'),
     email(steps, 'invalid', { to: 'nobody' }),
     email(steps, 'after_invalid'),
   ];
-  await ask(['before_invalid', 'after_invalid'], '/emails/batch', aroundInvalid, permissive('shop'));
-  await ask(
+  await submit(['before_invalid', 'after_invalid'], '/emails/batch', aroundInvalid, permissive('shop'));
+  await submit(
     ['two_replies'],
     '/emails',
     email(steps, 'two_replies', { reply_to: ['a@example.org', 'b@example.org'] }),
     keyed('shop', 'order-2'),
   );
-  await ask(
+  await submit(
     ['email_scheduled'],
     '/emails',
     email(steps, 'email_scheduled', { scheduled_at: 'in 20 hours' }),
@@ -189,40 +204,42 @@ export async function appsSend(steps: Steps): Promise<void> {
   );
   mails.email_without_key = { id: (await send('/emails', email(steps, 'email_without_key'), 'shop')).id };
 
-  await ask(['several'], '/v1/intents', { intents: [toSeveral(steps, 'several')] });
+  await submit(['several'], '/v1/intents', { intents: [mailToSeveral(steps, 'several')] });
   // An operator sends a mail again. `orderId` is that operation's idempotency key.
-  const copy = async (stage: string, more: Json) => ({
-    id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, more)).id,
+  const sendAgain = async (stage: string, fields: Json) => ({
+    id: (await postAsOperator(`/v1/intents/${mails[stage]?.id}/send-again`, fields)).id,
   });
-  mails.copy = await copy('shop_intent', { to: address('copy'), orderId: 'copy-of-a-sent-mail' });
-  mails.copy_of_dead = await copy('dead_recipient_copied', { orderId: 'copy-of-a-dead-letter' });
+  mails.copy = await sendAgain('shop_intent', { to: address('copy'), orderId: 'copy-of-a-sent-mail' });
+  mails.copy_of_dead = await sendAgain('dead_recipient_copied', { orderId: 'copy-of-a-dead-letter' });
   const last =
     'page_pledge after_refused last_after_refused before_invalid after_invalid two_replies email_without_key several copy copy_of_dead';
-  for (const stage of last.split(' ')) await reach(stage, 'sent');
+  for (const stage of last.split(' ')) await waitForStatus(stage, 'sent');
 
-  await hear('email.delivered', 'blog_email', { data: {} });
-  await hear('email.clicked', 'shop_email', {
+  await postProviderEvent('email.delivered', 'blog_email', { data: {} });
+  await postProviderEvent('email.clicked', 'shop_email', {
     data: { click: { link: 'https://www.example.org/news', ipAddress: '192.0.2.1', userAgent: 'A browser' } },
   });
-  await hear('email.clicked', 'shop_renewal', {
+  await postProviderEvent('email.clicked', 'shop_renewal', {
     data: { click: { link: 'https://www.example.org/cancel/shop_renewal' } },
   });
 }
 
 /** Submits a mail with one file in R2 and one in the database. The caller must make its first attempt fail. */
 export async function sendLargeFile(steps: Steps): Promise<void> {
+  const { ask: submit, reach: waitForStatus } = steps;
   const attachments = [
     { filename: 'large.txt', content: base64('0123456789'.repeat(LARGE_FILE_BYTES).slice(0, LARGE_FILE_BYTES)) },
     { filename: 'logo.png', content: base64('no picture'), content_id: 'logo' },
   ];
-  await steps.ask(['large_file'], '/emails', email(steps, 'large_file', { attachments }), keyed('shop', 'order-4'));
-  await steps.reach('large_file', 'retry');
+  await submit(['large_file'], '/emails', email(steps, 'large_file', { attachments }), keyed('shop', 'order-4'));
+  await waitForStatus('large_file', 'retry');
 }
 
 /** Submits mails that stay waiting, because the caller has made the queue reject messages. */
 export async function appsWait(steps: Steps): Promise<void> {
-  await steps.ask(['waiting_for_several'], '/v1/intents', { intents: [toSeveral(steps, 'waiting_for_several')] });
+  const { ask: submit } = steps;
+  await submit(['waiting_for_several'], '/v1/intents', { intents: [mailToSeveral(steps, 'waiting_for_several')] });
   const batch = ['waiting_batch_one', 'waiting_batch_other'];
   const emails = batch.map((stage) => email(steps, stage));
-  await steps.ask(batch, '/emails/batch', emails, keyed('blog', 'batch-3'));
+  await submit(batch, '/emails/batch', emails, keyed('blog', 'batch-3'));
 }

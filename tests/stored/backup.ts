@@ -2,7 +2,7 @@
 // only the recorded backup contains: a paused provider, and frozen requests for SMTP and SES. A frozen request is
 // stored so that a retry sends the same bytes; tests/object/released.test.mjs checks that it does.
 //
-// A stage is one named mail. `ask` submits mails under such names, `reach` waits until one has a status, and `restart`
+// A stage is one named mail. `submit` submits mails under such names, `waitForStatus` waits until one has a status, and `restart`
 // restarts the Worker with other settings.
 import { startSmtp } from '../../npm/local/mime/smtp.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
@@ -43,34 +43,34 @@ export async function startMimeServers(isUp: boolean) {
 
 /** Makes the providers fail, and returns the id and bytes of the frozen mail for SMTP and for SES. */
 export async function providersFail(steps: Steps) {
-  const { addFaults, address, ask, mails, notice, reach, restart } = steps;
-  const email = async (stage: string) => {
-    await ask([stage], '/emails', {
+  const { addFaults, address, ask: submit, mails, notice, reach: waitForStatus, restart } = steps;
+  const sendEmail = async (stage: string) => {
+    await submit([stage], '/emails', {
       from: 'mail@example.org',
       to: address(stage),
       subject: 'Hello',
       text: 'Good news.',
     });
-    await reach(stage, 'sent');
+    await waitForStatus(stage, 'sent');
   };
   const { offered, vars, close } = await startMimeServers(false);
   try {
     // Turn off the fallback, because switching to it would discard the frozen request.
     await restart({ ...BACKUP_SETTINGS, ...vars, FALLBACK_PROVIDER: undefined });
     // The script has paused all mail earlier, and that pause has run out. This mail shows that sending works again.
-    await email('after_the_pause');
+    await sendEmail('after_the_pause');
     const content = { subject: 'Grüße', html: '<p>Only HTML.</p>' };
     const attachments = [
       { filename: 'größe.csv', contentType: 'text/csv', content: Buffer.from('Größe\n3\n').toString('base64') },
     ];
     const intents = [notice('smtp', { content }), notice('ses', { family: 'report_test', content, attachments })];
-    await ask(['smtp', 'ses'], '/v1/intents', { intents });
-    for (const stage of ['smtp', 'ses']) await reach(stage, 'retry');
+    await submit(['smtp', 'ses'], '/v1/intents', { intents });
+    for (const stage of ['smtp', 'ses']) await waitForStatus(stage, 'retry');
 
     // With the fallback on again, Resend rejects the API key. That pauses Resend, and the fallback sends the mail.
     await restart({ ...BACKUP_SETTINGS, ...vars });
     await addFaults([{ kind: 'invalid_key', match: { to: 'moved' } }]);
-    await email('moved');
+    await sendEmail('moved');
     return Object.fromEntries(Object.entries(offered).map(([name, [bytes]]) => [name, { id: mails[name]?.id, bytes }]));
   } finally {
     await close();

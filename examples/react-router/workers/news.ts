@@ -11,7 +11,7 @@ export class News extends DurableObject {
   }
 
   /** Notifies each page that this mail has a new event. */
-  tell(mailId: string): void {
+  broadcast(mailId: string): void {
     for (const socket of this.ctx.getWebSockets()) if (socket.readyState === WebSocket.OPEN) socket.send(mailId);
   }
 }

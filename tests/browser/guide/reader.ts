@@ -9,7 +9,7 @@ import { run } from '../../../npm/lib/run.mjs';
 import { ensureModulesOf } from '../../../scripts/lib/npm.mjs';
 
 /** How long a program may take to print what is expected of it. */
-const PRINTED_MS_MAX = 180_000;
+const OUTPUT_TIMEOUT_MS = 180_000;
 
 export const TEMPLATE = join(import.meta.dirname, 'template');
 
@@ -23,9 +23,9 @@ export interface Step {
 /** Parses a guide. The line before each non-shell block must end with a file name in backticks and a colon. */
 export function stepsOf(page: URL): Step[] {
   return [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].flatMap(
-    ([, before, kind, text]) => {
+    ([, precedingLine, kind, text]) => {
       if (kind === 'sh') return (text.match(/.+/g) ?? []).map((line) => ({ kind, text: line }));
-      const file = /`([^`]+)`:$/.exec(before)?.[1];
+      const file = /`([^`]+)`:$/.exec(precedingLine)?.[1];
       assert.ok(file, `the page says where this belongs:\n${text}`);
       return [{ kind, text, file }];
     },
@@ -47,9 +47,9 @@ export class Reader {
     return readFileSync(join(this.app, file), 'utf8');
   }
 
-  edit(file: string, old: string | RegExp, text: string): void {
-    const edited = this.read(file).replace(old, () => text);
-    assert.notEqual(edited, this.read(file), `${file} has ${old}`);
+  edit(file: string, pattern: string | RegExp, text: string): void {
+    const edited = this.read(file).replace(pattern, () => text);
+    assert.notEqual(edited, this.read(file), `${file} has ${pattern}`);
     writeFileSync(join(this.app, file), edited);
   }
 
@@ -105,29 +105,29 @@ export class Reader {
     const logPath = `${this.app}-${this.#running.length}.log`;
     // Remove the log of an earlier program, whose output could match too.
     rmSync(logPath, { force: true });
-    const part = new Part({
+    const child = new Part({
       name: command,
       program: 'sh',
       args: ['-c', `cd "$0" && exec ${command}`, join(this.app, folder)],
       env: this.env,
       logPath,
     });
-    this.#running.push(part);
+    this.#running.push(child);
     return async (pattern) => {
-      const found = () => (existsSync(logPath) ? pattern.exec(readFileSync(logPath, 'utf8')) : null);
-      await part.ready(found, PRINTED_MS_MAX);
-      return found() ?? [];
+      const matchInLog = () => (existsSync(logPath) ? pattern.exec(readFileSync(logPath, 'utf8')) : null);
+      await child.ready(matchInLog, OUTPUT_TIMEOUT_MS);
+      return matchInLog() ?? [];
     };
   }
 
   /** Presses Ctrl-C in each terminal, and returns their last lines. */
   async stop(): Promise<string> {
-    const parts = this.#running.splice(0);
-    for (const part of parts) {
-      part.signal('SIGINT');
-      await part.ended;
-      await part.stop();
+    const children = this.#running.splice(0);
+    for (const child of children) {
+      child.signal('SIGINT');
+      await child.ended;
+      await child.stop();
     }
-    return parts.map(({ tail }) => tail).join('\n');
+    return children.map(({ tail }) => tail).join('\n');
   }
 }

@@ -8,7 +8,7 @@ const PAUSE_MS_MAX = 30_000;
 /** The most mails in one status request. */
 const IDS_MAX = 100;
 /** The minimum time between two status requests, because the events of many mails arrive in a burst. */
-const GATHER_MS = 300;
+const REFRESH_INTERVAL_MS = 300;
 
 /**
  * Calls `show` with the current state of all mails after each connect, since events may have been missed, and then with
@@ -16,25 +16,25 @@ const GATHER_MS = 300;
  * that stops following.
  */
 export function follow(ids: string[], show: (mails: Mail[]) => void): () => void {
-  const end = new AbortController();
-  const stale = new Set<string>();
+  const following = new AbortController();
+  const staleIds = new Set<string>();
   let socket: WebSocket;
   let isRefreshing = false;
   let pauseMs = PAUSE_MS_MIN;
 
-  async function refresh(more: string[]) {
-    for (const id of more) stale.add(id);
+  async function refresh(changedIds: string[]) {
+    for (const id of changedIds) staleIds.add(id);
     if (isRefreshing) return;
     isRefreshing = true;
     try {
-      while (stale.size > 0) {
-        const batch = [...stale].slice(0, IDS_MAX);
-        for (const id of batch) stale.delete(id);
-        const response = await fetch(`/status?ids=${batch.join(',')}`, { signal: end.signal });
+      while (staleIds.size > 0) {
+        const batch = [...staleIds].slice(0, IDS_MAX);
+        for (const id of batch) staleIds.delete(id);
+        const response = await fetch(`/status?ids=${batch.join(',')}`, { signal: following.signal });
         if (!response.ok) throw new Error(`the app responded with ${response.status}`);
         show(await response.json());
         pauseMs = PAUSE_MS_MIN;
-        await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
+        await new Promise((resolve) => setTimeout(resolve, REFRESH_INTERVAL_MS));
       }
     } catch {
       // Closing causes a reconnect, which fetches the status of all mails.
@@ -44,7 +44,7 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
   }
 
   function connect() {
-    if (end.signal.aborted) return;
+    if (following.signal.aborted) return;
     socket = new WebSocket(`${location.origin.replace('http', 'ws')}/news`);
     socket.onopen = () => refresh(ids);
     socket.onmessage = ({ data }) => refresh(ids.filter((id) => id === data));
@@ -56,7 +56,7 @@ export function follow(ids: string[], show: (mails: Mail[]) => void): () => void
 
   connect();
   return () => {
-    end.abort();
+    following.abort();
     socket.close();
   };
 }
