@@ -32,9 +32,8 @@ export interface Build {
  * (`isProfiled`).
  */
 export async function loadBuild(checkout: string, home: string, isProfiled: boolean): Promise<Build> {
-  const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find(
-    (path) => !existsSync(join(checkout, path)),
-  );
+  const requiredPaths = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')];
+  const missing = requiredPaths.find((path) => !existsSync(join(checkout, path)));
   if (missing)
     throw new Failure(
       `${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`,
@@ -61,14 +60,14 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
       compile(lines.filter((other) => other === line || !isOptional(other)).join('\n'));
       return true;
     } catch (error) {
-      sayPart(
-        'bench',
-        `measured without \`${line.replace(/ *#.*/, '')}\`: ${(error as Error).message.split('\n')[0]?.slice(0, 100)}`,
-      );
+      const setting = line.replace(/ *#.*/, '');
+      const reason = (error as Error).message.split('\n')[0]?.slice(0, 100);
+      sayPart('bench', `measured without \`${setting}\`: ${reason}`);
       return false;
     }
   };
-  writeProject(compile(lines.filter((line) => !isOptional(line) || isSupported(line)).join('\n')), folder);
+  const supportedLines = lines.filter((line) => !isOptional(line) || isSupported(line));
+  writeProject(compile(supportedLines.join('\n')), folder);
 
   const config = join(checkout, 'wrangler.toml');
   const names = statementNames(join(checkout, 'src', 'db'));

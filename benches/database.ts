@@ -21,8 +21,8 @@ export const statementsIn = (requests: RecordedRequest[]): Statement[] =>
 export const isTransactionControl = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
 /**
- * Starts Sealpost on sqld, and records its database requests. `recordDuring` returns the requests that a function causes.
- * `send` returns the requests for submitting and sending mails and for receiving their provider events.
+ * Starts Sealpost on sqld, and records its database requests. `recordDuring` returns the requests that a function
+ * causes. `send` returns the requests for submitting and sending mails and for receiving their provider events.
  */
 async function startRecordedOutbox(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider();

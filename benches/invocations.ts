@@ -26,7 +26,9 @@ const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(
 export async function invocationCpu(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   const sealposts = await stack.sealpostOnEachDatabase(provider, { variables: { PACE_PER_SECOND: '0' } });
-  const allOutboxes = [...sealposts, await stack.peer(provider)];
+  const [onTurso, onObject] = sealposts;
+  const peer = await stack.peer(provider);
+  const allOutboxes = [...sealposts, peer];
   const kinds = [
     {
       name: 'request',
@@ -82,25 +84,21 @@ export async function invocationCpu(stack: Stack): Promise<Result[]> {
       await outbox.untilIdle();
       return cpuAfter - cpuBefore - emptyMs;
     };
-    if (stack.run.isProfiled && sealposts[0]) await measureOnce(sealposts[0], { isFirst: true, isProfiled: true });
+    if (stack.run.isProfiled && onTurso) await measureOnce(onTurso, { isFirst: true, isProfiled: true });
     const toResult = (when: string, times: number[][]): Result => {
       const medianOf = (outbox: Outbox | undefined): number | undefined =>
         outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
       return {
         what: `CPU time for ${what}: ${when}`,
         unit: 'ms',
-        sealpost: medianOf(sealposts[0]) ?? Number.NaN,
-        object: medianOf(sealposts[1]),
-        peer: medianOf(allOutboxes.at(-1)),
+        sealpost: medianOf(onTurso) ?? Number.NaN,
+        object: medianOf(onObject),
+        peer: medianOf(peer),
       };
     };
-    results.push(
-      toResult(
-        "an isolate's first invocation",
-        await inTurns(COLD_RUNS, outboxes, (outbox) => measureOnce(outbox, { isFirst: true })),
-      ),
-    );
-    results.push(toResult('a later one', await inTurns(WARM_RUNS, outboxes, measureOnce)));
+    const coldTimes = await inTurns(COLD_RUNS, outboxes, (outbox) => measureOnce(outbox, { isFirst: true }));
+    const warmTimes = await inTurns(WARM_RUNS, outboxes, measureOnce);
+    results.push(toResult("an isolate's first invocation", coldTimes), toResult('a later one', warmTimes));
   }
   await provider.untilAllAccepted();
   return results;

@@ -60,13 +60,16 @@ export async function load(stack: Stack, isolates: number): Promise<Result[]> {
   await runConcurrently(outboxes, firstRound.map(postCall));
   const eventCallsFor = async (mails: Mail[]): Promise<Call[]> =>
     (await provider.events(mails, firstOutbox.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
-  const [events, mails] = [await eventCallsFor(firstRound), provider.mails(ROUND_MAILS, 'ordinary')];
+  const events = await eventCallsFor(firstRound);
+  const mails = provider.mails(ROUND_MAILS, 'ordinary');
   // Each mail has two events (sent, delivered), so two events follow each new mail.
   const calls = mails.flatMap((mail, index) => [postCall(mail), ...events.slice(2 * index, 2 * index + 2)]);
-  const [setupRequests, began] = [requests.slice(), performance.now()];
+  const setupRequests = requests.slice();
+  const began = performance.now();
   if (stack.run.isProfiled) say((await firstOutbox.profile('load', () => runConcurrently(outboxes, calls))).join('\n'));
   else await runConcurrently(outboxes, calls);
-  const [measuredRequests, wallMs] = [requests.slice(setupRequests.length), performance.now() - began];
+  const measuredRequests = requests.slice(setupRequests.length);
+  const wallMs = performance.now() - began;
   await runConcurrently(outboxes, await eventCallsFor(mails));
   // Both rounds are pruned, but only one is measured.
   const prunedRowsPerRound = (await prunedRows(firstOutbox, requests)) / 2;

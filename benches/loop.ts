@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { bodyOf, serve } from '../npm/local/serve.ts';
-import { until } from './provider.ts';
+import { type Mail, until } from './provider.ts';
 import { PROVIDER_LIMIT, type Stack } from './stack.ts';
-import { inTurns, median, type Result } from './table.ts';
+import { median, type Result } from './table.ts';
 import { warmUp } from './waits.ts';
 
 /** The codes of the loop, and how many of its requests are open at a time. */
@@ -27,24 +27,19 @@ export async function loop(stack: Stack): Promise<Result[]> {
     families.replace('[family.sign_in]\n', '$&max_per_recipient = "10/hour"\n'),
   );
   const main = stack.run.build.forProject(project);
-  // Run once on Turso's protocol, and once on the Durable Object.
-  const [turso, object] = (await inTurns(1, [false, true], (isObject) => flood(stack, main, isObject))).flat();
-  const lines = [
-    ['mails', 'A loop of 1,000 codes to one address: mails that go out', ''],
-    ['alarms', 'Alarms that the loop raises', ''],
-    ['medianMs', "Another person's code beside the loop, median", 'ms'],
-    ['slowestMs', "Another person's code beside the loop, slowest", 'ms'],
-  ] as const;
-  return lines.map(([name, what, unit]) => ({
-    what,
-    unit,
-    sealpost: turso?.[name] ?? Number.NaN,
-    object: object?.[name],
-  }));
+  const turso = await flood(stack, { main, isObject: false });
+  const object = await flood(stack, { main, isObject: true });
+  const figures = (name: keyof typeof turso) => ({ sealpost: turso[name], object: object[name] });
+  return [
+    { what: 'A loop of 1,000 codes to one address: mails that go out', unit: '', ...figures('mails') },
+    { what: 'Alarms that the loop raises', unit: '', ...figures('alarms') },
+    { what: "Another person's code beside the loop, median", unit: 'ms', ...figures('medianMs') },
+    { what: "Another person's code beside the loop, slowest", unit: 'ms', ...figures('slowestMs') },
+  ];
 }
 
-/** Runs the looping app against the Worker whose entry module is `main`. */
-async function flood(stack: Stack, main: string, isObject: boolean) {
+/** Runs the looping app against the Worker whose entry module is `main`, on the Durable Object or on Turso. */
+async function flood(stack: Stack, { main, isObject }: { main: string; isObject: boolean }) {
   let alarms = 0;
   const startingServer = serve('127.0.0.1:0', async (request, response) => {
     const posted = JSON.parse((await bodyOf(request)).toString());
@@ -60,8 +55,9 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
   const requests = Array.from({ length: REQUESTS_AT_ONCE }, async () => {
     while (codes.length > 0) await outbox.post(codes.splice(0, 1));
   });
-  // While the loop runs, send codes to other people, and record when each was requested. Both lists start empty.
-  const [otherCodes, requestedAt] = [provider.mails(0, 'sign_in'), [] as number[]];
+  // While the loop runs, send codes to other people, and record when each was requested.
+  const otherCodes: Mail[] = [];
+  const requestedAt: number[] = [];
   while (codes.length > 0) {
     await sleep(OTHERS_INTERVAL_MS);
     otherCodes.push(...provider.mails(1, 'sign_in'));
@@ -77,9 +73,8 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
   await outbox.tick();
   await outbox.untilFinished();
   const times = (await provider.accepted(otherCodes)).map(({ at }, index) => at - (requestedAt[index] ?? 0));
-  const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) =>
-    to.includes(VICTIM),
-  ).length;
+  const accepted = (await provider.control.accepted()) as { to: string[] }[];
+  const mails = accepted.filter(({ to }) => to.includes(VICTIM)).length;
   await stack.stop();
   return { mails, alarms, medianMs: median(times), slowestMs: Math.max(...times) };
 }

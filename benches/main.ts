@@ -61,17 +61,16 @@ async function runBenchmark(name: MeasureName, run: Run): Promise<Result[]> {
 
 await main(async () => {
   const { measures, checkout = root, other, variables, isProfiled } = readOptions();
-  const [home, began] = [mkdtempSync(join(tmpdir(), 'sealpost-bench-')), performance.now()];
+  const home = mkdtempSync(join(tmpdir(), 'sealpost-bench-'));
+  const began = performance.now();
   process.once('exit', () => rmSync(home, { recursive: true, force: true }));
   const run = { home, build: await loadBuild(checkout, home, isProfiled), variables, isProfiled };
   const otherRun = other && { ...run, build: await loadBuild(other, mkdtempSync(join(home, 'other-')), isProfiled) };
   const results: Result[] = [];
   for (const [index, name] of measures.entries()) {
     sayPart('bench', `${name}: ${index + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
-    const [buildResults, otherResults] = [
-      await runBenchmark(name, run),
-      otherRun ? await runBenchmark(name, otherRun) : [],
-    ];
+    const buildResults = await runBenchmark(name, run);
+    const otherResults = otherRun ? await runBenchmark(name, otherRun) : [];
     // Put each row of the other build directly below the same row of this build.
     const measured = buildResults.flatMap((result) => [
       result,
@@ -82,7 +81,6 @@ await main(async () => {
     if (measures.length > 1) for (const result of measured) sayPart('', tableRow(result));
     results.push(...measured);
   }
-  say(
-    `\n${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${minutes(performance.now() - began)}\n\n${table(results)}`,
-  );
+  const machine = `${availableParallelism()} cores of ${cpus()[0]?.model.trim()}`;
+  say(`\n${machine}, ${minutes(performance.now() - began)}\n\n${table(results)}`);
 });

@@ -61,7 +61,8 @@ export class Outbox {
 
   static async start(options: Options): Promise<Outbox> {
     const outbox = new Outbox(options);
-    [outbox.#port, outbox.#inspectorPort] = [await freePort(), await freePort()];
+    outbox.#port = await freePort();
+    outbox.#inspectorPort = await freePort();
     outbox.#queueServer = await outbox.queue.listen();
     await bundle(join(import.meta.dirname, 'front.ts'), join(options.home, 'front.mjs'));
     await outbox.restart().catch(async (error) => {
@@ -92,7 +93,13 @@ export class Outbox {
     // `cpuMs` needs the id of the new workerd process, which is found by comparing the lists before and after.
     const earlierPids = new Set(workerdPids());
     this.#worker = await startRuntime({
-      ...{ home, name, config, main, port: this.#port, consumer: {}, hasObject: !databaseUrl },
+      home,
+      name,
+      config,
+      main,
+      port: this.#port,
+      consumer: {},
+      hasObject: !databaseUrl,
       front: join(home, 'front.mjs'),
       variables: {
         ...workerVariables(settings, this.#secrets),

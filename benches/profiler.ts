@@ -33,7 +33,11 @@ export async function profile(
   const path = join(stackHome, 'profiles', `${name}.cpuprofile`);
   mkdirSync(join(path, '..'), { recursive: true });
   writeFileSync(path, JSON.stringify(cpuProfile));
+  return reportOf(cpuProfile, path);
+}
 
+/** Lists the functions with the most samples. `path` is the file in which the profile was saved. */
+function reportOf(cpuProfile: Profile, path: string): string[] {
   const names = new Map(
     cpuProfile.nodes.map(({ id, callFrame }) => [
       id,
@@ -50,10 +54,10 @@ export async function profile(
     [...Map.groupBy(functions, (functionName) => functionName)]
       .sort(([, a], [, b]) => b.length - a.length)
       .slice(0, LISTED_MAX)
-      .map(
-        ([functionName, { length }]) =>
-          `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${functionName.slice(0, NAME_CHARS_MAX)}`,
-      );
+      .map(([functionName, samples]) => {
+        const percent = (100 * samples.length) / stacks.length;
+        return `${percent.toFixed(1).padStart(7)} %  ${functionName.slice(0, NAME_CHARS_MAX)}`;
+      });
   return [
     `${path}: ${stacks.length} samples. In the function itself:`,
     ...topFunctions(stacks.flatMap((stack) => stack.slice(0, 1))),
@@ -90,7 +94,7 @@ async function connect(
     socket.onopen = resolve;
     socket.onerror = () => reject(new Error('the inspector cannot be reached'));
   });
-  // A call's id is its position in this list, counted from 1, which is what `push` returns.
+  // A call's id is its position in this list, counted from 1.
   const resolvers: ((result: never) => void)[] = [];
   socket.onmessage = ({ data }) => {
     const { id = 0, result } = JSON.parse(String(data)) as { id?: number; result: never };
@@ -98,7 +102,10 @@ async function connect(
   };
   return {
     call: (method, params = {}) =>
-      new Promise((resolve) => socket.send(JSON.stringify({ id: resolvers.push(resolve), method, params }))),
+      new Promise((resolve) => {
+        resolvers.push(resolve);
+        socket.send(JSON.stringify({ id: resolvers.length, method, params }));
+      }),
     close: () => socket.close(),
   };
 }

@@ -98,7 +98,8 @@ export class Provider {
    */
   async events(mails: Mail[], secret: string): Promise<Event[]> {
     await this.untilAllAccepted();
-    const [accepted, events] = [await this.accepted(mails), [] as Event[]];
+    const accepted = await this.accepted(mails);
+    const events: Event[] = [];
     // Have the provider post the events to a temporary server, which captures them with their signature headers.
     const { url, close } = await serve('127.0.0.1:0', async (webhookRequest, response) => {
       const headers = Object.fromEntries(

@@ -54,15 +54,16 @@ export async function pipeline(sqldUrl: string, body: string): Promise<string> {
 /** Pairs each statement in a request's body with its counts in the response. A request holds statements or batches. */
 export function statementsOf(body: string, responseBody: string): Statement[] {
   const { results } = JSON.parse(responseBody) as { results: Result[] };
-  return (JSON.parse(body) as { requests: Request[] }).requests.flatMap(({ stmt, batch }, index) => {
+  const { requests } = JSON.parse(body) as { requests: Request[] };
+  return requests.flatMap(({ stmt, batch }, index) => {
     const { error, response } = results[index] ?? {};
     if (error) throw new Error(`sqld refused a statement: ${error.message}`);
-    const counts = response?.result?.step_results ?? [response?.result];
-    return (batch?.steps ?? (stmt ? [{ stmt }] : [])).flatMap((step, at) => {
-      const counted = counts[at];
-      return counted
-        ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read, ms: counted.query_duration_ms }]
-        : [];
+    const steps = batch?.steps ?? (stmt ? [{ stmt }] : []);
+    const countsByStep = response?.result?.step_results ?? [response?.result];
+    return steps.flatMap((step, stepIndex) => {
+      const counts = countsByStep[stepIndex];
+      if (!counts) return [];
+      return [{ stmt: step.stmt, written: counts.rows_written, read: counts.rows_read, ms: counts.query_duration_ms }];
     });
   });
 }

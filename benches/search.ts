@@ -29,13 +29,12 @@ const SUBJECTS = [
   'Questions about your order #?',
 ];
 
-/** Each search as [description, query, whether it finds the oldest mail]. */
 const SEARCHES = [
-  ['that finds nothing', 'babbage', false],
-  ['that finds the oldest', 'lovel 4711', true],
+  { what: 'that finds nothing', query: 'babbage', findsOldest: false },
+  { what: 'that finds the oldest', query: 'lovel 4711', findsOldest: true },
   // The slowest case: words are compared longest first, and only the shortest one rules a mail out.
-  ['with words that all mails have, and one that none has', 'example order shop qz', false],
-] as const;
+  { what: 'with words that all mails have, and one that none has', query: 'example order shop qz', findsOldest: false },
+];
 
 export async function search(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
@@ -47,7 +46,7 @@ export async function search(stack: Stack): Promise<Result[]> {
   await provider.untilAllAccepted();
   await Promise.all(outboxes.map(fillWithCopies));
   const results: Result[] = [];
-  for (const [what, query, findsOldest] of SEARCHES) {
+  for (const { what, query, findsOldest } of SEARCHES) {
     const times = await inTurns(ROUNDS, outboxes, async (outbox) => {
       const began = performance.now();
       const found = await outbox.find(query);

@@ -12,9 +12,10 @@ const MAILS_AT_ONCE = 20;
 export async function size(stack: Stack): Promise<Result[]> {
   const provider = await stack.provider();
   /** Returns the bytes per mail: with text only, with HTML, and after retention. */
-  const measure = async (outbox: Outbox): Promise<number[]> => {
+  const measure = async (outbox: Outbox) => {
     const bytesPerSentMail = async ({ hasHtml }: { hasHtml: boolean }): Promise<number> => {
-      const [before, mails] = [await outbox.bytes(), provider.mails(MAILS, 'ordinary')];
+      const before = await outbox.bytes();
+      const mails = provider.mails(MAILS, 'ordinary');
       if (hasHtml) for (const [seed, { content }] of mails.entries()) content.html = mailHtml(seed);
       for (let start = 0; start < MAILS; start += MAILS_AT_ONCE)
         await outbox.post(mails.slice(start, start + MAILS_AT_ONCE));
@@ -33,17 +34,22 @@ export async function size(stack: Stack): Promise<Result[]> {
     // Advance the clock, so that the next tick prunes the mails of both rounds.
     await outbox.skip(PAST_RETENTION_MS);
     await outbox.tick();
-    return [textMailBytes, htmlMailBytes, ((await outbox.bytes()) - emptyBytes) / (2 * MAILS)];
+    const prunedMailBytes = ((await outbox.bytes()) - emptyBytes) / (2 * MAILS);
+    return { textMailBytes, htmlMailBytes, prunedMailBytes };
   };
   const turso = await measure(
     await stack.sealpost(provider, { databaseUrl: await stack.sqld(), variables: NO_RATE_LIMITS }),
   );
   const object = await measure(await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS }));
-  const kB = (bytes = Number.NaN): number => bytes / 1_000;
-  return ['with 600 bytes of text', 'with 30 kB of HTML', 'after its retention'].map((what, index) => ({
+  const toResult = (what: string, figure: keyof typeof turso): Result => ({
     what: `Storage for a mail ${what}`,
     unit: 'kB',
-    sealpost: kB(turso[index]),
-    object: kB(object[index]),
-  }));
+    sealpost: turso[figure] / 1_000,
+    object: object[figure] / 1_000,
+  });
+  return [
+    toResult('with 600 bytes of text', 'textMailBytes'),
+    toResult('with 30 kB of HTML', 'htmlMailBytes'),
+    toResult('after its retention', 'prunedMailBytes'),
+  ];
 }

@@ -19,7 +19,8 @@ type Sender = (mails: Mail[]) => Promise<number>;
 
 export async function smtp(stack: Stack): Promise<Result[]> {
   // `provider` only generates the mails here; they are sent to `server`.
-  const [provider, server] = [await stack.provider(), await stack.track(startServer())];
+  const provider = await stack.provider();
+  const server = await stack.track(startServer());
   const variables = { ...NO_RATE_LIMITS, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
   // The first half of the outboxes has one queue consumer, which opens five connections, as nodemailer's pool does. The
   // second half has the default of two consumers.
@@ -71,7 +72,8 @@ function nodemailerSender(port: number): Sender {
     const connection = connect({ host: HOST, port, noDelay: true }, () => done(null, { connection }));
   };
   return async (mails) => {
-    const [pool, began] = [createTransport({ pool: true, host: HOST, port, getSocket }), Date.now()];
+    const pool = createTransport({ pool: true, host: HOST, port, getSocket });
+    const began = Date.now();
     await Promise.all(
       mails.map(({ to, content }) => pool.sendMail({ from: 'mail@sealpost.example', to, ...content })),
     ).finally(() => pool.close());

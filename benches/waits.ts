@@ -1,7 +1,7 @@
 // The latency benchmarks: how long a person waits for a mail, and an app for a response. Sealpost runs with a new
 // project's settings. A "code" is a mail with a sign-in code.
 //
-// A result (`Result`) has up to four figures: Sealpost on Turso's protocol (`sealpost`), Sealpost on the Durable Object
+// A `Result` has up to four figures: Sealpost on Turso's protocol (`sealpost`), Sealpost on the Durable Object
 // (`object`), the minimal outbox in peer/ (`peer`), and no outbox at all (`direct`). `inTurns(n, contenders, measure)`
 // measures each contender `n` times, and returns a list of figures for each.
 import { randomBytes } from 'node:crypto';
@@ -59,7 +59,8 @@ export async function codeLatency(stack: Stack): Promise<Result[]> {
 
 async function timeOneCode(provider: Provider, sender: Provider | Outbox): Promise<number> {
   await sleep(PAUSE_MS);
-  const [mails, began] = [provider.mails(1, 'sign_in'), Date.now()];
+  const mails = provider.mails(1, 'sign_in');
+  const began = Date.now();
   await sender.post(mails);
   return (await provider.lastAcceptedAt(mails)) - began;
 }
@@ -138,9 +139,8 @@ async function codeBehindBacklog(stack: Stack, family: Family, { isObject }: { i
   }
   await Promise.all(requests);
   await sleep(LAST_CODE_MS);
-  const times = (await provider.accepted(codes.map(({ mail }) => mail))).map(
-    ({ at }, index) => at - (codes[index]?.began ?? 0),
-  );
+  const accepted = await provider.accepted(codes.map(({ mail }) => mail));
+  const times = accepted.map(({ at }, index) => at - (codes[index]?.began ?? 0));
   // A code that has not gone out has the time `Infinity`.
   const sent = times.filter(Number.isFinite);
   const otherMailsSent = (await provider.control.accepted()).length - sent.length;
@@ -156,7 +156,8 @@ export async function burst(stack: Stack): Promise<Result[]> {
   const outbox = await stack.sealpost(provider);
   await warmUp(provider, [outbox]);
   outbox.schedule();
-  const [mails, began] = [provider.mails(BURST_MAILS, 'ordinary'), Date.now()];
+  const mails = provider.mails(BURST_MAILS, 'ordinary');
+  const began = Date.now();
   await outbox.post(mails);
   return [
     {
@@ -188,7 +189,8 @@ export async function crashRecovery(stack: Stack): Promise<Result[]> {
     // On average, a crash happens half a minute before the next cron run.
     let nextTickMs = TICK_MS / 2;
     let firstMs: number | undefined;
-    for (let missing = ORPHANED_MAILS; missing > 0; ) {
+    let missing = ORPHANED_MAILS;
+    while (missing > 0) {
       if (elapsedMs() > ORPHANED_MS_MAX) throw new Error(`${missing} mails of a killed consumer did not go out`);
       await outbox.skip(SKIP_MS);
       if (kind === 'sealpost' && elapsedMs() >= nextTickMs) {
@@ -222,7 +224,8 @@ export async function responseTimes(stack: Stack): Promise<Result[]> {
   for (const outbox of outboxes) await outbox.queue.hold(true);
   const measure = async (what: string, requests: number, mailsEach: number): Promise<Result> => {
     const times = await inTurns(requests, outboxes, async (outbox) => {
-      const [mails, began] = [provider.mails(mailsEach, 'ordinary'), performance.now()];
+      const mails = provider.mails(mailsEach, 'ordinary');
+      const began = performance.now();
       await outbox.post(mails);
       return performance.now() - began;
     });

@@ -27,7 +27,8 @@ export async function throughput(stack: Stack): Promise<Result[]> {
   ];
   const [, turso] = outboxes as [Outbox, Outbox];
   const measureRound = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
-    const [mails, cpuBefore] = [provider.mails(SENDING_MAILS, 'single'), outbox.cpuMs()];
+    const mails = provider.mails(SENDING_MAILS, 'single');
+    const cpuBefore = outbox.cpuMs();
     await outbox.queue.hold(true);
     await outbox.post(mails);
     await outbox.untilFinished();

@@ -48,8 +48,10 @@ function sh(line: string): void {
 }
 
 async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-  for (const deadline = Date.now() + WAIT_MS_MAX; !(await condition()); await sleep(POLL_MS)) {
+  const deadline = Date.now() + WAIT_MS_MAX;
+  while (!(await condition())) {
     assert.ok(Date.now() < deadline, `Timed out before ${what}. The logs are in ${home}.`);
+    await sleep(POLL_MS);
   }
   console.log(`ok: ${what}`);
 }
@@ -74,7 +76,10 @@ async function sendMailAndStop(name: string, stop: (dev: ChildProcess) => void):
   stop(dev);
   const [code] = await exited;
   await until('no process is left', () => !Object.values(pids).some(groupLives));
-  await until('the ports are free', async () => !(await Promise.all(Object.values(ports).map(listens))).includes(true));
+  await until('the ports are free', async () => {
+    const inUse = await Promise.all(Object.values(ports).map(listens));
+    return !inUse.includes(true);
+  });
   return code;
 }
 

@@ -37,6 +37,11 @@ const SMTP_PROVIDER_MODULE = `mod provider {
 
 /** Writes the crates into a folder, as one workspace. */
 export function writeCrates(folder: string): void {
+  copyAndPatchSources(folder);
+  writeManifestsAndCrateRoots(folder);
+}
+
+function copyAndPatchSources(folder: string): void {
   const copy = (from: string, to: string) => {
     rmSync(join(folder, to), { recursive: true, force: true });
     cpSync(join(root, from), join(folder, to), { recursive: true, preserveTimestamps: true });
@@ -60,7 +65,9 @@ export function writeCrates(folder: string): void {
   replaceInFiles('src/provider/mod.rs', /^(?=use |mod )/gm, 'pub ');
   // `Call` is defined in the base crate, so it needs that crate's `Server` and not the copy.
   replaceInFiles('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
+}
 
+function writeManifestsAndCrateRoots(folder: string): void {
   // Assemble the manifests from sections of the real Cargo.toml, without the test dependencies that need a database.
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
   const section = (name: string) => sections.find((text) => text.startsWith(`[${name}]`)) ?? '';

@@ -71,15 +71,11 @@ async function mutateTodaysShard(): Promise<object> {
   ];
   const { passed, survivors } = await mutate(['--shard', `${shard}/${SHARD_COUNT}`, '--jobs', '2', ...files]);
   // Some mutants do not change behaviour, so survivors are listed for review instead of failing the run.
-  return {
-    passed,
-    skipped:
-      survivors.length > 0
-        ? `in share ${shard + 1} of ${SHARD_COUNT}, no unit test notices\n${survivors.join('\n')}`
-        : undefined,
-  };
+  if (survivors.length === 0) return { passed };
+  return { passed, skipped: `in share ${shard + 1} of ${SHARD_COUNT}, no unit test notices\n${survivors.join('\n')}` };
 }
 
-await main(async () =>
-  say(JSON.stringify(await (process.argv[2] === 'decisions' ? mutateDecisions() : mutateTodaysShard()))),
-);
+await main(async () => {
+  const result = process.argv[2] === 'decisions' ? await mutateDecisions() : await mutateTodaysShard();
+  say(JSON.stringify(result));
+});

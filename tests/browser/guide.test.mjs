@@ -39,11 +39,11 @@ const env = {
   npm_config_prefer_offline: 'true',
 };
 // A `Reader` plays the user in one app's folder: it runs commands, and writes and edits files.
-const [reader, oldGuideReader] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
+const reader = new Reader(join(folder, 'my-app'), env);
+const oldGuideReader = new Reader(join(folder, 'former-app'), env);
 // A step is a shell command (`text`), or a code block to write to `file`. The tests remove each step that they perform.
-const [steps, authSteps] = ['first-app', 'better-auth'].map((name) =>
-  stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)),
-);
+const steps = stepsOf(new URL('../../docs/first-app.md', import.meta.url));
+const authSteps = stepsOf(new URL('../../docs/better-auth.md', import.meta.url));
 /** The guide's versions of the home page. Each overwrites the one before, so the type check gets a copy of each. */
 const homePages = steps.filter(({ file }) => file === 'app/routes/home.tsx');
 let appUrl, browser, page, waitForOutput, stack;
@@ -103,14 +103,13 @@ const waitForHydration = () =>
   page.waitForFunction(() =>
     Object.keys(document.querySelector('form') ?? {}).some((key) => key.startsWith('__reactProps')),
   );
-const postAsOperator = async (path, body) =>
-  (
-    await request(stack.workerUrl + path, {
-      method: 'POST',
-      body,
-      headers: { authorization: `Bearer ${stack.operatorToken}` },
-    })
-  ).body;
+
+async function postAsOperator(path, body) {
+  const headers = { authorization: `Bearer ${stack.operatorToken}` };
+  const response = await request(stack.workerUrl + path, { method: 'POST', body, headers });
+  return response.body;
+}
+
 /** Lists Ada's mails of one family, which is a kind of mail defined in families.toml. */
 const recordedMails = async (family) => (await postAsOperator('/v1/mails/search', { family, q: ADA })).items;
 
@@ -192,9 +191,8 @@ test("the template's lockfile has every package that the guides install, except 
 test('a code is resent, is hidden from operators, and still signs in once the recipient is at the limit', async () => {
   for (let count = 0; count < CODES_MAX; count++) await requestCode(ADA, 'Your code is on its way.');
   const [code] = /\b\d{6}\b/.exec(await waitInInbox('Your sign-in code', CODES_MAX));
-  const operatorView = JSON.stringify(
-    await postAsOperator(`/v1/intents/${(await recordedMails('sign_in_code'))[0].id}/message`, {}),
-  );
+  const [codeMail] = await recordedMails('sign_in_code');
+  const operatorView = JSON.stringify(await postAsOperator(`/v1/intents/${codeMail.id}/message`, {}));
   assert.match(operatorView, /Enter this code/);
   assert.doesNotMatch(operatorView, new RegExp(`\\b${code}\\b`));
 
@@ -218,10 +216,11 @@ test('a repeated order sends no second receipt even after rewording, but a chang
   await button.click();
   assert.equal(await waitInInbox('Your receipt'), `Thank you. You paid $19.00 for order ${orderId}.`);
 
-  const repeatOrder = async () =>
-    (
-      await page.request.post(new URL('/?index', page.url()).href, { form: { orderId }, failOnStatusCode: true })
-    ).text();
+  const repeatOrder = async () => {
+    const url = new URL('/?index', page.url()).href;
+    const response = await page.request.post(url, { form: { orderId }, failOnStatusCode: true });
+    return response.text();
+  };
   reader.edit('app/mail.server.tsx', 'Thank you.', 'Many thanks.');
   // This second edit is visible in the response, which shows when the server has loaded both edits.
   reader.edit('app/routes/home.tsx', 'Thank you for your order.', 'Ordered anew.');
@@ -259,7 +258,10 @@ test('the deployed app and Sealpost sign a user in, send a receipt and handle a 
         redirect: 'manual',
       });
     const waitForMailText = (pattern) =>
-      until(() => sentBatches.flat().flatMap(({ to, text }) => (String(to) === ADA && pattern.exec(text)) || [])[0]);
+      until(() => {
+        const mail = sentBatches.flat().find(({ to, text }) => String(to) === ADA && pattern.test(text));
+        return mail?.text.match(pattern)[0];
+      });
 
     // Better Auth's rate limit refuses the fourth request from one IP address.
     for (const status of [200, 200, 200, 429])
@@ -283,11 +285,14 @@ test('an app that followed the guide of 0.4.0 works unchanged', async () => {
   cpSync(join(root, 'tests/package/released-12fdd94'), join(oldGuideReader.app, 'mail'), { recursive: true });
   const recordedSteps = stepsOf(new URL('guide/released-12fdd94.txt', import.meta.url));
   for (const step of recordedSteps.filter(({ file }) => file)) oldGuideReader.write(step);
+  const commands = recordedSteps.filter(({ file }) => !file).map(({ text }) => text);
   // That guide's last three commands start Sealpost, connect the app to it, and start the app.
-  const [dev, connect, appDev] = recordedSteps.flatMap(({ file, text }) => (file ? [] : [text])).slice(-3);
-  await oldGuideReader.start(dev, 'mail')(/sealpost ready/);
+  const [dev, connect, appDev] = commands.slice(-3);
+  const waitForSealpostOutput = oldGuideReader.start(dev, 'mail');
+  await waitForSealpostOutput(/sealpost ready/);
   await oldGuideReader.run(connect);
-  const [, url] = await oldGuideReader.start(appDev)(/Local: +(http\S+)/);
+  const waitForAppOutput = oldGuideReader.start(appDev);
+  const [, url] = await waitForAppOutput(/Local: +(http\S+)/);
 
   const response = await fetch(`${url}signup`, {
     method: 'POST',

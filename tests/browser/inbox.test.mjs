@@ -23,11 +23,9 @@ async function startInbox(context) {
   context.after(() => provider.stop());
   const send = async (fields) => {
     const body = JSON.stringify({ from: 'shop@acme.test', to: 'ada@example.com', ...fields });
-    return (
-      await (
-        await fetch(`${provider.url}/emails`, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body })
-      ).json()
-    ).id;
+    const headers = { authorization: 'Bearer re_test' };
+    const response = await fetch(`${provider.url}/emails`, { method: 'POST', headers, body });
+    return (await response.json()).id;
   };
   return { home, send, visit: (path) => pages.visit(path, { baseURL: provider.url }) };
 }
@@ -50,17 +48,25 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
     { filename, content: btoa('a;b') },
   ];
   await send({ subject: 'Another', html });
-  const page = await visit(
-    `/inbox/${await send({ subject: 'Your invoice', cc: `${LONG_WORD} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`,
-  );
+  const invoiceId = await send({
+    subject: 'Your invoice',
+    cc: `${LONG_WORD} <copy@acme.test>`,
+    bcc: 'books@acme.test',
+    html,
+    attachments,
+  });
+  const page = await visit(`/inbox/${invoiceId}`);
   const image = (name) => page.frameLocator('iframe').getByAltText(name);
   const clickLink = async (name) => {
     await page.getByRole('link', { name }).click();
     await page.waitForLoadState();
   };
-  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), requestedPaths], [1, 0, []]);
+  assert.equal(await widthOf(image('Logo')), 1);
+  assert.equal(await widthOf(image('Far')), 0);
+  assert.deepEqual(requestedPaths, []);
   await clickLink('Load remote pictures');
-  assert.deepEqual([await widthOf(image('Far')), requestedPaths], [1, ['/far.png']]);
+  assert.equal(await widthOf(image('Far')), 1);
+  assert.deepEqual(requestedPaths, ['/far.png']);
 
   const [popup] = await Promise.all([
     page.waitForEvent('popup'),
@@ -75,7 +81,8 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
 
   // The permission to load remote pictures must not carry over to another mail.
   await clickLink('Another');
-  assert.deepEqual([await widthOf(image('Far')), requestedPaths], [0, ['/far.png']]);
+  assert.equal(await widthOf(image('Far')), 0);
+  assert.deepEqual(requestedPaths, ['/far.png']);
   await clickLink('Your invoice');
   await look(page, 'inbox-mail');
 });

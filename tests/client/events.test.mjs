@@ -21,26 +21,23 @@ function signedRequest({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVE
 
 test('an event is accepted if any signature matches any secret and its timestamp is within five minutes', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
-  // Columns: the options of `signedRequest`, and the secret or secrets that the app passes.
-  for (const [options, secret] of [
-    [{}, SECRET],
-    [{ secrets: [OTHER_SECRET, SECRET] }, SECRET],
-    [{}, [OTHER_SECRET, SECRET]],
-    [{ secrets: [OTHER_SECRET] }, `${SECRET}, ${OTHER_SECRET}\n`],
-    [{ ageS: 300 }, SECRET],
-    [{ ageS: -300 }, SECRET],
+  for (const { options, appSecret } of [
+    { options: {}, appSecret: SECRET },
+    { options: { secrets: [OTHER_SECRET, SECRET] }, appSecret: SECRET },
+    { options: {}, appSecret: [OTHER_SECRET, SECRET] },
+    { options: { secrets: [OTHER_SECRET] }, appSecret: `${SECRET}, ${OTHER_SECRET}\n` },
+    { options: { ageS: 300 }, appSecret: SECRET },
+    { options: { ageS: -300 }, appSecret: SECRET },
   ]) {
-    assert.deepEqual(await client.verifyEvent(signedRequest(options), secret), EVENT);
+    assert.deepEqual(await client.verifyEvent(signedRequest(options), appSecret), EVENT);
   }
 });
 
 test('a missing event id is read from the header, and forwarded Resend events need an option', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const { id: _, ...eventWithoutId } = EVENT;
-  const [id, contact] = [
-    signedRequest().headers.get('svix-id'),
-    { type: 'contact.created', data: { email: 'ada@example.org' } },
-  ];
+  const id = signedRequest().headers.get('svix-id');
+  const contact = { type: 'contact.created', data: { email: 'ada@example.org' } };
   assert.deepEqual(await client.verifyEvent(signedRequest({ body: JSON.stringify(eventWithoutId) }), SECRET), {
     id,
     ...eventWithoutId,
@@ -96,16 +93,15 @@ test('a malformed secret or an already read body throws a TypeError that does no
   await assert.rejects(client.verifyEvent(consumedRequest, SECRET), { name: 'TypeError', message: /body is unread/ });
 });
 
-const page = (ids, next, hasMore) => response(200, { items: ids.map((id) => ({ id })), next, hasMore });
+const page = ({ ids, next, hasMore }) => response(200, { items: ids.map((id) => ({ id })), next, hasMore });
 
 test('the feed continues past an empty page, never skips an unhandled event, and reports an expired cursor', async () => {
-  const firstPage = page(['a', 'b'], '2', true);
-  // `clientWithResponses` creates a client that gets these responses in order. `requests` collects its requests.
+  const firstPage = page({ ids: ['a', 'b'], next: '2', hasMore: true });
   const { sealpost, seen: requests } = clientWithResponses([
     firstPage,
     firstPage,
-    page([], '7', true),
-    page(['c'], '9', false),
+    page({ ids: [], next: '7', hasMore: true }),
+    page({ ids: ['c'], next: '9', hasMore: false }),
     problem(410, 'cursor_expired'),
   ]);
   const feed = sealpost.events({ after: '0', limit: 2 });

@@ -1,6 +1,5 @@
-// Tests how the client's `send` turns the Worker's response into an outcome. `clientWithResponses` creates a client that receives
-// the listed responses in order. This file has only the cases that `sealpost/testing` cannot produce;
-// tests/package/testing.test.mjs has the others.
+// Tests how the client's `send` turns the Worker's response into an outcome. This file has only the cases that
+// `sealpost/testing` cannot produce; tests/package/testing.test.mjs has the others.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -15,24 +14,24 @@ const mail = {
 };
 
 test('send makes one request, and derives the outcome from the returned status', async () => {
-  // Columns: the Worker's report on the mail, and the fields that `send` must add. `dead_letter` waits for an operator,
+  // `receipt` is the Worker's report, to which `send` must add `expected`. `dead_letter` waits for an operator,
   // `external` was sent outside Sealpost, and `of_a_later_worker` stands for a value of a future release.
-  for (const [receipt, expected] of [
-    [{ status: 'processing' }, { outcome: 'on_its_way' }],
-    [{ status: 'dead_letter' }, { outcome: 'waiting', reason: 'dead_letter' }],
-    [{ status: 'failed' }, { outcome: 'will_not_send', reason: 'failed' }],
-    [{ status: 'external' }, { outcome: 'sent' }],
-    [{ status: 'unknown', stoppedBy: 'recipient_suppressed' }, { outcome: 'unknown' }],
-    [{ status: 'of_a_later_worker' }, { outcome: 'unknown' }],
-    [
-      { status: 'pending', waitsFor: 'of_a_later_worker' },
-      { outcome: 'waiting', reason: 'of_a_later_worker' },
-    ],
+  for (const { receipt, expected } of [
+    { receipt: { status: 'processing' }, expected: { outcome: 'on_its_way' } },
+    { receipt: { status: 'dead_letter' }, expected: { outcome: 'waiting', reason: 'dead_letter' } },
+    { receipt: { status: 'failed' }, expected: { outcome: 'will_not_send', reason: 'failed' } },
+    { receipt: { status: 'external' }, expected: { outcome: 'sent' } },
+    { receipt: { status: 'unknown', stoppedBy: 'recipient_suppressed' }, expected: { outcome: 'unknown' } },
+    { receipt: { status: 'of_a_later_worker' }, expected: { outcome: 'unknown' } },
+    {
+      receipt: { status: 'pending', waitsFor: 'of_a_later_worker' },
+      expected: { outcome: 'waiting', reason: 'of_a_later_worker' },
+    },
     // A Worker of 0.5.0 has only `cause`.
-    [
-      { status: 'suppressed', cause: 'recipient_limit' },
-      { outcome: 'will_not_send', reason: 'recipient_limit' },
-    ],
+    {
+      receipt: { status: 'suppressed', cause: 'recipient_limit' },
+      expected: { outcome: 'will_not_send', reason: 'recipient_limit' },
+    },
   ]) {
     const { sealpost, seen: requests } = clientWithResponses([response(202, { intents: [receipt] })]);
     assert.deepEqual(await sealpost.send(mail), { ...receipt, ...expected });
@@ -53,14 +52,14 @@ test("wrangler's 503 for a binding without its Worker says what to start", async
 test('a mail to a suppressed recipient is reported as waiting until its final state is stored', async () => {
   const recorded = response(202, { intents: [{ id: 'a', status: 'pending', waitsFor: 'recipient_suppressed' }] });
   const statusResponse = (status) => response(200, { intents: [{ status }] });
-  // Columns: the responses to the status requests that `send` then makes, and the expected outcome.
-  for (const [statusResponses, outcome] of [
-    [[statusResponse('enqueued'), statusResponse('suppressed')], 'will_not_send'],
-    [[statusResponse('enqueued'), statusResponse('sent')], 'sent'],
-    [[statusResponse('enqueued')], 'waiting'],
-    [[new Error('down')], 'waiting'],
+  for (const { statusResponses, outcome } of [
+    { statusResponses: [statusResponse('enqueued'), statusResponse('suppressed')], outcome: 'will_not_send' },
+    { statusResponses: [statusResponse('enqueued'), statusResponse('sent')], outcome: 'sent' },
+    { statusResponses: [statusResponse('enqueued')], outcome: 'waiting' },
+    { statusResponses: [new Error('down')], outcome: 'waiting' },
   ]) {
-    assert.equal((await clientWithResponses([recorded, ...statusResponses]).sealpost.send(mail)).outcome, outcome);
+    const { sealpost } = clientWithResponses([recorded, ...statusResponses]);
+    assert.equal((await sealpost.send(mail)).outcome, outcome);
   }
 });
 

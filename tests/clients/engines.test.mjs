@@ -16,24 +16,20 @@ import { startObject } from './object-server.mjs';
 import { statements } from './statements.mjs';
 
 const home = mkdtempSync(join(tmpdir(), 'sealpost-engines-'));
-const [libsql, object] = [
-  await startDatabase({ listen: '127.0.0.1:0', file: join(home, 'a.db'), latencyMs: 0 }),
-  await startObject(),
-];
+const libsql = await startDatabase({ listen: '127.0.0.1:0', file: join(home, 'a.db'), latencyMs: 0 });
+const object = await startObject();
 after(async () => {
   await Promise.all([libsql.close(), object.stop()]);
   rmSync(home, { recursive: true });
 });
 
 /** Sends one request in Hrana, libSQL's HTTP protocol. `version` is the schema version that the caller needs. */
-const post = async ({ url }, hranaRequest, version = 0) =>
-  (
-    await request(`${url}/v3/pipeline`, {
-      method: 'POST',
-      headers: { version },
-      body: { requests: [hranaRequest, { type: 'close' }] },
-    })
-  ).body?.results[0];
+async function post({ url }, hranaRequest, version = 0) {
+  const body = { requests: [hranaRequest, { type: 'close' }] };
+  const response = await request(`${url}/v3/pipeline`, { method: 'POST', headers: { version }, body });
+  return response.body?.results[0];
+}
+
 const runScript = (engine, sql) =>
   post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
 
@@ -51,9 +47,8 @@ async function transact(engine, sqlAndArgs, { end = 'COMMIT', version } = {}) {
     condition: index > 0 ? { type: 'ok', step: index - 1 } : null,
   }));
   steps.push({ stmt: { sql: 'ROLLBACK' }, condition: { type: 'not', cond: { type: 'is_autocommit' } } });
-  const { step_results: results, step_errors: errors } = (
-    await post(engine, { type: 'batch', batch: { steps } }, version)
-  ).response.result;
+  const { response } = await post(engine, { type: 'batch', batch: { steps } }, version);
+  const { step_results: results, step_errors: errors } = response.result;
   const failed = errors.findIndex(Boolean);
   // Leave out the steps added above: BEGIN at the start, and `end` and ROLLBACK at the end.
   if (failed >= 0) return { failed: failed - 1, ...errors[failed] };
@@ -63,7 +58,20 @@ async function transact(engine, sqlAndArgs, { end = 'COMMIT', version } = {}) {
     affected,
   }));
 }
-const queryRows = async (engine, sql, args) => (await transact(engine, [[sql, args]], { end: 'ROLLBACK' }))[0].rows;
+
+async function queryRows(engine, sql, args) {
+  const [result] = await transact(engine, [[sql, args]], { end: 'ROLLBACK' });
+  return result.rows;
+}
+
+/** Returns a Lehmer generator, each call of which gives a pseudo-random number below `count`. */
+function seededRandom(seed) {
+  let state = seed;
+  return (count) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state % count;
+  };
+}
 
 for (const engine of [libsql, object]) {
   await runScript(
@@ -86,12 +94,13 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
       const refused = await transact(engine, [insert('a'), ["INSERT INTO guards VALUES ('x')"], insert('b')]);
       assert.deepEqual([refused.failed, refused.code], [1, 'SQLITE_CONSTRAINT']);
       const broken = await transact(engine, [insert('a'), insert('b'), ['SELECT nothing FROM pace']]);
-      assert.deepEqual(
-        [broken.failed, broken.code === 'SQLITE_CONSTRAINT', await hasRow('a'), await hasRow('b')],
-        [2, false, false, false],
-      );
+      assert.equal(broken.failed, 2);
+      assert.notEqual(broken.code, 'SQLITE_CONSTRAINT');
+      assert.equal(await hasRow('a'), false);
+      assert.equal(await hasRow('b'), false);
       await transact(engine, [insert('a'), insert('b')]);
-      assert.deepEqual([await hasRow('a'), await hasRow('b')], [true, true]);
+      assert.equal(await hasRow('a'), true);
+      assert.equal(await hasRow('b'), true);
     });
 
     test('a dry run returns its rows and keeps nothing', async () => {
@@ -156,11 +165,8 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
 
 test('the object runs every statement with the same indexes as libSQL, and no index of `outbox` is unused', async () => {
   const differences = [];
-  const unusedIndexes = new Set(
-    (
-      await queryRows(object, "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'")
-    ).flat(),
-  );
+  const listIndexes = "SELECT name FROM sqlite_schema WHERE tbl_name = 'outbox' AND sql LIKE 'CREATE INDEX%'";
+  const unusedIndexes = new Set((await queryRows(object, listIndexes)).flat());
   for (const { file, sql, names } of statements()) {
     const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
     // Keeps only the plan's table scans and index uses, without the wording that differs between the engines.
@@ -173,13 +179,12 @@ test('the object runs every statement with the same indexes as libSQL, and no in
     // Every argument is 1, so even a valid statement may violate a constraint.
     const { code, message } = await transact(object, [[sql, args]], { end: 'ROLLBACK' });
     if (code && code !== 'SQLITE_CONSTRAINT') differences.push(`${file}: ${message}`);
-    const [objectPlan, libsqlPlan] = [await planOn(object), await planOn(libsql)];
+    const objectPlan = await planOn(object);
+    const libsqlPlan = await planOn(libsql);
     for (const line of objectPlan) unusedIndexes.delete(/INDEX (\w+)/.exec(line)?.[1]);
-    differences.push(
-      ...[...objectPlan.symmetricDifference(libsqlPlan)].map(
-        (line) => `${file}, only in ${objectPlan.has(line) ? 'the object' : 'libSQL'}: ${line}`,
-      ),
-    );
+    for (const line of objectPlan.symmetricDifference(libsqlPlan)) {
+      differences.push(`${file}, only in ${objectPlan.has(line) ? 'the object' : 'libSQL'}: ${line}`);
+    }
   }
   assert.deepEqual([...differences, ...unusedIndexes], []);
 });
@@ -193,18 +198,16 @@ describe('a body over 2 MB in the object', () => {
   const readBody = async (id) =>
     (await queryRows(object, 'SELECT body FROM provider_requests WHERE id = :id', { id }))[0][0];
   /** Counts the parts (long values moved out of a body), and the pieces of 500,000 characters that store them. */
-  const countPartsAndPieces = async () =>
-    (await queryRows(object, 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces'))[0];
+  const countPartsAndPieces = async () => {
+    const sql = 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces';
+    const [[parts, pieces]] = await queryRows(object, sql);
+    return { parts, pieces };
+  };
 
-  test('comes back whole, whatever its strings hold', async () => {
+  test('is read back unchanged, whichever characters it contains', async () => {
     const pieces = ['"', '\\', '\\"', '😀', 'é', '{}', '[', '":', '$&', '\0', 'a'];
     for (let seed = 1; seed <= 6; seed += 1) {
-      let state = seed;
-      // A seeded Lehmer generator, which returns a random number below `count`.
-      const randomBelow = (count) => {
-        state = (state * 48_271) % 2_147_483_647;
-        return state % count;
-      };
+      const randomBelow = seededRandom(seed);
       const text = (repeats) =>
         Array.from({ length: 7 }, () => pieces[randomBelow(pieces.length)])
           .join('')
@@ -216,22 +219,24 @@ describe('a body over 2 MB in the object', () => {
       assert.ok((await readBody('whole')) === body, `seed ${seed}`);
       await execute('DELETE FROM provider_requests');
     }
-    assert.deepEqual(await countPartsAndPieces(), [0, 0]);
+    assert.deepEqual(await countPartsAndPieces(), { parts: 0, pieces: 0 });
   });
 
   test('keeps its parts exactly as long as a row refers to them', async () => {
     const [one, other] = ['a', 'b'].map((character) => ({ html: character.repeat(1_200_000) }));
     await execute(...insertBody('first', JSON.stringify([one, other])), { end: 'ROLLBACK' });
-    assert.deepEqual(await countPartsAndPieces(), [0, 0]);
-    for (const _duplicate of [false, true]) await execute(...insertBody('first', JSON.stringify([one, other])));
+    assert.deepEqual(await countPartsAndPieces(), { parts: 0, pieces: 0 });
+    await execute(...insertBody('first', JSON.stringify([one, other])));
+    // A duplicate insert must store no further parts.
+    await execute(...insertBody('first', JSON.stringify([one, other])));
     await execute(
       "INSERT INTO provider_requests SELECT 'copy', 1, json_replace(body, '$[0]', json_object()), 1 FROM provider_requests",
     );
     // Both rows share the same two parts, of three pieces each. The next two changes drop all references to `one`.
-    assert.deepEqual(await countPartsAndPieces(), [2, 6]);
+    assert.deepEqual(await countPartsAndPieces(), { parts: 2, pieces: 6 });
     await execute("UPDATE provider_requests SET body = json_replace(body, '$[0]', json_object())");
     await execute("DELETE FROM provider_requests WHERE id = 'first'");
-    assert.deepEqual(await countPartsAndPieces(), [1, 3]);
+    assert.deepEqual(await countPartsAndPieces(), { parts: 1, pieces: 3 });
     assert.ok((await readBody('copy')) === JSON.stringify([{}, other]));
     assert.ok(
       (await queryRows(object, 'SELECT substr(body, 1, 200) AS body_start FROM provider_requests'))[0][0].length <= 200,
@@ -245,12 +250,10 @@ describe('a body over 2 MB in the object', () => {
 
 describe('a compressed content in the object', () => {
   const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
-  const [recordSql, searchContentsSql, searchTextsSql, revealSql] = [
-    'intake/record_contents',
-    'operate/contents_to_search',
-    'operate/texts_to_search',
-    'operate/reveal_mails',
-  ].map(sqlOf);
+  const recordSql = sqlOf('intake/record_contents');
+  const searchContentsSql = sqlOf('operate/contents_to_search');
+  const searchTextsSql = sqlOf('operate/texts_to_search');
+  const revealSql = sqlOf('operate/reveal_mails');
   const idOf = (index) => `content-${index}`;
   /** Inserts the mails to which the contents belong. */
   const insertMails = (count) => [
@@ -275,15 +278,22 @@ describe('a compressed content in the object', () => {
       ['SELECT body FROM letters'],
       ...reads,
     ];
-    const on = async (engine) =>
-      (await transact(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
-    // Each engine's first result is one cell with the stored size. `objectPlan` and `libsqlPlan` are the remaining results.
-    const [[[[stored]], ...own], [[[whole]], ...other]] = [await on(object), await on(libsql)];
-    assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), contents), what);
-    return { share: stored / whole, results: own.slice(1) };
+    const runOn = async (engine) => {
+      const [_mails, _contents, size, bodies, ...readResults] = await transact(engine, steps, {
+        end: 'ROLLBACK',
+        version: 1,
+      });
+      return { storedBytes: size.rows[0][0], bodies: bodies.rows, results: readResults.map(({ rows }) => rows) };
+    };
+    const onObject = await runOn(object);
+    const onLibsql = await runOn(libsql);
+    assert.ok(isDeepStrictEqual(onObject.bodies, onLibsql.bodies), what);
+    assert.ok(isDeepStrictEqual(onObject.results, onLibsql.results), what);
+    assert.ok(isDeepStrictEqual(onObject.bodies.flat(), contents), what);
+    return { share: onObject.storedBytes / onLibsql.storedBytes, results: onObject.results };
   }
 
-  test('is read, cut and changed as on libSQL, whatever it holds', async () => {
+  test('gives the same query and update results as on libSQL, for random and damaged JSON', async () => {
     const pieces = [
       '"',
       '\\',
@@ -307,11 +317,7 @@ describe('a compressed content in the object', () => {
       ' ',
     ];
     for (let seed = 1; seed <= 40; seed += 1) {
-      let state = seed;
-      const randomBelow = (count) => {
-        state = (state * 48_271) % 2_147_483_647;
-        return state % count;
-      };
+      const randomBelow = seededRandom(seed);
       const word = () => Array.from({ length: 9 }, () => pieces[randomBelow(pieces.length)]).join('');
       const maybe = (value) => (randomBelow(2) ? value : undefined);
       const content = {
@@ -350,7 +356,7 @@ describe('a compressed content in the object', () => {
     }
   });
 
-  test('is found by an address in it, and fills a page by its full size', async () => {
+  test('is found by an address in it, and counts towards the page limit with its uncompressed size', async () => {
     const spellings = [
       '<a href="mailto:Ann.O+x@Example.org?subject=a">',
       '\nann.o+x@example.org.',
@@ -362,8 +368,8 @@ describe('a compressed content in the object', () => {
       { content: { html: mailHtml(1), text } },
       { data: { list: [mailHtml(2), text] } },
     ]);
-    // Both statements find contents that may mention a person, one page of about `bytes_max` at a time. `teamSearch` runs the
-    // one that `sealpost forget` uses.
+    // Both statements find contents that may mention a person, one page of about `bytes_max` at a time. `teamSearch`
+    // runs the one that `sealpost forget` uses.
     const searchPage = (bytes) => [
       searchContentsSql,
       { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes },
@@ -391,7 +397,7 @@ describe('a compressed content in the object', () => {
     );
   });
 
-  test('may still be too long for one row', async () => {
+  test('is read back unchanged if it exceeds the row limit even after compression', async () => {
     await compareEngines(
       [JSON.stringify({ content: { html: randomBytes(1_600_000).toString('hex'), text: 'a' } })],
       [],

@@ -16,6 +16,8 @@ export function statements() {
   return files.map((file) => {
     const sql = expandedSql(join(QUERIES, file));
     // Comments and string literals are removed first, because a colon in them does not start a parameter.
-    return { file, sql, names: [...new Set(sql.replace(/--.*|'[^']*'/g, '').match(/:[a-z_]\w*/g))] };
+    const code = sql.replace(/--.*|'[^']*'/g, '');
+    const names = [...new Set(code.match(/:[a-z_]\w*/g))];
+    return { file, sql, names };
   });
 }

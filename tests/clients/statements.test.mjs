@@ -19,8 +19,8 @@ test('a real sqld accepts every statement', async (context) => {
     const stmt = { sql, named_args: names.map((name) => ({ name, value: { type: 'null' } })) };
     // Closing without a COMMIT rolls the statement back. Its result is the second of the three.
     const requests = [{ type: 'execute', stmt: { sql: 'BEGIN' } }, { type: 'execute', stmt }, { type: 'close' }];
-    const { error } = (await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } })).body
-      .results[1];
+    const { body } = await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } });
+    const { error } = body.results[1];
     // Every argument is NULL, so even a valid statement may break a constraint, or get a type mismatch for LIMIT NULL.
     if (error && !/CONSTRAINT|MISMATCH/i.test(error.code + error.message)) refused.push(`${file}: ${error.message}`);
   }

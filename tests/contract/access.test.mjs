@@ -31,7 +31,7 @@ const fieldOf = (page, name) => page.body.match(new RegExp(`name="${name}" value
 
 describe('Cloudflare Access', () => {
   // Key pairs: the published one, its successor, and an unpublished one that reuses the key id of `currentKey`.
-  let [currentKey, nextKey, foreignKey] = [];
+  let currentKey, nextKey, foreignKey;
   let issuer;
   /** Responds to a request for the team's public keys. Tests replace it to rotate keys or to inject failures. */
   let respondWithKeys;
@@ -65,7 +65,7 @@ describe('Cloudflare Access', () => {
     keyServer.close();
   });
 
-  /** Returns the JWT claims of an admin, with `overrides` overriding single claims. */
+  /** Returns the JWT claims of an admin. */
   const claims = (overrides) => ({
     aud: [AUDIENCE],
     email: 'ada@acme.example',
@@ -98,18 +98,18 @@ describe('Cloudflare Access', () => {
   }
 
   test('a person has the role of their address, or else of their domain', async () => {
-    // The statuses are for the viewer's, support's and admin's page, in that order.
-    for (const [email, statuses] of [
-      ['ada@acme.example', [200, 200, 200]],
-      ['Ada@ACME.example', [200, 200, 200]],
-      ['bo@acme.example', [200, 200, 403]],
-      ['vic@acme.example', [200, 403, 403]],
+    // Each row has the expected status of each role's page.
+    for (const { email, viewer, support, admin } of [
+      { email: 'ada@acme.example', viewer: 200, support: 200, admin: 200 },
+      { email: 'Ada@ACME.example', viewer: 200, support: 200, admin: 200 },
+      { email: 'bo@acme.example', viewer: 200, support: 200, admin: 403 },
+      { email: 'vic@acme.example', viewer: 200, support: 403, admin: 403 },
     ]) {
       const jwt = await signToken({ email });
       const pages = await Promise.all(Object.values(PAGES).map((path) => open(path, jwt)));
       assert.deepEqual(
         pages.map(({ status }) => status),
-        statuses,
+        [viewer, support, admin],
         email,
       );
       assert.deepEqual(
@@ -134,7 +134,8 @@ describe('Cloudflare Access', () => {
   });
 
   test('a form is accepted only from the person who opened it, and the operator log names that person', async () => {
-    const [ada, bo] = [await signToken({ email: 'Ada@acme.example' }), await signToken({ email: 'bo@acme.example' })];
+    const ada = await signToken({ email: 'Ada@acme.example' });
+    const bo = await signToken({ email: 'bo@acme.example' });
     const address = somebody('access');
     const countSuppressions = async () =>
       (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
@@ -152,11 +153,12 @@ describe('Cloudflare Access', () => {
     // Access may renew the token while a page is open.
     assert.equal((await post('/dashboard/suppress', await signToken(), suppressFields)).status, 200);
     assert.equal(await countSuppressions(), 1);
-    assert.equal(
-      (await post('/dashboard/lift_suppression', bo, await confirmationFields('/dashboard/lift_suppression', bo)))
-        .status,
-      200,
+    const lifted = await post(
+      '/dashboard/lift_suppression',
+      bo,
+      await confirmationFields('/dashboard/lift_suppression', bo),
     );
+    assert.equal(lifted.status, 200);
     assert.equal(await countSuppressions(), 0);
 
     const { items } = (await operator('/v1/audit?first=newest&limit=20')).body;
@@ -219,25 +221,21 @@ describe('Cloudflare Access', () => {
         remove: (text, at) => text.slice(0, at) + text.slice(at + 1),
         cut: (text, at) => text.slice(0, at),
         repeat: (text, at) => text + text.slice(at),
-        flip: (text, at) =>
-          base64url.encode(
-            base64url
-              .decode(text)
-              .map((byte, index, all) => (index === at % all.length ? byte ^ (1 << (at % 8)) : byte)),
-          ),
+        flip: (text, at) => {
+          const bytes = base64url.decode(text);
+          bytes[at % bytes.length] ^= 1 << (at % 8);
+          return base64url.encode(bytes);
+        },
       };
       for (const [name, mutate] of Object.entries(MUTATIONS)) {
         for (let seed = 0; seed < 15; seed += 1) {
           const random = createHash('sha256').update(`${name} ${seed}`).digest();
           const parts = validToken.split('.');
           // Mutate the header, the payload and the signature in turn.
-          const part = parts[seed % 3];
-          const jwt = parts
-            .with(
-              seed % 3,
-              mutate(part, random.readUInt16BE() % part.length, CHARACTERS[random[2] % CHARACTERS.length]),
-            )
-            .join('.');
+          const partIndex = seed % 3;
+          const position = random.readUInt16BE() % parts[partIndex].length;
+          const character = CHARACTERS[random[2] % CHARACTERS.length];
+          const jwt = parts.with(partIndex, mutate(parts[partIndex], position, character)).join('.');
           if (jwt !== validToken) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
         }
       }
@@ -245,17 +243,18 @@ describe('Cloudflare Access', () => {
     });
 
   test('the keys are fetched again only for a new key, which works at once', async () => {
-    const [oldToken, newToken] = [await signToken({}, currentKey), await signToken({}, nextKey)];
+    const oldToken = await signToken({}, currentKey);
+    const newToken = await signToken({}, nextKey);
     // The unpublished key causes one fetch and is refused. The published key then comes from the cache.
-    assert.deepEqual(
-      [await statusWith(newToken), await statusWith(oldToken), await statusWith(oldToken), requestedPaths.length],
-      [401, 200, 200, 1],
-    );
+    assert.equal(await statusWith(newToken), 401);
+    assert.equal(await statusWith(oldToken), 200);
+    assert.equal(await statusWith(oldToken), 200);
+    assert.equal(requestedPaths.length, 1);
     publish(nextKey);
-    assert.deepEqual(
-      [await statusWith(newToken), await statusWith(newToken), requestedPaths.length, await statusWith(oldToken)],
-      [200, 200, 2, 401],
-    );
+    assert.equal(await statusWith(newToken), 200);
+    assert.equal(await statusWith(newToken), 200);
+    assert.equal(requestedPaths.length, 2);
+    assert.equal(await statusWith(oldToken), 401);
   });
 
   test('if the keys cannot be fetched the response is 503, and an operator token still signs in', async () => {
@@ -274,10 +273,8 @@ describe('Cloudflare Access', () => {
     assert.deepEqual([...new Set(requestedPaths)], [KEYS_PATH]);
     const signedIn = await post('/dashboard/sign-in', jwt, { token: stack.secrets.operatorToken });
     assert.equal(signedIn.status, 303);
-    assert.equal(
-      (await open(PAGES.admin, jwt, { cookie: signedIn.headers.get('set-cookie').split(';')[0] })).status,
-      200,
-    );
+    const adminPage = await open(PAGES.admin, jwt, { cookie: signedIn.headers.get('set-cookie').split(';')[0] });
+    assert.equal(adminPage.status, 200);
   });
 
   test('an Access token grants nothing outside the dashboard', async () => {
@@ -292,29 +289,17 @@ describe('Cloudflare Access', () => {
         'POST /mcp',
       ]) {
         const [method, path] = route.split(' ');
-        assert.equal(
-          (
-            await request(stack.settings.workerUrl + path, {
-              method,
-              headers,
-              body: method === 'POST' ? {} : undefined,
-            })
-          ).status,
-          401,
-          route,
-        );
+        const body = method === 'POST' ? {} : undefined;
+        const response = await request(stack.settings.workerUrl + path, { method, headers, body });
+        assert.equal(response.status, 401, route);
       }
     }
-    assert.equal(
-      (
-        await request(`${stack.settings.workerUrl}/emails`, {
-          method: 'POST',
-          headers: { [JWT_HEADER]: jwt },
-          body: {},
-        })
-      ).status,
-      401,
-    );
+    const submitted = await request(`${stack.settings.workerUrl}/emails`, {
+      method: 'POST',
+      headers: { [JWT_HEADER]: jwt },
+      body: {},
+    });
+    assert.equal(submitted.status, 401);
     // `/health` shows more fields to an operator. The Access token must not reveal them.
     const healthFields = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
     assert.deepEqual(await healthFields({ [JWT_HEADER]: jwt }), await healthFields({}));
@@ -337,10 +322,12 @@ describe('Cloudflare Access', () => {
     const [{ headers }] = await received(to);
     const link = headers['List-Unsubscribe'].slice(1, -1);
     assert.equal((await request(link)).status, 200);
-    assert.equal(
-      (await request(link, { method: 'POST', headers: FORM_HEADERS, body: 'List-Unsubscribe=One-Click' })).status,
-      200,
-    );
+    const unsubscribed = await request(link, {
+      method: 'POST',
+      headers: FORM_HEADERS,
+      body: 'List-Unsubscribe=One-Click',
+    });
+    assert.equal(unsubscribed.status, 200);
     assert.equal((await operator('/v1/suppressions/lift', { address: to, family: 'announcement' })).status, 200);
     assert.deepEqual(requestedPaths, []);
   });

@@ -18,7 +18,8 @@ export function routeOf(request) {
   const [method, path] = request.split(/[ ?]/);
   const matches = (route) =>
     route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
-  return routes.filter(matches).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
+  const parameterCount = (route) => route.path.split('{').length - 1;
+  return routes.filter(matches).sort((one, other) => parameterCount(one) - parameterCount(other))[0];
 }
 
 /** The schema that a reference names, or the schema itself. */
@@ -37,8 +38,8 @@ const permissive = (schema) => ({ ...schema, components });
 function strictInside(schema) {
   const copy = {
     ...schema,
-    // Point references at the strict copies of the components, which are registered below as "closed".
-    ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }),
+    // Point references at the strict copies of the components, which are registered below as "strict".
+    ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'strict#/$defs/') }),
   };
   if (schema.properties) copy.properties = mapValues(schema.properties, strict);
   if (schema.items) copy.items = strict(schema.items);
@@ -54,7 +55,7 @@ const mapValues = (object, change) =>
 const ajv = addFormats(
   new Ajv({ strictTypes: false, keywords: ['components'], inlineRefs: false, code: { optimize: false } }),
 );
-ajv.addSchema({ $defs: mapValues(components.schemas, strictInside) }, 'closed');
+ajv.addSchema({ $defs: mapValues(components.schemas, strictInside) }, 'strict');
 
 const validators = new Map();
 
@@ -63,11 +64,10 @@ function errorsOf(schema, value, prepare) {
   const key = prepare.name + JSON.stringify(schema);
   if (!validators.has(key)) validators.set(key, ajv.compile(prepare(schema)));
   const validate = validators.get(key);
-  return validate(value)
-    ? []
-    : validate.errors.map(
-        ({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`,
-      );
+  if (validate(value)) return [];
+  return validate.errors.map(
+    ({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`,
+  );
 }
 
 /** Lists the ways in which a response violates the document. Also checks the JSON body of an accepted request. */
@@ -75,20 +75,24 @@ export function misfits(request, body, response) {
   const route = routeOf(request);
   if (!route) return [];
   const { responses, requestBody } = route.described;
-  const type = response.headers.get('content-type')?.split(';')[0];
-  const documented = responses[response.status] ?? (response.status >= 400 ? responses.default : undefined);
+  const errors = responseErrors(responses, response);
+  if (response.status < 300) errors.push(...requestErrors(requestBody, body));
+  return errors.map((error) => `${route.name}, ${response.status}: ${error}`);
+}
+
+function responseErrors(documentedResponses, { status, headers, body }) {
+  const type = headers.get('content-type')?.split(';')[0];
+  const documented = documentedResponses[status] ?? (status >= 400 ? documentedResponses.default : undefined);
   const schema = documented?.content?.[type]?.schema;
-  // A missing schema is acceptable only for a response that is documented as having no body.
-  const violations = schema
-    ? errorsOf(schema, response.body, strict)
-    : documented && !documented.content
-      ? []
-      : [`${type} is not described`];
-  const requestSchema = requestBody?.content['application/json']?.schema;
-  if (requestSchema && response.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
-    const sent = JSON.parse(JSON.stringify(body));
-    const errors = errorsOf(requestSchema, sent, permissive);
-    violations.push(...errors.map((error) => `the request: ${error}`));
-  }
-  return violations.map((violation) => `${route.name}, ${response.status}: ${violation}`);
+  if (schema) return errorsOf(schema, body, strict);
+  const isDocumentedWithoutBody = documented && !documented.content;
+  return isDocumentedWithoutBody ? [] : [`${type} is not described`];
+}
+
+function requestErrors(documentedBody, body) {
+  const schema = documentedBody?.content['application/json']?.schema;
+  const isJson = typeof body === 'object' && !(body instanceof Uint8Array);
+  if (!schema || !isJson) return [];
+  const sent = JSON.parse(JSON.stringify(body));
+  return errorsOf(schema, sent, permissive).map((error) => `the request: ${error}`);
 }

@@ -38,10 +38,8 @@ describe('limits', () => {
         created_at: new Date().toISOString(),
         data: { email_id: id, to, bounce: { type: 'Permanent' } },
       });
-      assert.equal(
-        (await stack.fetch('/v1/receipts/resend', { method: 'POST', headers: signed(body), body })).status,
-        200,
-      );
+      const response = await stack.fetch('/v1/receipts/resend', { method: 'POST', headers: signed(body), body });
+      assert.equal(response.status, 200);
     }
     await stack.tick();
     assert.deepEqual(await stack.sql("SELECT reason FROM pauses WHERE scope = 'guarded'"), [

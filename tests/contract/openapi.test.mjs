@@ -88,13 +88,14 @@ if (!isObject)
       );
       await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
       const { send } = await import('./generated/send.ts');
-      const { ids, refused } = await send(
+      const { ids, errorCode } = await send(
         stack.settings.workerUrl,
         stack.secrets.producerToken,
         'generated@example.org',
       );
-      // `send` submits two valid mails, and a third without a recipient. `refused` is the third one's error code.
-      assert.deepEqual([await settled(ids), refused], [['sent', 'sent'], 'required']);
+      // `send` submits two valid mails, and a third without a recipient.
+      assert.deepEqual(await settled(ids), ['sent', 'sent']);
+      assert.equal(errorCode, 'required');
     });
 
     test('the Worker accepts its examples, reads every field, and refuses each violated constraint', async () => {

@@ -8,23 +8,20 @@ import { Resend } from 'resend';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { stack } from './stack.mjs';
 
+const RESPONSES_BY_METHOD = {
+  POST: { status: 201, body: '{"id":"1"}' },
+  GET: { status: 404, body: '{"statusCode":404,"name":"not_found","message":"Nein, größer"}' },
+  DELETE: { status: 204 },
+};
+
 test('contact requests are forwarded to Resend, and its responses are returned to the app', async (context) => {
   const forwarded = [];
   const mockResend = await serve('127.0.0.1:0', async (request, response) => {
     const { authorization, 'content-type': type, 'user-agent': agent } = request.headers;
-    forwarded.push([
-      request.method,
-      request.url,
-      String(await bodyOf(request)),
-      authorization,
-      type,
-      agent.split('/')[0],
-    ]);
-    const [status, body] = {
-      POST: [201, '{"id":"1"}'],
-      GET: [404, '{"statusCode":404,"name":"not_found","message":"Nein, größer"}'],
-      DELETE: [204],
-    }[request.method];
+    const { method, url } = request;
+    const requestBody = String(await bodyOf(request));
+    forwarded.push({ method, url, body: requestBody, type, authorization, agent: agent.split('/')[0] });
+    const { status, body } = RESPONSES_BY_METHOD[method];
     response.writeHead(status, { 'content-type': 'application/json', 'ratelimit-remaining': '9' }).end(body);
   });
   context.after(() => mockResend.close());
@@ -52,16 +49,16 @@ test('contact requests are forwarded to Resend, and its responses are returned t
   });
   assert.equal(removed.status, 204);
   // Resend must see the account's key and Sealpost's user agent, and not the app's token.
+  const identity = { authorization: 'Bearer re_account', agent: 'sealpost' };
   assert.deepEqual(forwarded, [
-    [
-      'POST',
-      '/contacts',
-      '{"email":"ada+1@example.org","first_name":"Äda"}',
-      'Bearer re_account',
-      'application/json',
-      'sealpost',
-    ],
-    ['GET', '/contacts/eve@example.org', '', 'Bearer re_account', 'application/json', 'sealpost'],
-    ['DELETE', '/contacts/1?a=%20', '', 'Bearer re_account', undefined, 'sealpost'],
+    {
+      method: 'POST',
+      url: '/contacts',
+      body: '{"email":"ada+1@example.org","first_name":"Äda"}',
+      type: 'application/json',
+      ...identity,
+    },
+    { method: 'GET', url: '/contacts/eve@example.org', body: '', type: 'application/json', ...identity },
+    { method: 'DELETE', url: '/contacts/1?a=%20', body: '', type: undefined, ...identity },
   ]);
 });

@@ -59,7 +59,7 @@ export class Account {
     return account;
   }
 
-  /** Gets a current API token from wrangler. `redactInOutput` redacts it in the test's output. */
+  /** Gets a current API token from wrangler. */
   async logIn(): Promise<void> {
     const output = await this.#shell.run('wrangler', ['auth', 'token', '--json'], this.#shell.folder).catch(() => '');
     const token = /"token": *"(.+?)"/.exec(output)?.[1];
@@ -83,7 +83,7 @@ export class Account {
     throw new ApiError(status, body.errors?.[0]?.message ?? error, body.errors?.[0]?.code);
   }
 
-  /** Returns whether a resource exists. `notFoundCode` is Cloudflare's error code for a missing one; other errors throw. */
+  /** Returns whether a resource exists. Throws on any error but Cloudflare's `notFoundCode`. */
   async has(path: string, notFoundCode: number): Promise<boolean> {
     try {
       await this.request('GET', path);

@@ -45,7 +45,8 @@ async function send(env: Env, name: string, calls: number): Promise<object> {
   const sealpost = createClient({ fetcher: env.SEALPOST });
   const content = { subject: `Sealpost live test: ${name}, by ${env.PROVIDER}`, text: 'This should arrive once.' };
   const mail = { family: 'ordinary', key: { name }, to: env.TO, content, ...MAILS[name] };
-  const [receipts, started] = [[] as object[], Date.now()];
+  const receipts: object[] = [];
+  const started = Date.now();
   try {
     while (receipts.length < calls) receipts.push(await sealpost.send(mail));
     return { receipts, ms: Date.now() - started };

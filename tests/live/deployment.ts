@@ -40,13 +40,15 @@ interface AppResponse {
 
 /** Repeats `attempt` until it no longer throws, and throws its last error when the time is over. */
 export async function until<Result>(attempt: () => Promise<Result>, waitS = WAIT_S): Promise<Result> {
-  for (const deadline = Date.now() + waitS * 1_000; ; await sleep(POLL_MS)) {
+  const deadline = Date.now() + waitS * 1_000;
+  while (true) {
     stopped.throwIfAborted();
     try {
       return await attempt();
     } catch (error) {
       if (Date.now() > deadline) throw new Error(`after ${waitS} s, ${(error as Error).message}`);
     }
+    await sleep(POLL_MS);
   }
 }
 

@@ -19,7 +19,6 @@ await main(async () => {
     print('\nNothing was started.');
     return 1;
   }
-  // Redact both addresses in all later output.
   redactInOutput(plan.to, plan.from);
   // From here on, Ctrl-C only aborts the signal `stopped`, so that the clean-up still runs.
   listenForStop();
@@ -31,20 +30,19 @@ await main(async () => {
     report('The test can run to its end', verdictOf(error));
   }
   print('\nBeyond this test');
-  // List the assumptions that no trial can check.
-  for (const [assumption, reason] of UNTESTABLE_ASSUMPTIONS) report(assumption, ['not tried', reason]);
+  for (const [assumption, reason] of UNTESTABLE_ASSUMPTIONS) report(assumption, { result: 'not tried', reason });
   if (leftovers.length === 0) print('\nNothing that the test made is left.');
   else print(`\nThese may be left. Remove them in the dashboard, in this order:\n  ${leftovers.join('\n  ')}`);
-  return stopped.aborted ? INTERRUPTED : Number(hasFailed() || leftovers.length > 0);
+  if (stopped.aborted) return INTERRUPTED;
+  return hasFailed() || leftovers.length > 0 ? 1 : 0;
 });
 
 async function testProvider(plan: Plan, provider: Provider, shell: Shell, account: Account): Promise<void> {
   stopped.throwIfAborted();
   print(`\nWith ${provider.name}`);
-  // The reason why this provider cannot be tested, if any.
   const skipReason =
     provider.skipReason ?? (provider.name === 'cloudflare' ? await account.whyNotSending(plan.domain) : undefined);
-  if (skipReason) return report(`Sealpost works with ${provider.name}`, ['not tried', skipReason]);
+  if (skipReason) return report(`Sealpost works with ${provider.name}`, { result: 'not tried', reason: skipReason });
 
   const deployment = new Deployment(plan, provider.name, shell, account);
   // List the resources before creating them. This throws if a name is in use, so that nothing else gets deleted.
@@ -58,17 +56,17 @@ async function testProvider(plan: Plan, provider: Provider, shell: Shell, accoun
   }
 }
 
-/** Runs the trials in order. `only` limits one to a provider. If one with `isPrerequisite` fails, the rest are skipped. */
+/** Runs the trials in order. `only` limits one to a provider. If a prerequisite fails, the rest are skipped. */
 async function runTrials(deployment: Deployment): Promise<void> {
   let isBlocked = false;
   for (const { assumption, only, isPrerequisite, run } of TRIALS) {
     if (only && only !== deployment.provider) continue;
     if (isBlocked || stopped.aborted) {
-      report(assumption, ['not tried', stopped.aborted ? 'interrupted' : 'it needs an earlier step']);
+      report(assumption, { result: 'not tried', reason: stopped.aborted ? 'interrupted' : 'it needs an earlier step' });
       continue;
     }
     try {
-      report(assumption, ['held', await run(deployment)]);
+      report(assumption, { result: 'held', reason: await run(deployment) });
     } catch (error) {
       report(assumption, verdictOf(error));
       isBlocked = Boolean(isPrerequisite);

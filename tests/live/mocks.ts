@@ -45,7 +45,8 @@ async function forward(origin: string, request: IncomingMessage): Promise<Reply>
  * public host names to local servers.
  */
 export async function startMocks(context: TestContext, provider: string, resendUrl?: string) {
-  const [name, home] = [`sealpost-live-fixed-${provider}`, mkdtempSync(join(folder, 'live-'))];
+  const name = `sealpost-live-fixed-${provider}`;
+  const home = mkdtempSync(join(folder, 'live-'));
   const sendingDomains = provider === 'cloudflare' ? ['mail.acme.example'] : [];
   const account = await startAccount({ zones: ['acme.example'], sendingDomains });
   const hosts: Record<string, string> = {};

@@ -8,7 +8,10 @@ const REASON_CHARS_MAX = 700;
 /** Shorter values are not redacted, because one such as "1" would match all over the report. */
 const SECRET_CHARS_MIN = 4;
 
-export type Verdict = [result: 'held' | 'did not hold' | 'not tried', why: string];
+export interface Verdict {
+  result: 'held' | 'did not hold' | 'not tried';
+  reason: string;
+}
 
 /** A trial throws this when it cannot tell whether its assumption holds. */
 export class NotTried extends Error {}
@@ -61,12 +64,13 @@ export function print(text: string): void {
   process.stdout.write(`${redact(text)}\n`);
 }
 
-export function report(assumption: string, [result, why]: Verdict): void {
+export function report(assumption: string, { result, reason }: Verdict): void {
   if (result === 'did not hold') failures += 1;
   // Truncation comes after redaction, because a part of a secret would not be recognised.
-  print(`${result.padEnd(12)}  ${assumption}: ${redact(why).replace(/\s+/g, ' ').trim().slice(-REASON_CHARS_MAX)}`);
+  const shortReason = redact(reason).replace(/\s+/g, ' ').trim().slice(-REASON_CHARS_MAX);
+  print(`${result.padEnd(12)}  ${assumption}: ${shortReason}`);
 }
 
 export function verdictOf(error: unknown): Verdict {
-  return [error instanceof NotTried ? 'not tried' : 'did not hold', (error as Error).message];
+  return { result: error instanceof NotTried ? 'not tried' : 'did not hold', reason: (error as Error).message };
 }

@@ -116,7 +116,8 @@ const bucketPaths: PathFinder = async (account, name) => {
 };
 
 function resendWebhook(deployment: Deployment): Resource {
-  const [key, endpoint] = [process.env.RESEND_API_KEY?.trim(), `${deployment.url}/v1/receipts/resend`];
+  const key = process.env.RESEND_API_KEY?.trim();
+  const endpoint = `${deployment.url}/v1/receipts/resend`;
   const deletion = (id: string) => async () => {
     const { status, error } = await requestJson(`${WEBHOOKS}/${id}`, key, undefined, 'DELETE');
     if (![200, 204, 404].includes(status)) throw new ApiError(status, error);

@@ -48,7 +48,8 @@ export async function install(): Promise<Shell> {
     if (FOREIGN_VARIABLES.some((pattern) => pattern.test(name))) delete process.env[name];
   Object.assign(process.env, env, QUIET_ENV);
   const wrangler = join(createRequire(command).resolve('wrangler/package.json'), '..', 'bin', 'wrangler.js');
-  return { folder, run: (program, args, cwd) => runNode([{ sealpost: command, wrangler }[program], ...args], cwd) };
+  const scripts = { sealpost: command, wrangler };
+  return { folder, run: (program, args, cwd) => runNode([scripts[program], ...args], cwd) };
 }
 
 async function runNode(args: string[], cwd: string): Promise<string> {

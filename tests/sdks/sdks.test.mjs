@@ -170,9 +170,13 @@ async function comparableMail(mailId) {
     to: to.map(unquoted),
     replyTo: replyTo.map(unquoted),
     headers: Object.fromEntries(
-      Object.entries(headers).flatMap(([name, value]) => (name === 'Message-ID' ? [] : [[name, decoded(value)]])),
+      Object.entries(headers)
+        .filter(([name]) => name !== 'Message-ID')
+        .map(([name, value]) => [name, decoded(value)]),
     ),
-    tags: Object.fromEntries(tags.flatMap(({ name, value }) => (name.startsWith('sealpost_') ? [] : [[name, value]]))),
+    tags: Object.fromEntries(
+      tags.filter(({ name }) => !name.startsWith('sealpost_')).map(({ name, value }) => [name, value]),
+    ),
   };
 }
 
@@ -184,7 +188,7 @@ async function triggerEvent(id, type) {
   return until(
     () => webhookRequests.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id),
     {
-      what: `the app hears ${type}`,
+      what: `the app receives ${type}`,
     },
   );
 }
@@ -208,7 +212,8 @@ async function checkMails(context, { direct, viaSealpost }) {
 async function checkApiCalls(context, { direct, viaSealpost }) {
   await context.test('a batch is sent, and get and list return its mails', async () => {
     const mails = ['First', 'Second'].map((subject) => ({ ...PLAIN, subject, cc: ['copy@example.org'] }));
-    const [sealpostIds, directIds] = [await viaSealpost('batch', { mails }), await direct('batch', { mails })];
+    const sealpostIds = await viaSealpost('batch', { mails });
+    const directIds = await direct('batch', { mails });
     assert.deepEqual(
       await Promise.all(sealpostIds.map(comparableMail)),
       await Promise.all(directIds.map(comparableMail)),
@@ -232,7 +237,8 @@ async function checkApiCalls(context, { direct, viaSealpost }) {
   await context.test('an invalid mail causes the same kind of error as at the provider', async () => {
     const errorMessageFrom = (sdk) =>
       sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
-    const [sealpostError, directError] = [await errorMessageFrom(viaSealpost), await errorMessageFrom(direct)];
+    const sealpostError = await errorMessageFrom(viaSealpost);
+    const directError = await errorMessageFrom(direct);
     // An error has the form "kind: message". Sealpost's message must name the field `to`.
     assert.match(sealpostError, /: `to/);
     assert.equal(sealpostError.split(': ')[0], directError.split(': ')[0]);
@@ -243,8 +249,8 @@ async function checkEventParsing(context, { viaSealpost }) {
   for (const [type, detail] of Object.entries(EVENTS)) {
     await context.test(`the event ${type}`, async () => {
       const mail = { ...PLAIN, to: newRecipient(), tags: [{ name: 'plan', value: 'pro' }] };
-      const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
-        .body;
+      const response = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail });
+      const { id } = response.body;
       const { headers, body } = await triggerEvent(id, type);
       // The program parses the event with the SDK, and serialises the result again.
       const { type: parsedType, data } = await viaSealpost('event', { headers, body });

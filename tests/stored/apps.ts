@@ -62,7 +62,7 @@ export const APP_SETTINGS = {
   FORM_ORIGINS: PAGE_ORIGIN,
 };
 
-/** Returns a caller with this token and idempotency key, and `extraHeaders` headers. */
+/** Returns a caller with this token and idempotency key. */
 export const keyed = (token: string, key: string, extraHeaders = {}): Caller => ({
   token,
   headers: { 'idempotency-key': key, ...extraHeaders },
@@ -211,9 +211,19 @@ export async function appsSend(steps: Steps): Promise<void> {
   });
   mails.copy = await sendAgain('shop_intent', { to: address('copy'), orderId: 'copy-of-a-sent-mail' });
   mails.copy_of_dead = await sendAgain('dead_recipient_copied', { orderId: 'copy-of-a-dead-letter' });
-  const last =
-    'page_pledge after_refused last_after_refused before_invalid after_invalid two_replies email_without_key several copy copy_of_dead';
-  for (const stage of last.split(' ')) await waitForStatus(stage, 'sent');
+  const sentStages = [
+    'page_pledge',
+    'after_refused',
+    'last_after_refused',
+    'before_invalid',
+    'after_invalid',
+    'two_replies',
+    'email_without_key',
+    'several',
+    'copy',
+    'copy_of_dead',
+  ];
+  for (const stage of sentStages) await waitForStatus(stage, 'sent');
 
   await postProviderEvent('email.delivered', 'blog_email', { data: {} });
   await postProviderEvent('email.clicked', 'shop_email', {

@@ -2,8 +2,7 @@
 // only the recorded backup contains: a paused provider, and frozen requests for SMTP and SES. A frozen request is
 // stored so that a retry sends the same bytes; tests/object/released.test.mjs checks that it does.
 //
-// A stage is one named mail. `submit` submits mails under such names, `waitForStatus` waits until one has a status, and `restart`
-// restarts the Worker with other settings.
+// A stage is one named mail, and `submit` takes the names of the mails in its request.
 import { startSmtp } from '../../npm/local/mime/smtp.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import type { Steps } from './apps.ts';
@@ -18,7 +17,8 @@ export const BACKUP_SETTINGS = {
 export async function startMimeServers(isUp: boolean) {
   const offered = { smtp: [] as string[], ses: [] as string[] };
   const onMail = async (mime: Buffer) => {
-    const id = `smtp-${offered.smtp.push(mime.toString())}`;
+    offered.smtp.push(mime.toString());
+    const id = `smtp-${offered.smtp.length}`;
     // Refuse with an authentication error, because only a configuration error leaves the request frozen.
     return isUp
       ? { status: 200, isTaken: true, id }
@@ -27,7 +27,8 @@ export async function startMimeServers(isUp: boolean) {
   // Listen on any free port, and inject no connection faults.
   const smtp = await startSmtp(0, onMail, async () => undefined);
   const ses = await serve('127.0.0.1:0', async (request, response) => {
-    const MessageId = `ses-${offered.ses.push((await bodyOf(request)).toString())}`;
+    offered.ses.push((await bodyOf(request)).toString());
+    const MessageId = `ses-${offered.ses.length}`;
     if (isUp) response.end(JSON.stringify({ MessageId }));
     else
       response

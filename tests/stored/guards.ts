@@ -5,8 +5,7 @@
 // provider. It also builds chains of mails that an operator sent again: a resend repeats a mail whose outcome is
 // unknown, and a copy repeats a finished mail or a dead letter (a mail whose retries are used up).
 //
-// `submit` submits mails under stage names, `waitForStatus` waits until one has a status, `postAsOperator` makes an operator's request, and
-// `tickAfter` advances the clock and runs the scheduled job.
+// `submit` takes the stage names of the mails in its request. `tickAfter` advances the clock and runs the cron job.
 import { serve } from '../../npm/local/serve.ts';
 import { email, keyed, type Steps } from './apps.ts';
 
@@ -34,20 +33,16 @@ export async function sendCopy(
   stage: string,
   copyStage: string,
 ): Promise<void> {
-  mails[copyStage] = {
-    id: (await postAsOperator(`/v1/intents/${mails[stage]?.id}/send-again`, { orderId: copyStage })).id,
-  };
+  const { id } = await postAsOperator(`/v1/intents/${mails[stage]?.id}/send-again`, { orderId: copyStage });
+  mails[copyStage] = { id };
 }
 
 async function resend({ mails, order: postAsOperator }: Steps, stage: string, resendStage: string): Promise<void> {
-  mails[resendStage] = {
-    id: (
-      await postAsOperator(`/v1/unknown/${mails[stage]?.id}/resolve`, {
-        verdict: 'send_again',
-        note: 'it has not arrived',
-      })
-    ).id,
-  };
+  const { id } = await postAsOperator(`/v1/unknown/${mails[stage]?.id}/resolve`, {
+    verdict: 'send_again',
+    note: 'it has not arrived',
+  });
+  mails[resendStage] = { id };
 }
 
 /**
@@ -92,12 +87,12 @@ export async function limitsAreReached(steps: Steps): Promise<void> {
   const to = address('counted');
   // Every mail has the archive in `bcc`. The first two use up the limits of both `to` and the archive, so the third is
   // suppressed. The last two have new recipients, so the Worker leaves out only the archive.
-  for (const [stage, status, fields] of [
-    ['counted_one', 'sent', { to }],
-    ['counted_other', 'sent', { to }],
-    ['over_limit', 'suppressed', { to }],
-    ['bcc_left_out', 'sent', {}],
-    ['waiting_bcc_left_out', 'pending', { notBefore: time(10 * HOUR_MS) }],
+  for (const { stage, status, fields } of [
+    { stage: 'counted_one', status: 'sent', fields: { to } },
+    { stage: 'counted_other', status: 'sent', fields: { to } },
+    { stage: 'over_limit', status: 'suppressed', fields: { to } },
+    { stage: 'bcc_left_out', status: 'sent', fields: {} },
+    { stage: 'waiting_bcc_left_out', status: 'pending', fields: { notBefore: time(10 * HOUR_MS) } },
   ] as const) {
     await submit([stage], '/v1/intents', {
       intents: [notice(stage, { family: 'report_test', bcc: address('archive'), ...fields })],

@@ -22,14 +22,13 @@ export interface Step {
 
 /** Parses a guide. The line before each non-shell block must end with a file name in backticks and a colon. */
 export function stepsOf(page: URL): Step[] {
-  return [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)].flatMap(
-    ([, precedingLine, kind, text]) => {
-      if (kind === 'sh') return (text.match(/.+/g) ?? []).map((line) => ({ kind, text: line }));
-      const file = /`([^`]+)`:$/.exec(precedingLine)?.[1];
-      assert.ok(file, `the page says where this belongs:\n${text}`);
-      return [{ kind, text, file }];
-    },
-  );
+  const blocks = [...readFileSync(page, 'utf8').matchAll(/([^\n]*)\n\n```(\w+)\n(.*?)```/gs)];
+  return blocks.flatMap(([, precedingLine, kind, text]) => {
+    if (kind === 'sh') return (text.match(/.+/g) ?? []).map((line) => ({ kind, text: line }));
+    const file = /`([^`]+)`:$/.exec(precedingLine)?.[1];
+    assert.ok(file, `the page says where this belongs:\n${text}`);
+    return [{ kind, text, file }];
+  });
 }
 
 export class Reader {
@@ -40,7 +39,8 @@ export class Reader {
   readonly #running: Part[] = [];
 
   constructor(app: string, env: Record<string, string>) {
-    [this.app, this.env] = [app, env];
+    this.app = app;
+    this.env = env;
   }
 
   read(file: string): string {

@@ -8,7 +8,7 @@ export async function send(
   baseUrl: string,
   token: string,
   to: string,
-): Promise<{ ids: (string | undefined)[]; refused: string | undefined }> {
+): Promise<{ ids: (string | undefined)[]; errorCode: string | undefined }> {
   const client = createClient<paths>({ baseUrl, headers: { authorization: `Bearer ${token}` } });
   const content = { subject: 'From a generated client', text: 'Good news.' };
   const intent = await client.POST('/v1/intents', {
@@ -19,5 +19,5 @@ export async function send(
     // @ts-expect-error: the required field `to` is missing on purpose.
     body: { intents: [{ family: 'notice', idempotencyKey: to, content }] },
   });
-  return { ids: [intent.data?.intents[0]?.id, email.data?.id], refused: error?.errors?.[0]?.code };
+  return { ids: [intent.data?.intents[0]?.id, email.data?.id], errorCode: error?.errors?.[0]?.code };
 }
