@@ -143,7 +143,7 @@ after(async () => {
 function waitUntilAccepted(id) {
   const matches = (mail) =>
     mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
-  return until(async () => (await stack.accepted()).find(matches), { what: `${id} differences` });
+  return until(async () => (await stack.accepted()).find(matches), { what: `${id} arrives` });
 }
 
 /** These two helpers undo differences without meaning: quoted names (RFC 5322, 3.2.4) and encoded words (RFC 2047). */
