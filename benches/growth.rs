@@ -18,7 +18,7 @@
 
 use std::time::{Duration, Instant};
 
-use sealpost_testkit::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, release, text};
+use sealpost_testkit::{ONE_CALL_AT_A_TIME, TestWorld, config_with, copy_rows, notice_with_key, policy_with, run_campaign, text};
 use serde_json::{Value as Json, json};
 
 /// Mails that are in the database already.
@@ -48,13 +48,13 @@ async fn in_a_backlog() {
     let mut peak_rows = Vec::new();
     for waiting in BACKLOGS {
         println!("draining {waiting} mails under a rate limit");
-        // `release` sends a backlog of this size. It reports the rows read (`visited`) and the mails (`rows`) for each
-        // tenth of the backlog (`parts`), and the fraction of the rate limit that it used (`share`).
-        let drained = release(waiting).await;
-        assert_eq!((drained.unsent, drained.twice), (0, 0));
-        let tenths = drained.parts.iter();
-        let rows: Vec<u64> = tenths.map(|part| part.visited / part.rows as u64).collect();
-        let percent = 100.0 * drained.share();
+        // `run_campaign` sends a backlog of this size. It reports the rows read (`rows_read`) and the mails (`rows`) for each
+        // tenth of the backlog (`tenths`), and the fraction of the rate limit that it used (`rate_limit_usage`).
+        let drained = run_campaign(waiting).await;
+        assert_eq!((drained.unsent, drained.duplicated_recipients), (0, 0));
+        let tenths = drained.tenths.iter();
+        let rows: Vec<u64> = tenths.map(|tenth| tenth.rows_read / tenth.mails as u64).collect();
+        let percent = 100.0 * drained.rate_limit_usage();
         println!("{percent:.1} % of the rate limit used; rows for a mail in each tenth: {rows:?}");
         peak_rows.push(rows.into_iter().max().expect("tenths"));
     }
@@ -87,7 +87,7 @@ async fn beside_stored_mails() {
 async fn world_with_old_mails(stored: usize) -> TestWorld {
     // No rate limits or quiet hours, and one provider call at a time.
     let mut settings = vec![("PACE_PER_SECOND", "0"), ("PACE_PER_DOMAIN_PER_MINUTE", "0")];
-    settings.extend(ONE_BY_ONE);
+    settings.extend(ONE_CALL_AT_A_TIME);
     let mut world = TestWorld::with(config_with(&settings)).await;
     world.config.policy = policy_with(|family| family.quiet_hours = None);
     for request in 0..STORED[0] / REQUEST_MAILS {

@@ -15,7 +15,7 @@ pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Opt
         body: form.map(str::as_bytes),
         ..Request::default()
     };
-    world.ask(&request).await
+    world.handle(&request).await
 }
 
 fn hash(token: &str) -> String {

@@ -2,7 +2,7 @@
 //! which data remains after a person is erased (`forget`), and whether a mail may already have gone out.
 
 use sealpost_testkit::{
-    HOUR, TestWorld, config_with, notice_with_key, operator_get, operator_post, policy_with, refusal,
+    HOUR, TestWorld, config_with, notice_with_key, operator_get, operator_post, policy_with, status_and_code,
 };
 use serde_json::{Value as Json, json};
 
@@ -45,7 +45,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
 
     // A hash that belongs to none of the mail's recipients is refused.
     let stranger = request_copy(&world, &id, json!({ "recipientHash": "0" })).await;
-    assert_eq!(refusal(&stranger).1, "order_invalid");
+    assert_eq!(status_and_code(&stranger).1, "order_invalid");
     // Each row has the only allowed address, and whether a, b, c and d are left out. Without a `to`, nobody gets it.
     for (allowed, left_out) in [
         ("b@one.example.com", [true, false, true, true]),
@@ -69,14 +69,14 @@ async fn a_sensitive_mail_goes_only_to_an_address_as_its_app_wrote_it() {
     assert_eq!(message(&world, &id).await["sendAgain"]["toAnotherAddress"], false);
     for to in ["eve@example.com", "a+x@one.example.com"] {
         let refused = request_copy(&world, &id, json!({ "to": to })).await;
-        assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
+        assert_eq!(status_and_code(&refused), (409, "secret_for_other_recipient"));
     }
     send_copy_and_deliver(&world, &id, json!({ "to": "Eve <A@one.example.com>" })).await;
     assert_eq!(recipient_initials(&world), ["ab/c/d", "a//"]);
 }
 
 #[tokio::test]
-async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
+async fn forget_counts_or_erases_other_peoples_mails_that_mention_the_person() {
     let world = TestWorld::new().await;
     let mail = |key: &str, reply_to: &str, text: &str| {
         let mut intent = notice_with_key(key);
@@ -93,14 +93,14 @@ async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
     world.record(&[mail("waits", "ann@bücher.example", "Help")]).await;
     // Returns the contents erased, the waiting mails that could not be erased, the mentions left alone, and whether
     // there is a warning.
-    let forget = async |erases: bool| -> Json {
-        let asked = json!({ "address": "ann@bücher.example", "eraseElsewhere": erases });
-        let done = operator_post(&world, "/v1/recipients/forget", &asked).await.body;
+    let forget = async |erase_elsewhere: bool| -> Json {
+        let arguments = json!({ "address": "ann@bücher.example", "eraseElsewhere": erase_elsewhere });
+        let result = operator_post(&world, "/v1/recipients/forget", &arguments).await.body;
         json!([
-            done["removed"]["letters"],
-            done["mentions"],
-            done["elsewhere"],
-            done["warning"].is_string()
+            result["removed"]["letters"],
+            result["mentions"],
+            result["elsewhere"],
+            result["warning"].is_string()
         ])
     };
     // Fourteen mails mention Ann: the form, the twelve long ones and the waiting one. "joann@" does not count.
@@ -121,15 +121,15 @@ async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
     send(&world, intent).await;
     for (is_sensitive, address, count) in [(false, guess, 1), (true, guess, 0), (true, "ann@example.com", 1)] {
         world.config.policy = policy_with(|family| family.sensitive = is_sensitive);
-        let done = operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
-        assert_eq!(done.body["elsewhere"], count, "{is_sensitive} {address}");
+        let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+        assert_eq!(result.body["elsewhere"], count, "{is_sensitive} {address}");
     }
 }
 
 #[tokio::test]
 async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // The provider accepts the mail but its response is lost, which leaves the mail "in doubt".
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;

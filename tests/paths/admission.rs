@@ -7,18 +7,18 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    MINUTE, TestWorld, bulk, config_with, copy_rows, notice_with_key, operator_get, policy_with, without_quiet_hours,
+    MINUTE, TestWorld, record_bulk_mails, config_with, copy_rows, notice_with_key, operator_get, policy_with, world_without_quiet_hours,
 };
 
 /// Returns a world that allows one provider call a second and has no quiet hours.
 async fn rate_limited() -> TestWorld {
-    without_quiet_hours(&[("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")]).await
+    world_without_quiet_hours(&[("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")]).await
 }
 
 #[tokio::test]
-async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
+async fn a_tick_queues_only_the_bulk_mails_that_can_be_sent_in_two_minutes() {
     let world = rate_limited().await;
-    let ids = bulk(&world, "announcement", "a", 300).await;
+    let ids = record_bulk_mails(&world, "announcement", "a", 300).await;
     assert_eq!(world.broker.len(), 0, "the intake publishes none of them");
     // Two minutes at just under one call a second are 118 calls.
     assert_eq!(world.tick().await.published, 118);
@@ -31,7 +31,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity. The queue
     // refuses the 3 at first, so that the relay has to publish them.
     world.broker.refuse(true);
-    world.notices(3).await;
+    world.record_notices(3).await;
     world.broker.refuse(false);
     for id in &ids[..50] {
         world.cancel(id).await;
@@ -45,7 +45,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     for id in &ids[50..] {
         world.cancel(id).await;
     }
-    bulk(&world, "campaign", "c", 500).await;
+    record_bulk_mails(&world, "campaign", "c", 500).await;
     assert_eq!(world.tick().await.published, 500);
 }
 
@@ -62,9 +62,9 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
             _ => {}
         }
     });
-    bulk(&world, "campaign", "c", 150).await;
-    bulk(&world, "announcement", "a", 50).await;
-    bulk(&world, "renewal_notice", "r", 50).await;
+    record_bulk_mails(&world, "campaign", "c", 150).await;
+    record_bulk_mails(&world, "announcement", "a", 50).await;
+    record_bulk_mails(&world, "renewal_notice", "r", 50).await;
     assert_eq!(world.tick().await.published, 118);
     let messages = world.broker.take();
     let count_with_prefix = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
@@ -90,7 +90,7 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
 #[tokio::test]
 async fn an_urgent_mail_goes_past_all_bulk_mails_that_wait() {
     let world = rate_limited().await;
-    bulk(&world, "announcement", "a", 200).await;
+    record_bulk_mails(&world, "announcement", "a", 200).await;
     // The queue refuses the notice at first, so that the relay has to queue it together with the bulk mails.
     world.broker.refuse(true);
     world.record(&[notice_with_key("urgent")]).await;
@@ -111,11 +111,11 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
     .await;
     world.config.policy = policy_with(|family| family.quiet_hours = None);
     world.clock.wake_in_order();
-    bulk(&world, "campaign", "a", 1).await;
+    record_bulk_mails(&world, "campaign", "a", 1).await;
     assert_eq!(world.tick().await.published, 1);
     // Copy the queued mail until the limit of 10,000 queued bulk mails is reached. The copies' ids contain an `x`.
     copy_rows(&world, "outbox", "'id', 'idempotency_key'", 10_000).await;
-    bulk(&world, "campaign", "b", 1).await;
+    record_bulk_mails(&world, "campaign", "b", 1).await;
     assert_eq!(
         world.tick().await.published,
         0,

@@ -4,7 +4,7 @@
 //! A family is a kind of mail, and an intent is an app's request for one mail. The app `admin` never has a rule.
 
 use sealpost::config::Config;
-use sealpost_testkit::{Response, TestWorld, config_with, notice_with_key, refusal, tokens_of};
+use sealpost_testkit::{Response, TestWorld, config_with, notice_with_key, status_and_code, tokens_of};
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
@@ -45,13 +45,13 @@ async fn an_isolated_app_can_access_only_its_own_mails() {
             .unwrap()
             .len()
     };
-    assert_eq!(refusal(&world.get(&mail_path, BLOG).await), (404, "no_such_intent"));
+    assert_eq!(status_and_code(&world.get(&mail_path, BLOG).await), (404, "no_such_intent"));
     assert_eq!(
-        refusal(&world.post(&cancel, BLOG, &json!({})).await),
+        status_and_code(&world.post(&cancel, BLOG, &json!({})).await),
         (404, "no_such_intent")
     );
     assert_eq!(
-        refusal(&world.post("/v1/wake", BLOG, &json!({ "ids": [id] })).await),
+        status_and_code(&world.post("/v1/wake", BLOG, &json!({ "ids": [id] })).await),
         (403, "not_allowed")
     );
     assert_eq!(
@@ -72,19 +72,19 @@ async fn isolated_apps_share_neither_keys_nor_send_ids() {
     let mut intent = notice_with_key("k");
     // An intent's `id` normally makes other intents with that `id` duplicates while its mail waits.
     intent["id"] = json!("digest");
-    let of_shop = record(&world, SHOP, intent.clone()).await;
-    assert_ne!(record(&world, BLOG, intent.clone()).await, of_shop);
+    let shop_id = record(&world, SHOP, intent.clone()).await;
+    assert_ne!(record(&world, BLOG, intent.clone()).await, shop_id);
     // A backfill marks mails as sent by another system. The blog's backfill must not end the shop's mail.
     let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [intent] });
     world.post("/v1/replays", BLOG, &backfill).await;
-    assert_eq!(record(&world, SHOP, intent).await, of_shop);
-    assert_eq!(world.status(&of_shop).await, "enqueued");
+    assert_eq!(record(&world, SHOP, intent).await, shop_id);
+    assert_eq!(world.status(&shop_id).await, "enqueued");
 }
 
 #[tokio::test]
 async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     let mut world = TestWorld::with(config("")).await;
-    let (own, unowned) = (
+    let (owned_id, ownerless_id) = (
         record(&world, SHOP, notice_with_key("own")).await,
         record(&world, SHOP, notice_with_key("old")).await,
     );
@@ -92,7 +92,7 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     world
         .sql(
             "UPDATE outbox SET app = NULL WHERE id = ?1",
-            vec![unowned.clone().into()],
+            vec![ownerless_id.clone().into()],
         )
         .await;
     world.config = config(ISOLATED);
@@ -108,14 +108,14 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
         intent
     };
     assert_eq!(
-        refusal(&post(&world, SHOP, changed("own")).await),
+        status_and_code(&post(&world, SHOP, changed("own")).await),
         (409, "key_known_with_other_meaning")
     );
-    assert_eq!(record(&world, SHOP, notice_with_key("own")).await, own);
-    assert_eq!(record(&world, SHOP, notice_with_key("old")).await, unowned);
+    assert_eq!(record(&world, SHOP, notice_with_key("own")).await, owned_id);
+    assert_eq!(record(&world, SHOP, notice_with_key("old")).await, ownerless_id);
     // The blog gets a new mail for the shop's key, and for the ownerless key if the content differs.
-    assert_ne!(record(&world, BLOG, notice_with_key("own")).await, own);
-    assert_ne!(record(&world, BLOG, changed("old")).await, unowned);
+    assert_ne!(record(&world, BLOG, notice_with_key("own")).await, owned_id);
+    assert_ne!(record(&world, BLOG, changed("old")).await, ownerless_id);
 }
 
 #[tokio::test]
@@ -133,12 +133,12 @@ async fn an_isolated_app_sees_only_its_own_invitations_and_no_applications() {
             response["colleagues"][0]["invitationId"].as_str().unwrap()
         )
     };
-    let of_shop = invite(SHOP, "Shop").await;
+    let shop_invitation_path = invite(SHOP, "Shop").await;
     invite(BLOG, "Blog").await;
     assert_eq!(
         (
-            world.get(&of_shop, SHOP).await.status,
-            world.get(&of_shop, BLOG).await.status
+            world.get(&shop_invitation_path, SHOP).await.status,
+            world.get(&shop_invitation_path, BLOG).await.status
         ),
         (200, 404)
     );
@@ -152,7 +152,7 @@ async fn an_isolated_app_sees_only_its_own_invitations_and_no_applications() {
         (1, &json!("Blog"))
     );
     assert_eq!(
-        refusal(&world.get("/v1/flows/applications", BLOG).await),
+        status_and_code(&world.get("/v1/flows/applications", BLOG).await),
         (403, "not_allowed")
     );
     assert_eq!(world.get("/v1/flows/applications", ADMIN).await.status, 200);
@@ -189,7 +189,7 @@ async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
             .post("/v1/replays", SHOP, &json!({ "batch": "b", "intents": [intent] }))
             .await;
         for response in [post(&world, SHOP, intent).await, replay] {
-            assert_eq!(refusal(&response), (403, "not_allowed"));
+            assert_eq!(status_and_code(&response), (403, "not_allowed"));
             assert_eq!(
                 (&response.body["errors"][0]["path"], &response.body["errors"][0]["code"]),
                 (&json!(path), &json!(code))
@@ -210,14 +210,14 @@ async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
             .await,
         world.get("/v1/flows/invitations?programmeId=programme-1", SHOP).await,
     ] {
-        assert_eq!(refusal(&response), (403, "not_allowed"), "{}", response.body);
+        assert_eq!(status_and_code(&response), (403, "not_allowed"), "{}", response.body);
     }
     record(&world, SHOP, from(Some("Shop <a@SHOP.example.com>"), "notice")).await;
-    assert_eq!(world.count("enqueued").await, 1);
+    assert_eq!(world.count_in_state("enqueued").await, 1);
 }
 
 #[tokio::test]
-async fn resends_api_shows_an_app_only_what_it_sent_there_even_without_a_rule() {
+async fn the_resend_api_shows_an_app_only_the_mails_that_it_submitted_through_that_api() {
     let world = TestWorld::with(config("")).await;
     let send = async |token| {
         world
@@ -226,9 +226,9 @@ async fn resends_api_shows_an_app_only_what_it_sent_there_even_without_a_rule() 
             .body["id"]
             .take()
     };
-    let (of_shop, of_blog) = (send(SHOP).await, send(BLOG).await);
+    let (shop_id, blog_id) = (send(SHOP).await, send(BLOG).await);
     let intent = json!(record(&world, BLOG, notice_with_key("k")).await);
-    for id in [of_shop, intent] {
+    for id in [shop_id, intent] {
         let path = format!("/emails/{}", id.as_str().unwrap());
         assert_eq!(world.get(&path, BLOG).await.status, 404);
         assert_eq!(
@@ -244,5 +244,5 @@ async fn resends_api_shows_an_app_only_what_it_sent_there_even_without_a_rule() 
         );
     }
     let listed = world.get("/emails", BLOG).await.body["data"].take();
-    assert_eq!((listed.as_array().unwrap().len(), &listed[0]["id"]), (1, &of_blog));
+    assert_eq!((listed.as_array().unwrap().len(), &listed[0]["id"]), (1, &blog_id));
 }

@@ -10,7 +10,7 @@ use sealpost_testkit::internals::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
 use sealpost_testkit::{TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
-fn arrived(world: &TestWorld) -> Vec<Json> {
+fn received_attachments(world: &TestWorld) -> Vec<Json> {
     world
         .mailer
         .messages()
@@ -43,9 +43,9 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
         { "filename": "week.pdf", "contentType": "application/pdf", "bytes": 1_000, "sha256": hash(&week) },
         { "filename": "r\u{e9}sum\u{e9} \"1\".csv", "contentType": null, "bytes": 3, "sha256": hash(b"ABC") },
     ]);
-    let arrived = arrived(&world);
-    assert!(arrived.contains(&first), "{:?}", arrived[0]);
-    assert!(arrived.contains(&Json::Null), "the notice has none");
+    let received_attachments = received_attachments(&world);
+    assert!(received_attachments.contains(&first), "{:?}", received_attachments[0]);
+    assert!(received_attachments.contains(&Json::Null), "the notice has none");
 }
 
 #[tokio::test]
@@ -72,16 +72,16 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
     world
         .run_queue_for(Duration::from_secs(120), Duration::from_secs(10))
         .await;
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (3, 4));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (3, 4));
     assert!(
-        arrived(&world)
+        received_attachments(&world)
             .iter()
             .all(|files| files[0]["bytes"] == DATABASE_BYTES_MAX)
     );
     assert!(
         world
             .mailer
-            .hashes_by_key()
+            .body_hashes_by_key()
             .values()
             .all(|bodies| bodies.iter().all(|body| *body == bodies[0]))
     );

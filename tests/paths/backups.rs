@@ -10,7 +10,7 @@ use sealpost::db::backup::TABLES;
 use sealpost_testkit::{
     APP, Config, DAY, MINUTE, Request, TestWorld, config_with, integer,
     internals::{Database as _, Statement, Transaction},
-    items, message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, refusal, text,
+    list_items, message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, status_and_code, text,
 };
 use serde_json::{Value, json};
 
@@ -73,7 +73,7 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
         );
     }
     // With no backup running, a new mail is not tracked as a change.
-    world.notices(1).await;
+    world.record_notices(1).await;
     assert!(world.sql("SELECT 1 FROM outbox_changes", vec![]).await.is_empty());
 }
 
@@ -98,7 +98,7 @@ async fn a_closed_database_refuses_requests_and_letterbox_rows() {
     assert!(!write("while-closed").await);
     let intents = json!({ "intents": [intent_for("notice", "ada")] });
     let refused = world.post("/v1/intents", APP, &intents).await;
-    assert_eq!(refusal(&refused), (503, "schema_mismatch"));
+    assert_eq!(status_and_code(&refused), (503, "schema_mismatch"));
     assert!(refused.body["detail"].to_string().contains("is closed"));
     assert_eq!(world.tick().await.stopped_by, Some("database_closed"));
     run_step(&world, "reopen", "").await;
@@ -122,7 +122,7 @@ async fn a_letterbox_row_with_invalid_utf8_is_backed_up_whole() {
 }
 
 #[tokio::test]
-async fn only_a_saved_backup_counts_as_the_last() {
+async fn the_last_backup_time_changes_only_when_a_backup_is_saved() {
     let world = TestWorld::new().await;
     for is_saved in [false, true] {
         run_step(&world, "begin", "bkp_nightly").await;
@@ -155,10 +155,10 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     run_step(world, "begin", "bkp_nightly").await;
     let mut tables = Vec::new();
     for table in TABLES {
-        let mut given = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
-        let page = ok(operator_post(world, "/v1/backup/page", &given).await);
-        (given["columns"], given["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
-        tables.push(given);
+        let mut request = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
+        let page = ok(operator_post(world, "/v1/backup/page", &request).await);
+        (request["columns"], request["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
+        tables.push(request);
     }
     run_step(world, "end", "bkp_nightly").await;
     tables
@@ -200,23 +200,23 @@ async fn lift_pause_and_run(world: &TestWorld) {
 
 #[tokio::test]
 async fn a_restore_keeps_the_newer_of_two_suppressions() {
-    // The backup suppresses (blocks) back@example.com. The database `former` lifted that address a day before the
+    // The backup suppresses (blocks) back@example.com. The database `older_world` lifted that address a day before the
     // backup's suppression was made, so the suppression wins. `world` lifts it afterwards, so the lift wins.
-    let (world, former) = (TestWorld::new().await, TestWorld::new().await);
+    let (world, older_world) = (TestWorld::new().await, TestWorld::new().await);
     let lifted = json!({ "address": "back@example.com" });
-    former.suppress("back@example.com").await;
-    ok(operator_post(&former, "/v1/suppressions/lift", &lifted).await);
+    older_world.suppress("back@example.com").await;
+    ok(operator_post(&older_world, "/v1/suppressions/lift", &lifted).await);
     world.clock.advance(DAY);
     world.suppress("back@example.com").await;
     let backup = snapshot(&world).await;
     world.suppress("since@example.com").await;
     ok(operator_post(&world, "/v1/suppressions/lift", &lifted).await);
     // Restore the same backup over both databases. The strings are the expected states of a new mail to each address.
-    for (world, back, since) in [(&world, "sent", "suppressed"), (&former, "suppressed", "sent")] {
+    for (world, back_status, since_status) in [(&world, "sent", "suppressed"), (&older_world, "suppressed", "sent")] {
         restore(world, &backup).await;
         lift_pause_and_run(world).await;
-        assert_eq!(send_and_get_status(world, intent_for("notice", "back")).await, back);
-        assert_eq!(send_and_get_status(world, intent_for("notice", "since")).await, since);
+        assert_eq!(send_and_get_status(world, intent_for("notice", "back")).await, back_status);
+        assert_eq!(send_and_get_status(world, intent_for("notice", "since")).await, since_status);
     }
     // The history of `world` keeps both suppressions and the lift.
     assert_eq!(
@@ -226,7 +226,7 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
 }
 
 #[tokio::test]
-async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
+async fn unsubscribes_and_complaints_work_for_a_mail_that_a_restore_removed() {
     let world = TestWorld::new().await;
     let backup = snapshot(&world).await;
     let mails = [intent_for("announcement", "leaves"), intent_for("notice", "complains")];
@@ -248,7 +248,7 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
         query: Some(query),
         ..Request::default()
     };
-    assert_eq!(world.ask(&click).await.status, 200);
+    assert_eq!(world.handle(&click).await.status, 200);
     post_provider_event(&world, "late", &message_ids(&world)[1], "email.complained", json!({})).await;
     // This bounce must suppress nobody: without the mail's row, it could be about a `cc`.
     let bounce = json!({ "bounce": { "type": "Permanent" } });
@@ -294,9 +294,9 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
     assert_eq!(world.mailer.accepted(), 2, "that lift was for the later pause");
     lift_pause_and_run(&world).await;
     assert_eq!(world.status(&held).await, "sent");
-    let left = items(&world, "/v1/pauses").await;
+    let remaining_pauses = list_items(&world, "/v1/pauses").await;
     assert_eq!(
-        json!([left.len(), left[0]["scope"], left[0]["reason"]]),
+        json!([remaining_pauses.len(), remaining_pauses[0]["scope"], remaining_pauses[0]["reason"]]),
         json!([1, "report", "manual"])
     );
 }

@@ -11,8 +11,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, CallResult, HOUR, MINUTE, Millis, SECOND, TestWorld, click, config_with, notice_with_key,
-    post_provider_event, refusal, without_quiet_hours,
+    AckOrRetry, CallResult, HOUR, MINUTE, Millis, SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key,
+    post_provider_event, status_and_code, world_without_quiet_hours,
 };
 
 /// A mail of a campaign to one person.
@@ -48,7 +48,7 @@ async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<AckOrRetry> {
 fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
     let sends = world.mailer.sends().into_iter();
     sends
-        .map(|seen| (seen.path, seen.idempotency_key, seen.body_sha256))
+        .map(|requests| (requests.path, requests.idempotency_key, requests.body_sha256))
         .collect()
 }
 
@@ -57,7 +57,7 @@ fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
 async fn assert_message_ids_match(world: &TestWorld, ids: &[String], accepted: usize) {
     assert_eq!(world.mailer.accepted(), accepted);
     for id in ids {
-        let intent = world.intent(id).await;
+        let intent = world.mail_details(id).await;
         if intent["status"] == "sent" {
             let model = world.mailer.model.borrow();
             let message = intent["providerMessageId"].as_str().expect("an id");
@@ -70,7 +70,7 @@ async fn assert_message_ids_match(world: &TestWorld, ids: &[String], accepted: u
 #[tokio::test]
 async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     // This holds even with the free plan's 50 subrequests, and with five unbatched mails in the same delivery.
-    let world = without_quiet_hours(&[("SUBREQUEST_BUDGET", "50")]).await;
+    let world = world_without_quiet_hours(&[("SUBREQUEST_BUDGET", "50")]).await;
     let mut mails: Vec<Json> = (0..95).map(|number| mail(&format!("c{number}"))).collect();
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
     let ids = record_and_queue(&world, &mails).await;
@@ -90,12 +90,12 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
 
 #[tokio::test]
 async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
-    let world = without_quiet_hours(&[]).await;
+    let world = world_without_quiet_hours(&[]).await;
     let mut mails: Vec<Json> = (0..7).map(|number| mail(&format!("c{number}"))).collect();
     for mail in &mut mails[1..] {
         mail["content"]["text"] = json!("x".repeat(sealpost::provider::BATCH_BYTES_MAX / 6));
     }
-    let alone = record_and_queue(&world, &mails[..1]).await;
+    let single_ids = record_and_queue(&world, &mails[..1]).await;
     world.deliver().await;
     assert_eq!(world.mailer.paths(), ["/emails"]);
     let ids = record_and_queue(&world, &mails[1..]).await;
@@ -104,12 +104,12 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
     assert_eq!(world.statuses(&ids).await, ["sent"; 6]);
     // One call for the single mail, and at least two for the six large ones.
     assert!(world.mailer.calls() >= 3, "{} calls", world.mailer.calls());
-    assert_message_ids_match(&world, &alone, 7).await;
+    assert_message_ids_match(&world, &single_ids, 7).await;
 }
 
 /// A batch of five that was accepted, and whose response was lost.
 async fn world_with_batch_in_doubt() -> (TestWorld, Vec<String>) {
-    let world = without_quiet_hours(&[]).await;
+    let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -145,7 +145,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
             world.suppress("c2@example.com").await;
         }
         assert_eq!(
-            refusal(&world.cancel(&ids[0]).await),
+            status_and_code(&world.cancel(&ids[0]).await),
             (409, "too_late"),
             "one mail of a batch in doubt cannot be canceled alone"
         );
@@ -156,8 +156,8 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
             world.deliver_ids(&[&ids[3]]).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
-        let seen = calls(&world);
-        assert!(seen.len() == 3 && seen.iter().all(|call| *call == seen[0]), "{seen:?}");
+        let requests = calls(&world);
+        assert!(requests.len() == 3 && requests.iter().all(|call| *call == requests[0]), "{requests:?}");
         assert_message_ids_match(&world, &ids, 5).await;
     }
 }
@@ -165,7 +165,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
 #[tokio::test]
 async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_events_arrive() {
     // Columns: the scenario, the expected cause (empty if not checked), and the total of provider calls.
-    for (what, cause, calls) in [
+    for (label, cause, calls) in [
         ("the provider forgets", "provider_window_closed", 1),
         ("one is suppressed", "batch_stopped", 1),
         ("the repetition is refused", "", 2),
@@ -178,15 +178,15 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
         }
         world.clock.advance(MINUTE);
         world.deliver_ids(&[&ids[3]]).await;
-        assert_eq!(world.statuses(&ids).await, ["unknown"; 5], "{what}");
-        assert_eq!(world.logs.count("outcome_unknown"), 5, "{what}: an alarm for each");
-        assert!(cause.is_empty() || world.state(&ids[0]).await.1 == cause, "{what}");
+        assert_eq!(world.statuses(&ids).await, ["unknown"; 5], "{label}");
+        assert_eq!(world.logs.count("outcome_unknown"), 5, "{label}: an alarm for each");
+        assert!(cause.is_empty() || world.state(&ids[0]).await.1 == cause, "{label}");
         world.run_for(HOUR, 10 * MINUTE).await;
-        assert_eq!(world.mailer.calls(), calls, "{what}");
+        assert_eq!(world.mailer.calls(), calls, "{label}");
         for contact in ["c0", "c1", "c2", "c3", "c4"] {
             report_delivery(&world, contact).await;
         }
-        assert_eq!(world.statuses(&ids).await, ["sent"; 5], "{what}");
+        assert_eq!(world.statuses(&ids).await, ["sent"; 5], "{label}");
         assert_message_ids_match(&world, &ids, 5).await;
     }
 }
@@ -205,7 +205,7 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
             ["retry", "retry", "sent"],
         ),
     ] {
-        let world = without_quiet_hours(&[]).await;
+        let world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.responses.borrow_mut().push_back(batch_response(&response));
         world.deliver().await;
@@ -213,17 +213,17 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{response}");
-        let seen = calls(&world);
+        let requests = calls(&world);
         assert!(
-            seen.len() == 2 && seen[0] == seen[1] && world.mailer.accepted() == 3,
+            requests.len() == 2 && requests[0] == requests[1] && world.mailer.accepted() == 3,
             "{response}"
         );
     }
     // The response contains an id that already belongs to a mail of an earlier call.
-    let world = without_quiet_hours(&[]).await;
-    let first = world.notices(1).await.remove(0);
+    let world = world_without_quiet_hours(&[]).await;
+    let first = world.record_notices(1).await.remove(0);
     world.deliver().await;
-    let known = world.intent(&first).await["providerMessageId"].clone();
+    let known = world.mail_details(&first).await["providerMessageId"].clone();
     let ids = campaign(&world, 3).await;
     let response = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
     world.mailer.responses.borrow_mut().push_back(batch_response(&response));
@@ -245,7 +245,7 @@ fn batch_response(data: &Json) -> CallResult {
 
 #[tokio::test]
 async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails() {
-    let mut world = without_quiet_hours(&[]).await;
+    let mut world = world_without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2", "c3", "c4"].map(mail);
     mails[2]["notAfter"] = json!(world.clock.now().plus(3 * MINUTE).to_string());
     let ids = record_and_queue(&world, &mails).await;
@@ -270,22 +270,22 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
         world.statuses(&ids).await,
         ["suppressed", "suppressed", "expired", "sent", "sent"]
     );
-    let seen = calls(&world);
+    let requests = calls(&world);
     assert!(
-        seen.len() == 2 && seen[0].1 != seen[1].1,
-        "another batch has another key: {seen:?}"
+        requests.len() == 2 && requests[0].1 != requests[1].1,
+        "another batch has another key: {requests:?}"
     );
     assert_message_ids_match(&world, &ids[3..], 2).await;
 }
 
 #[tokio::test]
 async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
-    let world = without_quiet_hours(&[]).await;
+    let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;
     world.mailer.fault("rate_limit", 1);
     world.deliver().await;
     // One recipient unsubscribes. The batch's stored request remains until a consumer discards it.
-    click(&world, &ids[0]).await;
+    click_unsubscribe_link(&world, &ids[0]).await;
     assert_eq!(world.statuses(&ids).await, ["suppressed", "retry", "retry"]);
     world.clock.advance(5 * MINUTE);
     deliver(&world, &ids[..1]).await;
@@ -307,7 +307,7 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
         ("invalid_key", "main"),
         ("accept_then_drop", "other"),
     ] {
-        let mut world = without_quiet_hours(&[]).await;
+        let mut world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.fault(fault, 1);
         world.deliver().await;
@@ -323,15 +323,15 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
             deliver(&world, &ids).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{fault}");
-        let seen = calls(&world);
-        assert!(seen.len() == 2 && seen[0] == seen[1], "{fault}: {seen:?}");
+        let requests = calls(&world);
+        assert!(requests.len() == 2 && requests[0] == requests[1], "{fault}: {requests:?}");
     }
 }
 
 /// The quota pauses sending until the next day. A mail whose deadline is earlier must still expire on time.
 #[tokio::test]
 async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
-    let world = without_quiet_hours(&[]).await;
+    let world = world_without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2"].map(mail);
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     let ids = record_and_queue(&world, &mails).await;
@@ -346,13 +346,13 @@ async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
 #[tokio::test]
 async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
     for refused in ["refuse", "unverified_domain"] {
-        let world = without_quiet_hours(&[]).await;
+        let world = world_without_quiet_hours(&[]).await;
         let mut mails = ["c0", "c1", "c2"].map(mail);
         mails[1]["content"]["from"] = json!("Other <post@other.example>");
         let ids = record_and_queue(&world, &mails).await;
         // The provider refuses every call (`-1`) that contains the second mail.
         let rule = json!({ "kind": refused, "count": -1, "match": { "to": "c1@" } });
-        world.mailer.rule(&rule);
+        world.mailer.add_fault_rule(&rule);
         world.deliver().await;
         assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
         world.clock.advance(MINUTE);
@@ -402,7 +402,7 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     world.clock.advance(day_before_dst.since(world.clock.now()));
     queue_mails_to_zones(&world, &["UTC", "Europe/London", "UTC", "Europe/London"]).await;
     world.deliver().await;
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (4, 2));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (4, 2));
 }
 
 /// Quiet hours are turned on after the first call, and at any hour they apply to one of these recipients.
@@ -415,7 +415,7 @@ async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
         ("rate_limit", ["sent", "retry", "sent"], "sent", 3),
         ("accept_then_drop", ["retry"; 3], "unknown", 3),
     ] {
-        let mut world = without_quiet_hours(&[]).await;
+        let mut world = world_without_quiet_hours(&[]).await;
         let ids = queue_mails_to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
         world.mailer.fault(fault, 1);
         world.deliver().await;

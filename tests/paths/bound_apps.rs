@@ -5,7 +5,7 @@ use sealpost::api::{Access, ROUTES};
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost::ports::webhook::PostError;
 use sealpost_testkit::{
-    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, items, notice_with_key, operator_get, refusal,
+    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, list_items, notice_with_key, operator_get, status_and_code,
     tokens_of,
 };
 use serde_json::{Value as Json, json};
@@ -25,7 +25,7 @@ async fn call_through_binding(world: &TestWorld, app: &str, method: &str, path: 
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    world.ask(&request).await
+    world.handle(&request).await
 }
 
 async fn send(world: &TestWorld, app: &str, key: &str) -> Response {
@@ -49,9 +49,9 @@ async fn only_a_listed_name_is_admitted_and_its_rules_hold() {
     .await;
     // `door_closed` is the code for an app that `BINDING_APPS` does not list.
     for name in ["", "blog", "Shop", " shop", "shop, desk"] {
-        assert_eq!(refusal(&send(&world, name, "k").await), (403, "door_closed"), "{name}");
+        assert_eq!(status_and_code(&send(&world, name, "k").await), (403, "door_closed"), "{name}");
     }
-    assert_eq!(refusal(&send(&world, "desk", "k").await), (403, "not_allowed"));
+    assert_eq!(status_and_code(&send(&world, "desk", "k").await), (403, "not_allowed"));
     assert_eq!(send(&world, "shop", "k").await.status, 202);
     assert_eq!(world.get("/v1/events", "Bearer shop").await.status, 401);
     assert_eq!(
@@ -114,8 +114,8 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
                 ("PRODUCER_RULES", &rules),
             ]);
             for ((path, body), first) in requests().iter().zip(first) {
-                let again = call_through_binding(&world, &app, "POST", path, body).await;
-                assert_eq!(ids(&again.body), first, "{path}, {before} to {rules}");
+                let repeated = call_through_binding(&world, &app, "POST", path, body).await;
+                assert_eq!(ids(&repeated.body), first, "{path}, {before} to {rules}");
             }
             assert_eq!(mail_count(&world).await, count);
         }
@@ -170,7 +170,7 @@ async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
                 Vec::from_iter(posted.iter().map(|entry| entry.binding.as_deref())),
                 [Some("APP_EVENTS")]
             );
-            assert_eq!(items(&world, "/v1/webhook/undelivered").await.len(), waiting);
+            assert_eq!(list_items(&world, "/v1/webhook/undelivered").await.len(), waiting);
         }
     }
 }

@@ -51,7 +51,7 @@ impl<'a> Browser<'a> {
                 body: form.take().map(str::as_bytes),
                 ..Request::default()
             };
-            let response = self.world.ask(&request).await;
+            let response = self.world.handle(&request).await;
             let header = |name| response.headers.iter().find(|(other, _)| *other == name);
             for (_, cookie) in response.headers.iter().filter(|(name, _)| *name == "set-cookie") {
                 let (name, value) = cookie.split(';').next().unwrap().split_once('=').unwrap();

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, MINUTE, TestWorld, message_ids, notice_with_key, operator_get, operator_post, pipeline_dead_letters,
-    post_provider_event, refusal, unknown_mail,
+    post_provider_event, status_and_code, unknown_mail,
 };
 
 #[tokio::test]
@@ -45,7 +45,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
             let reported = (response.status, &response.body["canceled"], &response.body["status"]);
             assert_eq!(reported, (200, &json!(canceled), &json!(status)));
         }
-        assert_eq!(refusal(&world.cancel(&ids[3]).await), (409, "too_late"));
+        assert_eq!(status_and_code(&world.cancel(&ids[3]).await), (409, "too_late"));
         world.clock.advance(MINUTE);
     }
     world.deliver().await;
@@ -62,15 +62,15 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
 #[tokio::test]
 async fn a_mail_that_is_being_sent_cannot_be_canceled() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // Hold back the provider's response, and cancel while the call is in flight.
-    world.mailer.hold_next.set(true);
+    world.mailer.hold_next_response.set(true);
     let meanwhile = async {
         while world.mailer.calls() == 0 {
             tokio::task::yield_now().await;
         }
-        assert_eq!(refusal(&world.cancel(&id).await), (409, "being_sent"));
-        world.mailer.release_held.set(true);
+        assert_eq!(status_and_code(&world.cancel(&id).await), (409, "being_sent"));
+        world.mailer.release_held_response.set(true);
     };
     tokio::join!(world.deliver(), meanwhile);
     assert_eq!(world.status(&id).await, "sent");
@@ -97,7 +97,7 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
 }
 
 #[tokio::test]
-async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
+async fn a_discarded_dead_letter_is_not_retried_automatically() {
     let mut world = TestWorld::new().await;
     // These mails became dead letters while their family (kind of mail) was missing from the settings. The family is
     // back, so they would be retried automatically.
@@ -128,7 +128,7 @@ async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
 async fn repeating_a_lift_leaves_a_newer_complaint_in_force() {
     const LIFT: &str = "/v1/suppressions/lift";
     let world = TestWorld::new().await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.deliver().await;
     let mail = message_ids(&world).remove(0);
     world.suppress("n0@example.com").await;
@@ -142,7 +142,7 @@ async fn repeating_a_lift_leaves_a_newer_complaint_in_force() {
     }
     post_provider_event(&world, "msg_1", &mail, "email.complained", json!({})).await;
     assert_eq!(
-        refusal(&operator_post(&world, LIFT, &first).await),
+        status_and_code(&operator_post(&world, LIFT, &first).await),
         (409, "suppression_changed")
     );
     assert_eq!(list().await[0]["reason"], "complained");

@@ -2,12 +2,12 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{MINUTE, TestWorld, items, notice_with_key, operator_get, operator_post, refusal, unknown_mail};
+use sealpost_testkit::{MINUTE, TestWorld, list_items, notice_with_key, operator_get, operator_post, status_and_code, unknown_mail};
 
 /// Returns the class, the cause and the number of mails of each listed group.
 async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
     let text_field = |item: &Json, name: &str| item[name].as_str().unwrap_or_default().to_owned();
-    let items = items(world, "/v1/causes").await;
+    let items = list_items(world, "/v1/causes").await;
     items
         .iter()
         .map(|item| {
@@ -28,24 +28,24 @@ fn cause(class: &str, cause: &str, mails: i64) -> (String, String, i64) {
 async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let world = TestWorld::new().await;
     let since = world.clock.now().to_string();
-    let ids = world.notices(3).await;
+    let ids = world.record_notices(3).await;
     // Every call (`-1`) gets a 503.
     world.mailer.fault("service_unavailable", -1);
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
-    let outage = items(&world, "/v1/causes").await.remove(0);
+    let outage = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!((&outage["since"], &outage["family"]), (&json!(since), &json!("notice")));
     assert!(ids.iter().any(|id| outage["example"] == json!(id)));
     // Mails that are queued for their next attempt still count towards the outage.
     world.clock.advance(MINUTE);
     world.tick().await;
-    let listed = items(&world, "/v1/mails?cause=service_unavailable").await;
+    let listed = list_items(&world, "/v1/mails?cause=service_unavailable").await;
     assert_eq!((listed.len(), &listed[0]["cause"]), (3, &json!("published")));
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
-    assert_eq!(items(&world, "/v1/mails?cause=paused").await.len(), 0);
+    assert_eq!(list_items(&world, "/v1/mails?cause=paused").await.len(), 0);
     // Only waiting mails can be filtered by cause.
     let sent = operator_get(&world, "/v1/mails?which=sent&cause=paused").await;
-    assert_eq!(refusal(&sent), (422, "query_invalid"));
+    assert_eq!(status_and_code(&sent), (422, "query_invalid"));
 
     // The three mails fail once more. A second later a new mail succeeds, which shows that the provider has recovered.
     world.deliver().await;
@@ -59,7 +59,7 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
 #[tokio::test]
 async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() {
     let world = TestWorld::new().await;
-    world.notices(3).await;
+    world.record_notices(3).await;
     let mut later = notice_with_key("later");
     later["notBefore"] = json!("2026-02-01T00:00:00Z");
     world.record(&[later]).await;
@@ -74,7 +74,7 @@ async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() 
     world.mailer.fault("invalid_key", -1);
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("paused", "paused", 3)]);
-    let pause = items(&world, "/v1/causes").await.remove(0);
+    let pause = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!(
         (&pause["pauseReason"], &pause["pausedFor"]),
         (&json!("invalid_api_key"), &json!("*"))
@@ -95,7 +95,7 @@ async fn a_cause_that_needs_an_operator_lists_the_possible_operations() {
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
     world.corrupt_content(&dead, None).await;
     world.deliver_ids(&[&dead]).await;
-    let found = items(&world, "/v1/causes").await;
+    let found = list_items(&world, "/v1/causes").await;
     // `may` lists the operations that can help. The class `ours` means a problem in Sealpost's own data.
     let reported: Vec<_> = found
         .iter()

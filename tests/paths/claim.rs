@@ -10,16 +10,16 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, DatabaseFault, SECOND, TestWorld, all_pages, config_with, crash_when, envelope, notice_with_key,
+    AckOrRetry, DatabaseFault, SECOND, TestWorld, all_pages, config_with, crash_when, queue_message_for, notice_with_key,
 };
 
 /// Long enough for any claim in these tests to expire.
-const LEASE: Duration = Duration::from_secs(300);
+const CLAIM_EXPIRY: Duration = Duration::from_secs(300);
 
 #[tokio::test]
 async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     assert_eq!(crash_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
     world.clock.advance(30 * SECOND);
     let decisions = world.deliver_ids(&[&id]).await;
@@ -36,7 +36,7 @@ async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&id).await, "sent");
     assert_eq!((world.mailer.calls(), world.mailer.accepted()), (2, 1));
-    let body_hashes = world.mailer.hashes_by_key();
+    let body_hashes = world.mailer.body_hashes_by_key();
     assert!(body_hashes.len() == 1 && body_hashes.values().all(|bodies| bodies[0] == bodies[1]));
 }
 
@@ -52,14 +52,14 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             DatabaseFault::Truncate,
         ] {
             let world = TestWorld::new().await;
-            let id = world.notices(1).await.remove(0);
+            let id = world.record_notices(1).await.remove(0);
             // Let the earlier round trips pass, so that the fault hits this step.
             for _ in 0..step {
-                world.transport.next(DatabaseFault::Pass);
+                world.transport.fault_next(DatabaseFault::Pass);
             }
-            world.transport.next(fault.clone());
+            world.transport.fault_next(fault.clone());
             assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {fault:?}");
-            let intent = world.intent(&id).await;
+            let intent = world.mail_details(&id).await;
             assert_eq!((&intent["status"], &intent["claimCount"]), (&json!("sent"), &json!(1)));
             assert_eq!(world.mailer.calls(), 1, "{name}, {fault:?}");
         }
@@ -67,7 +67,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
     // The first two transactions succeed, but all three attempts to write the result fail.
     for fault in [DatabaseFault::LoseResponse, DatabaseFault::Refuse] {
         let world = TestWorld::new().await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         for fault in [
             DatabaseFault::Pass,
             DatabaseFault::Pass,
@@ -75,18 +75,18 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             fault.clone(),
             fault.clone(),
         ] {
-            world.transport.next(fault);
+            world.transport.fault_next(fault);
         }
         let decisions = world.deliver().await;
         assert!(
             matches!(decisions[0], AckOrRetry::Retry { .. }),
             "{fault:?}: {decisions:?}"
         );
-        world.clock.advance(LEASE + 2 * SECOND);
+        world.clock.advance(CLAIM_EXPIRY + 2 * SECOND);
         assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
         // This is the first message id that the fake provider assigns.
         let first = json!("00000000-0000-4000-8000-000000000001");
-        assert_eq!(world.intent(&id).await["providerMessageId"], first, "{fault:?}");
+        assert_eq!(world.mail_details(&id).await["providerMessageId"], first, "{fault:?}");
         assert_eq!(world.mailer.accepted(), 1);
     }
 }
@@ -95,14 +95,14 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
 #[tokio::test]
 async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     let world = TestWorld::new().await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     let unreadable_bodies = ["null", "text", r#"{"v":99,"id":"x"}"#];
-    let mut bodies = vec![envelope(&ids[0])];
+    let mut bodies = vec![queue_message_for(&ids[0])];
     bodies.extend(unreadable_bodies.map(str::to_owned));
-    bodies.extend([envelope("ntc_nobodyknowsthisone"), envelope(&ids[1])]);
+    bodies.extend([queue_message_for("ntc_nobodyknowsthisone"), queue_message_for(&ids[1])]);
     // On the first delivery, all three attempts to quarantine the messages fail.
     for _ in 0..3 {
-        world.transport.next(DatabaseFault::Refuse);
+        world.transport.fault_next(DatabaseFault::Refuse);
     }
     let (ack, retry) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
     let decisions = world.deliver_bodies(&bodies).await;
@@ -124,7 +124,7 @@ async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
 #[tokio::test]
 async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let world = TestWorld::new().await;
-    let ids = world.notices(100).await;
+    let ids = world.record_notices(100).await;
     world.suppress("n0@example.com").await;
     world.corrupt_content(&ids[50], Some("{}")).await;
     // Ten mails are delivered twice, and the last ten not at all.
@@ -133,7 +133,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
     // Of the 90 distinct mails, one is suppressed and one is corrupt.
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (88, 88));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (88, 88));
     let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());
     assert_eq!(world.state(&ids[0]).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(world.state(&ids[50]).await, state("dead_letter", "letter_unreadable"));
@@ -144,31 +144,31 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
 async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
     for lost_responses in [0, 1] {
         let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "50")])).await;
-        world.notices(100).await;
+        world.record_notices(100).await;
         world.transport.take_requests();
         for _ in 0..lost_responses {
-            world.transport.next(DatabaseFault::LoseResponse);
+            world.transport.fault_next(DatabaseFault::LoseResponse);
         }
         assert_eq!(world.deliver_due().await, 100);
         // Of the 50 subrequests, 8 are reserved, which leaves 42 for provider calls.
         assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
         assert_eq!(world.transport.take_requests(), 3 + lost_responses);
         world.run_queue_for(10 * SECOND, 2 * SECOND).await;
-        assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
+        assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (100, 100));
     }
 }
 
 #[tokio::test]
 async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_it() {
     let mut world = TestWorld::new().await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     // The provider declines the first mail. It accepts the second, but that response is lost.
     world
         .mailer
-        .rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
+        .add_fault_rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
     world
         .mailer
-        .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
+        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
     world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
     // `PROVIDER_SCOPE` names the provider account, so this switches to another account.
@@ -179,31 +179,31 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
         "sent",
         "its request was rebuilt for the new account"
     );
-    let waits = ("retry".to_owned(), "provider_scope_changed".to_owned());
-    assert_eq!(world.state(&ids[1]).await, waits, "the old account may have it");
+    let waiting_state = ("retry".to_owned(), "provider_scope_changed".to_owned());
+    assert_eq!(world.state(&ids[1]).await, waiting_state, "the old account may have it");
     assert_eq!(world.mailer.calls(), 3);
     world.config = config_with(&[]);
     world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
     // The first mail got a new idempotency key with its new request, so there are three keys.
-    assert_eq!((world.mailer.accepted(), world.mailer.hashes_by_key().len()), (2, 3));
+    assert_eq!((world.mailer.accepted(), world.mailer.body_hashes_by_key().len()), (2, 3));
 }
 
 #[tokio::test]
 async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
     let world = TestWorld::new().await;
-    let ids = world.notices(10).await;
+    let ids = world.record_notices(10).await;
     for number in 0..6 {
         let to = format!("n{number}@");
         world
             .mailer
-            .rule(&json!({ "kind": "accept_then_stall", "match": { "to": to } }));
+            .add_fault_rule(&json!({ "kind": "accept_then_stall", "match": { "to": to } }));
     }
     let began = world.clock.now();
     world.deliver_due().await;
     let took = world.clock.now().since(began);
     assert!(took <= 21 * SECOND, "at most two timeouts of 10 s in a row: {took:?}");
-    assert_eq!((world.count("sent").await, world.count("retry").await), (4, 6));
+    assert_eq!((world.count_in_state("sent").await, world.count_in_state("retry").await), (4, 6));
     world.run_queue_for(120 * SECOND, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 10]);
     assert_eq!(world.mailer.accepted(), 10);
@@ -220,23 +220,23 @@ async fn calls_run_side_by_side_up_to_the_limit_of_the_setting_or_of_the_platfor
         ];
         let settings: Vec<(&str, &str)> = settings.iter().map(|(name, value)| (*name, value.as_str())).collect();
         let world = TestWorld::with(config_with(&settings)).await;
-        world.notices(20).await;
+        world.record_notices(20).await;
         world.deliver().await;
-        assert_eq!(world.mailer.most_at_once.get(), at_once);
-        assert_eq!(world.count("sent").await, 20);
+        assert_eq!(world.mailer.peak_in_flight.get(), at_once);
+        assert_eq!(world.count_in_state("sent").await, 20);
     }
 }
 
 #[tokio::test]
 async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_batch() {
     let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "18")])).await;
-    let ids = world.notices(10).await;
+    let ids = world.record_notices(10).await;
     // Each call lasts its whole timeout, and at most five such calls fit into the claim.
     world.mailer.latency.set(10 * SECOND);
     world.deliver_due().await;
-    let early = world.mailer.calls();
-    assert!((4..=5).contains(&early), "calls within a lease: {early}");
-    let last = world.intent(&ids[9]).await;
+    let calls_within_claim = world.mailer.calls();
+    assert!((4..=5).contains(&calls_within_claim), "calls within a lease: {calls_within_claim}");
+    let last = world.mail_details(&ids[9]).await;
     assert_eq!(
         (&last["attempts"][0]["code"], &last["attemptCount"]),
         (&json!("lease_too_short"), &json!(0))
@@ -261,18 +261,18 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
         let id = world.record(&[notice_with_key("n0")]).await.remove(0);
         world.mailer.fault(first, 1);
         // The first consumer's response is held back until its claim has expired and a second consumer has tried.
-        world.mailer.hold_next.set(true);
-        let other = async {
+        world.mailer.hold_next_response.set(true);
+        let second_consumer = async {
             while world.mailer.calls() == 0 {
                 tokio::task::yield_now().await;
             }
-            world.clock.advance(LEASE + SECOND);
+            world.clock.advance(CLAIM_EXPIRY + SECOND);
             world.mailer.fault(second, 1);
             world.deliver_ids(&[&id]).await;
             assert_eq!(world.status(&id).await, "retry", "{first}");
-            world.mailer.release_held.set(true);
+            world.mailer.release_held_response.set(true);
         };
-        tokio::join!(world.deliver(), other);
+        tokio::join!(world.deliver(), second_consumer);
         assert_eq!(world.status(&id).await, status, "{first}: {}", world.logs.text());
         assert_eq!(world.logs.count("claim_lost"), lost, "{first}: {}", world.logs.text());
     }
@@ -290,10 +290,10 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
         ("PACE_PER_DOMAIN_PER_MINUTE", "6"),
     ]))
     .await;
-    world.notices(8).await;
+    world.record_notices(8).await;
     world.deliver().await;
     // The rate limit spaces calls 10 s apart. The claim lasts 53 s. Less 10 s for the call's timeout and 2 s for clock
     // skew, the last call must start by 41 s.
     assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);
-    assert_eq!((world.count("sent").await, world.count("retry").await), (5, 3));
+    assert_eq!((world.count_in_state("sent").await, world.count_in_state("retry").await), (5, 3));
 }

@@ -10,17 +10,17 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     AckOrRetry, MINUTE, SECOND, TestWorld, config_with, message_ids, notice_to, notice_with_key, operator_get,
-    queue_provider_event, refusal, state, with_provider,
+    queue_provider_event, status_and_code, state, with_provider,
 };
 
 async fn delivery(world: &TestWorld, id: &str) -> Json {
-    world.intent(id).await["delivery"].clone()
+    world.mail_details(id).await["delivery"].clone()
 }
 
 #[tokio::test]
 async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_queue() {
     let world = with_provider("cloudflare").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.paths()),
@@ -75,13 +75,13 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
 #[tokio::test]
 async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // The consumer crashes just after the provider accepts, so the call still seems to be running.
     let crash = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(crash.await, None);
     let message = message_ids(&world).remove(0);
-    let again = AckOrRetry::Retry { delay_seconds: 60 };
-    assert_eq!(queue_provider_event(&world, &message, "email.delivered").await, again);
+    let redelivery = AckOrRetry::Retry { delay_seconds: 60 };
+    assert_eq!(queue_provider_event(&world, &message, "email.delivered").await, redelivery);
     world.run_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
     assert_eq!(
@@ -98,7 +98,7 @@ async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fail
     let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
     let (report, notice) = (
         world.record(&[report]).await.remove(0),
-        world.notices(1).await.remove(0),
+        world.record_notices(1).await.remove(0),
     );
     world.mailer.fault("invalid_key", 1);
     world.deliver_ids(&[&report]).await;
@@ -111,7 +111,7 @@ async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fail
 #[tokio::test]
 async fn a_possibly_accepted_mail_is_retried_with_its_original_provider() {
     let mut world = with_provider("resend").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
@@ -131,7 +131,7 @@ async fn an_unsupported_header_is_refused_at_intake() {
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
     let response = world.post("/v1/intents", sealpost_testkit::APP, &body).await;
-    assert_eq!(refusal(&response), (422, "intents_invalid"));
+    assert_eq!(status_and_code(&response), (422, "intents_invalid"));
     assert_eq!(response.body["errors"][0]["code"], "header_not_taken");
     assert_eq!(
         response.body["errors"][0]["path"],
@@ -199,8 +199,8 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         ("E_RECIPIENT_PLAN_RESTRICTED", "testing_recipient", "Workers Free plan"),
     ] {
         let world = with_provider("resend, notice:cloudflare").await;
-        let id = world.notices(1).await.remove(0);
-        world.mailer.throws(code);
+        let id = world.record_notices(1).await.remove(0);
+        world.mailer.fail_binding_once(code);
         world.deliver().await;
         // An error about one recipient delays only that mail. The others pause sending.
         let is_paused = reason != "testing_recipient";
@@ -224,7 +224,7 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
 #[tokio::test]
 async fn a_complaint_suppresses_after_the_account_has_changed() {
     let mut world = with_provider("cloudflare").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.deliver().await;
     // Switch to another account at the provider.
     "second".clone_into(&mut world.config.provider_scope);
@@ -240,7 +240,7 @@ async fn a_complaint_suppresses_after_the_account_has_changed() {
 async fn health_reports_a_provider_whose_events_are_not_set_up() {
     // This code means that a provider's events cannot be received. Resend needs a webhook secret, and Cloudflare a
     // queue.
-    let closed = "receipt_door_closed";
+    let no_events_code = "receipt_door_closed";
     for (provider, webhook, queue, receives_events) in [
         ("cloudflare", "", "events", true),
         ("cloudflare", "whsec_c2VjcmV0c2VjcmV0c2VjcmV0", "", false),
@@ -256,7 +256,7 @@ async fn health_reports_a_provider_whose_events_are_not_set_up() {
         let world = TestWorld::with(config_with(&settings)).await;
         let troubles = world.get("/health", None).await.body["troubles"].clone();
         assert_eq!(
-            !troubles.to_string().contains(closed),
+            !troubles.to_string().contains(no_events_code),
             receives_events,
             "{provider}: {troubles}"
         );
@@ -266,10 +266,10 @@ async fn health_reports_a_provider_whose_events_are_not_set_up() {
 #[tokio::test]
 async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
     let mut world = with_provider("resend").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("invalid_key", 1);
     world.deliver().await;
-    assert_eq!(world.intent(&id).await["cause"], "paused");
+    assert_eq!(world.mail_details(&id).await["cause"], "paused");
     // Resend's settings remain after the switch.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     let lifted = sealpost_testkit::operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
@@ -282,16 +282,16 @@ async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
 #[tokio::test]
 async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let mut world = with_provider("resend").await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     // The first mail must stay with Resend, which refuses the API key on the next three retries.
     world
         .mailer
-        .rule(&json!({ "kind": "invalid_key", "count": 3, "match": { "to": "n0@" } }));
+        .add_fault_rule(&json!({ "kind": "invalid_key", "count": 3, "match": { "to": "n0@" } }));
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     world.run_for(MINUTE, MINUTE).await;
-    let intent = world.intent(&id).await;
+    let intent = world.mail_details(&id).await;
     assert_eq!(
         (&intent["status"], &intent["cause"]),
         (&json!("retry"), &json!("invalid_api_key"))
@@ -304,9 +304,9 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
 }
 
 #[tokio::test]
-async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
+async fn a_failing_mail_at_the_old_provider_does_not_prolong_the_new_providers_pause() {
     let mut world = with_provider("resend").await;
-    let old = world.notices(1).await.remove(0);
+    let old = world.record_notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
@@ -314,11 +314,11 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
     world.mailer.fault("unverified_domain", 1);
     let new = world.record(&[notice_with_key("new")]).await.remove(0);
     world.deliver_ids(&[&new]).await;
-    assert_eq!(world.intent(&new).await["cause"], "paused");
+    assert_eq!(world.mail_details(&new).await["cause"], "paused");
     // Resend refuses the API key from here on, and its mail is first in line to test whether the pause can end.
     world
         .mailer
-        .rule(&json!({ "kind": "invalid_key", "count": -1, "match": { "to": "n0@" } }));
+        .add_fault_rule(&json!({ "kind": "invalid_key", "count": -1, "match": { "to": "n0@" } }));
     world.run_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&new).await, "sent");
     assert_eq!(world.status(&old).await, "retry");
@@ -332,11 +332,11 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
         // (`-1`).
         world
             .mailer
-            .rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));
+            .add_fault_rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));
         let to_barred = |number| notice_to(&format!("barred{number}"), "barred@example.com");
         let barred = world.record(&(0..12).map(to_barred).collect::<Vec<_>>()).await;
         world.deliver().await;
-        let other = world.notices(1).await.remove(0);
+        let other = world.record_notices(1).await.remove(0);
         world.deliver().await;
         assert_eq!(world.status(&other).await, "sent", "{provider}");
         // Thirteen hours would normally use up the family's attempts.
@@ -351,7 +351,7 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
         world.mailer.clear_faults();
         world.run_for(70 * MINUTE, 10 * MINUTE).await;
         assert_eq!(
-            (world.count("sent").await, world.mailer.accepted()),
+            (world.count_in_state("sent").await, world.mailer.accepted()),
             (13, 13),
             "{provider}"
         );
@@ -359,9 +359,9 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
 }
 
 #[tokio::test]
-async fn a_mail_that_the_testing_sender_could_not_send_goes_out_from_the_next_sender() {
+async fn a_mail_refused_for_resends_test_sender_goes_out_after_the_sender_changes() {
     let mut world = TestWorld::with(config_with(&[("MAIL_FROM", "onboarding@resend.dev")])).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("testing_address", -1);
     world.deliver().await;
     world.run_for(3 * MINUTE, MINUTE).await;
@@ -400,18 +400,18 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
         invoice["cc"] = json!("sales@example.com");
         invoice["bcc"] = json!("archive@example.com");
         let id = world.record(&[invoice]).await.remove(0);
-        (0..refusals).for_each(|_| world.mailer.throws("E_RECIPIENT_SUPPRESSED"));
+        (0..refusals).for_each(|_| world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED"));
         world.deliver().await;
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         assert_eq!(world.state(&id).await, (status.to_owned(), cause.to_owned()));
         assert_eq!((world.mailer.calls(), world.logs.count("copies_left_out")), (2, 1));
-        let went_to = || {
+        let sent_recipients = || {
             let mail = world.mailer.messages().remove(0);
             json!([mail["to"], mail["cc"], mail["bcc"]])
         };
         if status == "sent" {
-            assert_eq!(went_to(), json!([to, [], []]));
-            assert_eq!(world.intent(&id).await["recipientsLeftOut"], 2);
+            assert_eq!(sent_recipients(), json!([to, [], []]));
+            assert_eq!(world.mail_details(&id).await["recipientsLeftOut"], 2);
         } else if status == "dead_letter" {
             assert_eq!(world.logs.alarms(), ["dead_lettered", "alarm_raised"]);
             // An operator has found out which recipient Cloudflare suppresses.
@@ -420,7 +420,7 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
                 .await;
             world.run_for(MINUTE, MINUTE).await;
             assert_eq!(
-                went_to(),
+                sent_recipients(),
                 json!([["a@example.com"], ["sales@example.com"], ["archive@example.com"]])
             );
         }
@@ -431,24 +431,24 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
 async fn a_message_id_is_found_as_cloudflares_dashboard_or_a_mail_header_shows_it() {
     let world = with_provider("cloudflare").await;
     world.mailer.fault("accept_then_drop", 1);
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.deliver().await;
     let verdict = json!({ "verdict": "sent", "messageId": "<Ab3+x@mail.example.com>", "note": "found" });
     assert_eq!(sealpost_testkit::resolve(&world, &id, &verdict).await.status, 200);
-    for q in [
+    for query in [
         "<Ab3+x@mail.example.com>",
         "Ab3+x@mail.example.com",
         "Message-ID: <Ab3+x@mail.example.com>",
         "In-Reply-To:\r\n <Ab3+x@mail.example.com>",
         "Ab3_x_mail.example.com",
     ] {
-        let found = sealpost_testkit::operator_post(&world, "/v1/mails/search", &json!({ "q": q }))
+        let found = sealpost_testkit::operator_post(&world, "/v1/mails/search", &json!({ "q": query }))
             .await
             .body;
         assert_eq!(
             (&found["items"][0]["id"], &found["recipientHash"]),
             (&json!(id), &Json::Null),
-            "{q}"
+            "{query}"
         );
     }
 }

@@ -3,7 +3,7 @@
 //! They cover dead letters with several copies, and data from release 0.3.0, which left the original open after copying
 //! it. The app has only the original's id, so the status and events of that id must reflect the copies.
 //!
-//! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `to(..)` replaces them.
+//! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `only_to(..)` replaces them.
 
 use std::time::Duration;
 
@@ -11,11 +11,11 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, retry_dead_letter, run_half_an_hour, send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
-    APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, refusal,
+    APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, status_and_code,
 };
 
 /// Returns the arguments that send the copy to `name` only.
-fn to(name: &str) -> Json {
+fn only_to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com") })
 }
 
@@ -61,9 +61,9 @@ async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
 
 /// Resets every original to `dead_letter`, the state in which release 0.3.0 left it after making a copy.
 pub async fn reopen_as_dead_letter(world: &TestWorld) {
-    let undo = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+    let reopen = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
-    world.sql(undo, vec![]).await;
+    world.sql(reopen, vec![]).await;
     world.clock.advance(Duration::from_secs(1));
 }
 
@@ -123,7 +123,7 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
 }
 
 #[tokio::test]
-async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out() {
+async fn only_one_of_two_copies_from_an_earlier_version_goes_to_the_same_recipient() {
     let (mut world, id) = world_with_dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
     // Release 0.3.0 did not check for an existing copy. Imitate that by unlinking the first while making the second.
@@ -140,9 +140,9 @@ async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out(
 #[tokio::test]
 async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
     let (world, id) = world_with_dead_letter_for_two().await;
-    send_copy_and_deliver(&world, &id, to("ada")).await;
-    failed_copy(&world, &id, to("bo")).await;
-    failed_copy(&world, &id, to("eve")).await;
+    send_copy_and_deliver(&world, &id, only_to("ada")).await;
+    failed_copy(&world, &id, only_to("bo")).await;
+    failed_copy(&world, &id, only_to("eve")).await;
     assert_eq!(later_event_types(&world).await, ["email.sent"]);
 }
 
@@ -150,7 +150,7 @@ async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
 async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
     for covers_all in [false, true] {
         let (world, id) = world_with_dead_letter_for_two().await;
-        send_copy_and_deliver(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
+        send_copy_and_deliver(&world, &id, if covers_all { json!({}) } else { only_to("ada") }).await;
         reopen_as_dead_letter(&world).await;
         if covers_all {
             assert_eq!(retry_dead_letter(&world, &id).await, "canceled");
@@ -160,12 +160,12 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
         // decide. A retry reports `still_unreadable` for any mail that stays a dead letter.
         assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
         run_half_an_hour(&world).await;
-        let events = world.intent(&id).await["events"].take();
+        let events = world.mail_details(&id).await["events"].take();
         run_half_an_hour(&world).await;
-        assert_eq!(world.intent(&id).await["events"], events, "it is left alone");
+        assert_eq!(world.mail_details(&id).await["events"], events, "it is left alone");
         assert_eq!(status_for_app(&world, &id).await, "sent");
         assert_eq!(world.state(&id).await.1, "partly_sent_again");
-        send_copy_and_deliver(&world, &id, to("bo")).await;
+        send_copy_and_deliver(&world, &id, only_to("bo")).await;
         // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
         assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
         assert_eq!(sent_mails_contain(&world, "bo@example.com"), [false, true]);
@@ -176,9 +176,9 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
 async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
     let (mut world, id) = world_with_dead_letter().await;
     send_copy_and_deliver(&world, &id, json!({})).await;
-    failed_copy(&world, &id, to("eve")).await;
-    let dead = dead_copy(&mut world, &id, to("typo")).await;
-    failed_copy(&world, &dead, to("bob")).await;
+    failed_copy(&world, &id, only_to("eve")).await;
+    let dead = dead_copy(&mut world, &id, only_to("typo")).await;
+    failed_copy(&world, &dead, only_to("bob")).await;
     assert_eq!(later_event_types(&world).await, ["email.sent"]);
 }
 
@@ -186,7 +186,7 @@ async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
 async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
     let (mut world, id) = world_with_dead_letter().await;
     let dead = dead_copy(&mut world, &id, json!({})).await;
-    failed_copy(&world, &id, to("eve")).await;
+    failed_copy(&world, &id, only_to("eve")).await;
     // The first copy is a dead letter and may still go out, so the second copy's failure is not reported.
     assert_eq!(later_event_types(&world).await, ["sealpost.dead_letter"]);
     failed_copy(&world, &dead, json!({})).await;
@@ -205,7 +205,7 @@ async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
 async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
     let (mut world, id) = world_with_dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
-    failed_copy(&world, &id, to("eve")).await;
+    failed_copy(&world, &id, only_to("eve")).await;
     for _ in ["at first", "repeated"] {
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
         world.clock.advance(Duration::from_secs(1));
@@ -214,20 +214,20 @@ async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
 }
 
 #[tokio::test]
-async fn a_copy_that_did_not_go_out_is_not_sent_to_somebody_who_has_another() {
+async fn a_failed_copy_cannot_be_redirected_to_a_recipient_who_already_got_a_copy() {
     for is_dead in [true, false] {
         let (mut world, id) = world_with_dead_letter().await;
         let mistyped = match is_dead {
-            true => dead_copy(&mut world, &id, to("typo")).await,
-            false => failed_copy(&world, &id, to("typo")).await,
+            true => dead_copy(&mut world, &id, only_to("typo")).await,
+            false => failed_copy(&world, &id, only_to("typo")).await,
         };
         let sent = send_copy_and_deliver(&world, &id, json!({})).await;
         // The original recipient has just been sent a copy, so the mistyped one cannot be redirected to them.
-        let second = request_copy(&world, &mistyped, to("n0")).await;
-        assert_eq!(refusal(&second), (409, "already_sent_again"));
+        let second = request_copy(&world, &mistyped, only_to("n0")).await;
+        assert_eq!(status_and_code(&second), (409, "already_sent_again"));
         // A deliberate second mail is still possible, by copying the copy that was sent.
-        let more = dead_copy(&mut world, &sent, json!({})).await;
-        send_copy_and_deliver(&world, &more, json!({})).await;
+        let second_copy = dead_copy(&mut world, &sent, json!({})).await;
+        send_copy_and_deliver(&world, &second_copy, json!({})).await;
         assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true, true]);
     }
 }

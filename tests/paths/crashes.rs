@@ -11,7 +11,7 @@ use serde_json::json;
 use sealpost_testkit::{MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post};
 
 /// Longer than a claim lasts.
-const CLAIM_OVER: Duration = Duration::from_secs(302);
+const CLAIM_EXPIRY: Duration = Duration::from_secs(302);
 
 /// Delivers these mails, and crashes the consumer after `requests` database requests.
 ///
@@ -31,17 +31,17 @@ async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
         ("after its attempt was opened", 2, 3, "unknown", "outcome_unknown"),
     ] {
         let world = TestWorld::new().await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         crash_after(&world, &[&id], first).await;
         // The mail is given up after five crashes on its own. If an attempt was open, it may have been sent: `unknown`.
         for _ in 0..5 {
-            world.clock.advance(CLAIM_OVER);
+            world.clock.advance(CLAIM_EXPIRY);
             crash_after(&world, &[&id], alone).await;
             assert_eq!(world.status(&id).await, "processing", "{case}");
         }
         world.run_for(60 * MINUTE, 5 * MINUTE).await;
-        let ended = (end.to_owned(), "claims_exhausted".to_owned());
-        assert_eq!(world.state(&id).await, ended, "{case}");
+        let final_state = (end.to_owned(), "claims_exhausted".to_owned());
+        assert_eq!(world.state(&id).await, final_state, "{case}");
         assert_eq!((world.mailer.calls(), world.logs.count(alarm)), (0, 1), "{case}");
     }
 }
@@ -49,35 +49,35 @@ async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
 #[tokio::test]
 async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     let world = TestWorld::new().await;
-    let ids = world.notices(11).await;
+    let ids = world.record_notices(11).await;
     let is_first_batch = Cell::new(true);
     // The consumer crashes once with the whole batch, and then whenever it stores the provider request of `ids[4]`.
     let crash_condition = || {
         let requests = world.transport.bodies();
         // Only the database request that stores a provider request has a `sha256` member.
-        let is_written = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
-        let alone = requests.iter().skip(1).any(|request| is_written(&request));
+        let freezes_crashing_mail = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
+        let alone = requests.iter().skip(1).any(|request| freezes_crashing_mail(&request));
         // `take` resets the flag, so the whole batch crashes only once.
         alone || (!requests.is_empty() && is_first_batch.take())
     };
     for _ in 0..15 {
-        world.clock.advance(CLAIM_OVER);
+        world.clock.advance(CLAIM_EXPIRY);
         world.tick().await;
         world.transport.take_requests();
         world.crash_in_batch_when(crash_condition, MINUTE).await;
     }
     assert_eq!(world.state(&ids[4]).await.1, "claims_exhausted");
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (10, 10));
 }
 
 #[tokio::test]
-async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_that_runs_alone() {
+async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_pause() {
     // Columns: the subrequest budget, the healthy mails in each batch, and whether sending is paused for a while.
     for (budget, others, pause) in [("9", 0, false), ("50", 99, false), ("1000", 0, true)] {
         let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", budget)])).await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         crash_after(&world, &[&id], 1).await;
-        world.clock.advance(CLAIM_OVER);
+        world.clock.advance(CLAIM_EXPIRY);
         if pause {
             let until = world.clock.now().plus(10 * MINUTE).to_string();
             let body = json!({ "scope": "*", "until": until, "reason": "maintenance" });
@@ -108,17 +108,17 @@ async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_th
 
 /// Without idempotency keys, calls are made in rounds of `CALLS_AT_ONCE`, and each round costs a transaction.
 #[tokio::test]
-async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left() {
+async fn retrying_crashed_mails_singly_stays_within_the_subrequest_budget() {
     let settings = [
         ("SUBREQUEST_BUDGET", "50"),
         ("PROVIDER_WINDOW_MS", "0"),
         ("CALLS_AT_ONCE", "1"),
     ];
     let world = TestWorld::with(config_with(&settings)).await;
-    let ids = world.notices(23).await;
+    let ids = world.record_notices(23).await;
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
     crash_after(&world, &ids[..4], 1).await;
-    world.clock.advance(CLAIM_OVER);
+    world.clock.advance(CLAIM_EXPIRY);
     world.transport.take_requests();
     world.deliver_ids(&ids).await;
     let used = world.transport.take_requests() + world.mailer.calls();
@@ -130,12 +130,12 @@ async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left
 #[tokio::test]
 async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
-    world.notices(12).await;
+    world.record_notices(12).await;
     // Crash during the second round of five calls. `crash_when` returns `None` if the crash happened.
     let decisions = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
     assert!(decisions.is_none());
     world.run_for(60 * MINUTE, 10 * MINUTE).await;
-    let (sent, unknown) = (world.count("sent").await, world.count("unknown").await);
+    let (sent, unknown) = (world.count_in_state("sent").await, world.count_in_state("unknown").await);
     assert!(
         (1..=5).contains(&unknown) && sent + unknown == 12,
         "{sent} sent, {unknown} unknown"

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, config_with, items, notice_to, notice_with_key, ok,
-    operator_get, operator_post, policy_with, refusal, state, tokens_of,
+    DAY, DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, ok,
+    operator_get, operator_post, policy_with, status_and_code, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -28,7 +28,7 @@ fn with_tokens(tokens: &str, rules: &str) -> Config {
 async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
     let response = world.submit(&format!("Bearer {app}"), intents).await.body;
     let mails = response["intents"].as_array().unwrap_or_else(|| panic!("{response}"));
-    Vec::from_iter(mails.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
+    Vec::from_iter(mails.iter().map(|entry| entry["id"].as_str().unwrap().to_owned()))
 }
 
 /// Submits one notice as `app` for each number in `keys`. Returns the mails' ids.
@@ -61,16 +61,16 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     // The transaction that counts the mails is repeated, and must not count them twice.
     world
         .transport
-        .next_with("INSERT INTO attempts", DatabaseFault::LoseResponse);
+        .fault_next_containing("INSERT INTO attempts", DatabaseFault::LoseResponse);
     world.run_queue_for(2 * MINUTE, MINUTE).await;
-    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
+    assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
     // Five mails of the shop and one of the blog.
     assert_eq!(total_sent_after(&world, MINUTE).await, 6);
 
-    let receipt = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
-    assert_eq!([&receipt["status"], &receipt["cause"]], ["retry", "app_limit"]);
+    let late_entry = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
+    assert_eq!([&late_entry["status"], &late_entry["cause"]], ["retry", "app_limit"]);
     let expiring = record_with_time(&world, "notAfter", HOUR).await;
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert_eq!(
@@ -84,17 +84,17 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     );
     world.post("/v1/wake", "Bearer shop", &json!({ "ids": ids })).await;
     world.pause("*", HOUR).await;
-    world.lift("*").await;
+    world.lift_pause("*").await;
     assert_eq!((world.tick().await.published, world.broker.len()), (0, 0));
     assert_eq!(total_sent_after(&world, 2 * HOUR).await, 6);
     assert_eq!(world.status(&expiring).await, "expired");
-    assert_eq!(items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
+    assert_eq!(list_items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
     assert_eq!(world.logs.alarms().len(), 2);
-    for alarm in items(&world, "/v1/alarms").await {
+    for alarm in list_items(&world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
     // Ten of `ids` and the late mail are held.
-    assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 11);
+    assert_eq!(list_items(&world, "/v1/causes").await[0]["mails"], 11);
 
     // A higher limit releases two more mails today and seven tomorrow. Removing it releases the last two.
     world.config = config("shop: per_day=7");
@@ -162,13 +162,13 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
         let other = submit(&world, "blog", 0..1).await.remove(0);
         world.mailer.fault(fault, 1);
         world.deliver_due().await;
-        assert_eq!((world.mailer.calls(), world.count("retry").await), (1, 4));
+        assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (1, 4));
         world.config = Config {
             policy,
             ..config(after)
         };
         world.run_queue_for(10 * MINUTE, MINUTE).await;
-        assert_eq!(world.count("sent").await, sent, "{fault}, {before}, {after}");
+        assert_eq!(world.count_in_state("sent").await, sent, "{fault}, {before}, {after}");
         assert_eq!(world.status(&other).await, "sent");
     }
 }
@@ -183,7 +183,7 @@ async fn held_mails_that_were_already_counted_use_no_more_quota() {
     world.config = config("shop: per_day=0");
     submit(&world, "shop", 1..3).await;
     world.run_queue_for(10 * MINUTE, MINUTE).await;
-    assert_eq!(world.count("retry").await, 3);
+    assert_eq!(world.count_in_state("retry").await, 3);
     world.config = config("shop: per_day=2");
     assert_eq!(total_sent_after(&world, MINUTE).await, 2);
 }
@@ -250,7 +250,7 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     assert!(purge(&world, "shp").await["warning"].is_string());
     assert_eq!(purge(&world, "shop").await["purged"], 3);
     assert_eq!(total_sent_after(&world, MINUTE).await, 2);
-    assert!(items(&world, "/v1/alarms").await.is_empty());
+    assert!(list_items(&world, "/v1/alarms").await.is_empty());
 }
 
 #[tokio::test]
@@ -268,7 +268,7 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
             json!([response["purged"], response["passedOver"]]),
             json!([purged, 3 - purged])
         );
-        world.lift("*").await;
+        world.lift_pause("*").await;
         world.run_queue_for(10 * MINUTE, MINUTE).await;
         assert_eq!(world.mailer.accepted(), sent);
         assert_eq!(world.status(&other).await, "sent");
@@ -296,7 +296,7 @@ async fn an_app_with_a_limit_cannot_send_broadcasts_through_resend() {
     let rules = [("PRODUCER_RULES", "shop: per_day=9 resend=broadcasts")];
     let world = TestWorld::with(crate::resend_proxy::config(&rules)).await;
     let response = world.post("/broadcasts", "Bearer shop", &json!({})).await;
-    assert_eq!(refusal(&response).1, "resend_would_send");
+    assert_eq!(status_and_code(&response).1, "resend_would_send");
 }
 
 #[tokio::test]
@@ -307,12 +307,12 @@ async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
         submit(&world, "shop", 0..2).await;
         world.deliver().await;
         // Copy the one held mail `held` times.
-        let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
+        let insert_copies = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
           INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
             idempotency_key, status, cause, letter_bytes, next_attempt_at, relay_at, created_at, updated_at, app, app_tokens, published_at)
           SELECT 'ntc_held' || i, family, 'f', 1, 'k1', 'r', 'key' || i, status, cause, 1, relay_at, relay_at, 1, 1, app, app_tokens, 0
           FROM n, outbox WHERE cause = 'app_limit'";
-        world.sql(many, vec![held.into()]).await;
+        world.sql(insert_copies, vec![held.into()]).await;
         world.tick().await;
         let before = world.transport.rows_read();
         submit(&world, "shop", 2..3).await;

@@ -24,8 +24,8 @@ pub async fn world_with_problems() -> TestWorld {
     world.run_webhook().await;
     // A mail whose outcome is unknown, and three sent ones: without any event, delivered, and bounced.
     unknown_mail(&world).await;
-    let named = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
-    world.record(&named(&["silent", "delivered", "bounced"])).await;
+    let notices_with_keys = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
+    world.record(&notices_with_keys(&["silent", "delivered", "bounced"])).await;
     world.deliver().await;
     let mut messages = message_ids(&world);
     let bounce = json!({ "bounce": { "type": "Permanent" } });
@@ -33,20 +33,20 @@ pub async fn world_with_problems() -> TestWorld {
     post_provider_event(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
     // An unreadable provider event, and a vanished row that the next day's check finds.
     post_event(&world, "e3", "not an event").await;
-    world.lose_mails(1).await;
+    world.skip_sequence_numbers(1).await;
     world.clock.advance(25 * 60 * MINUTE);
     world.tick().await;
     // A mail that cannot be sent because its family (kind of mail) is not configured.
     let original_config = world.config.clone();
-    world.record(&named(&["dead"])).await;
+    world.record(&notices_with_keys(&["dead"])).await;
     world.config = config_without_family("notice", &original_config);
     world.deliver().await;
     world.config = original_config;
     // A provider outage, a queued mail, a pause, and a failing webhook.
-    world.record(&named(&["failing"])).await;
+    world.record(&notices_with_keys(&["failing"])).await;
     world.mailer.fault("service_unavailable", 1);
     world.deliver().await;
-    world.record(&named(&["due"])).await;
+    world.record(&notices_with_keys(&["due"])).await;
     world.pause("campaign", 60 * MINUTE).await;
     world.app.responds(|_| Ok(500));
     world.run_webhook().await;
@@ -72,10 +72,10 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
     browser.open("/dashboard/mails").await;
     browser.submit("Show recipients and subjects", &[]).await;
     // Crawl the whole dashboard. `offered` collects the operations whose confirmation form was reached.
-    let (mut seen, mut offered) = (BTreeSet::new(), BTreeSet::new());
-    let mut waiting = vec!["/dashboard".to_owned()];
-    while let Some(url) = waiting.pop() {
-        if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
+    let (mut visited, mut offered) = (BTreeSet::new(), BTreeSet::new());
+    let mut to_visit = vec!["/dashboard".to_owned()];
+    while let Some(url) = to_visit.pop() {
+        if !url.starts_with("/dashboard") || url.ends_with(".css") || !visited.insert(url.clone()) {
             continue;
         }
         let page = browser.open(&url).await.to_owned();
@@ -92,7 +92,7 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
         }
         // Skip links to a list's next page (`after=`). Each view adds to the operator log, so its pages would never
         // end.
-        waiting.extend(
+        to_visit.extend(
             attributes(&page, " href")
                 .into_iter()
                 .filter(|url| !url.contains("after=")),
@@ -101,9 +101,9 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
     // The operations that change something are those with a `dryRun` argument.
     let changing = OPERATIONS
         .iter()
-        .filter(|one| one.schema()["properties"]["dryRun"].is_object());
+        .filter(|operation| operation.schema()["properties"]["dryRun"].is_object());
     let missing: Vec<_> = changing
-        .map(|one| one.name)
+        .map(|operation| operation.name)
         .filter(|name| !offered.contains(*name))
         .collect();
     assert_eq!(
@@ -260,14 +260,14 @@ async fn a_bounced_mail_goes_to_a_corrected_address_once() {
 #[tokio::test]
 async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
     let world = TestWorld::new().await;
-    world.notices(2).await;
+    world.record_notices(2).await;
     let mut browser = Browser::sign_in(&world).await;
     let preview = browser.open("/dashboard/purge").await;
     assert!(preview.contains("2 mails will be canceled"));
     // A `GET` changes nothing, even with the confirmation token. Neither does a form with a missing or invalid reason.
-    let proof = attributes(preview, "name=\"confirm\" value").remove(0);
+    let confirmation = attributes(preview, "name=\"confirm\" value").remove(0);
     browser
-        .open(&format!("/dashboard/purge?note=why&confirm={proof}"))
+        .open(&format!("/dashboard/purge?note=why&confirm={confirmation}"))
         .await;
     let button = "Cancel waiting mails";
     assert!(browser.submit(button, &[]).await.contains("Enter a reason"));
@@ -285,7 +285,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
             .await
             .contains("3 mails will be canceled")
     );
-    assert_eq!(world.count("canceled").await, 0);
+    assert_eq!(world.count_in_state("canceled").await, 0);
     assert!(
         browser
             .submit(button, &[("note", "a mistake")])
@@ -323,13 +323,13 @@ async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
     assert!(!page.contains("did not reach") && !page.contains("example.com"));
     let page = browser.submit("Show the mail", &[]).await;
     let list = page.split_once("class=\"recipients\"").unwrap().1;
-    let wanted = [
+    let expected = [
         ("a@one", "Delivered"),
         ("b@one", "Bounced"),
         ("c@two", "Sent"),
         ("d@three", "Left out"),
     ];
-    for (item, (address, state)) in list.split("</li>").zip(wanted) {
+    for (item, (address, state)) in list.split("</li>").zip(expected) {
         assert!(item.contains(address) && item.contains(state), "{item}");
     }
     let page = browser.open("/dashboard/mails?q=d%40three.example.com").await;

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    AckOrRetry, DatabaseFault, TestWorld, all_pages, crash_when, envelope, notice_with_key, unknown_mail,
+    AckOrRetry, DatabaseFault, TestWorld, all_pages, crash_when, queue_message_for, notice_with_key, unknown_mail,
 };
 
 #[tokio::test]
@@ -16,7 +16,7 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     let unknown = unknown_mail(&world).await;
     let sent = world.record(&[notice_with_key("sent")]).await.remove(0);
     world.deliver().await;
-    let held = world.record(&[notice_with_key("held")]).await.remove(0);
+    let claimed = world.record(&[notice_with_key("held")]).await.remove(0);
     // The consumer crashes just after claiming this mail, which stays `processing`.
     let before = world.transport.executed();
     assert_eq!(
@@ -25,23 +25,23 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     );
     let mut tomorrow = notice_with_key("tomorrow");
     tomorrow["notBefore"] = world.clock.now().plus(Duration::from_secs(86_400)).to_string().into();
-    let later = world.record(&[tomorrow]).await.remove(0);
-    let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
+    let scheduled = world.record(&[tomorrow]).await.remove(0);
+    let waiting = world.record(&[notice_with_key("waits")]).await.remove(0);
     // Empty the main queue. The dead-letter queue gets a message for each mail, an unreadable one, and one for no mail.
     world.broker.take();
-    let mut messages: Vec<String> = [&unknown, &sent, &held, &later, &waits].map(|id| envelope(id)).to_vec();
-    messages.extend(["no envelope".to_owned(), envelope("ntc_nobody123")]);
+    let mut messages: Vec<String> = [&unknown, &sent, &claimed, &scheduled, &waiting].map(|id| queue_message_for(id)).to_vec();
+    messages.extend(["no envelope".to_owned(), queue_message_for("ntc_nobody123")]);
 
-    world.transport.always(Some(DatabaseFault::Refuse));
-    let decisions = world.deliver_dead(&messages).await;
-    world.transport.always(None);
-    let comes_again = |decision: &AckOrRetry| matches!(decision, AckOrRetry::Retry { .. });
-    assert!(decisions.iter().all(comes_again), "without the database: {decisions:?}");
+    world.transport.fault_always(Some(DatabaseFault::Refuse));
+    let decisions = world.deliver_from_dead_letter_queue(&messages).await;
+    world.transport.fault_always(None);
+    let is_redelivered = |decision: &AckOrRetry| matches!(decision, AckOrRetry::Retry { .. });
+    assert!(decisions.iter().all(is_redelivered), "without the database: {decisions:?}");
     // A repeated delivery must change nothing more.
     for _ in 0..2 {
-        assert_eq!(world.deliver_dead(&messages).await, [AckOrRetry::Acknowledge; 7]);
+        assert_eq!(world.deliver_from_dead_letter_queue(&messages).await, [AckOrRetry::Acknowledge; 7]);
     }
-    let ids = [unknown, sent, held, later, waits];
+    let ids = [unknown, sent, claimed, scheduled, waiting];
     assert_eq!(
         world.statuses(&ids).await,
         ["unknown", "sent", "processing", "retry", "retry"]

@@ -90,7 +90,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         )
         .await;
         // The transaction is retried after a lost response, which must not change the result.
-        world.transport.next(DatabaseFault::LoseResponse);
+        world.transport.fault_next(DatabaseFault::LoseResponse);
         let second = send(&world, &renewal(1, "ada@example.com")).await;
         let other = send(&world, &renewal(2, "bob@example.com")).await;
         for mail in [&second, &other] {
@@ -130,7 +130,7 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
                 .to_owned()
         })
     };
-    world.transport.next(DatabaseFault::LoseResponse);
+    world.transport.fault_next(DatabaseFault::LoseResponse);
     assert_eq!(submit_both().await, ["new", "id"]);
     assert_eq!(submit_both().await, ["key", "id"]);
     world.deliver().await;
@@ -149,17 +149,17 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
 #[tokio::test]
 async fn a_replay_matches_the_forecast_of_its_dry_run() {
     let world = TestWorld::new().await;
-    world.notices(2).await;
+    world.record_notices(2).await;
     world.suppress("gone@example.com").await;
     let mut changed = notice_with_key("n1");
     changed["content"]["text"] = json!("Other words.");
-    let mut gone = notice_with_key("gone");
-    gone["notAfter"] = json!("2025-01-01T00:00:00Z");
+    let mut unsendable = notice_with_key("gone");
+    unsendable["notAfter"] = json!("2025-01-01T00:00:00Z");
     // In order: known, changed, new (but never sendable), new, and known from this same request.
     let intents = [
         notice_with_key("n0"),
         changed,
-        gone,
+        unsendable,
         notice_with_key("new"),
         notice_with_key("new"),
     ];
@@ -168,11 +168,11 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
     let forecast = replay(&world, &body).await["forecast"].clone();
     assert!(world.dump_database().await == before, "nothing is written");
     body["dryRun"] = json!(false);
-    world.transport.next(DatabaseFault::LoseResponse);
-    let done = replay(&world, &body).await;
+    world.transport.fault_next(DatabaseFault::LoseResponse);
+    let result = replay(&world, &body).await;
     let stored_counts = operator_get(&world, "/v1/replays/outage").await.body["modes"][0].clone();
     for (name, count) in [("new", 2), ("known", 2), ("changed", 1)] {
-        let counts = [&forecast[name]["count"], &done[name], &stored_counts[name]];
+        let counts = [&forecast[name]["count"], &result[name], &stored_counts[name]];
         assert_eq!(
             counts,
             [&json!(count); 3],
@@ -185,28 +185,28 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
 }
 
 #[tokio::test]
-async fn what_another_system_sent_is_not_sent_from_here() {
+async fn a_backfill_stops_mails_that_another_system_has_sent() {
     let world = TestWorld::new().await;
     let unknown = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "nobody knows" });
-    let again = operator_post(&world, &format!("/v1/unknown/{unknown}/resolve"), &verdict).await;
-    let again = again.body["id"].as_str().expect("a new mail").to_owned();
-    let [waits, may_have_gone, never_seen] = ["waits", "may_have_gone", "never-seen"].map(notice_with_key);
-    let ids = world.record(&[waits.clone(), may_have_gone.clone()]).await;
+    let resend = operator_post(&world, &format!("/v1/unknown/{unknown}/resolve"), &verdict).await;
+    let resend = resend.body["id"].as_str().expect("a new mail").to_owned();
+    let [waiting, in_doubt, never_seen] = ["waits", "may_have_gone", "never-seen"].map(notice_with_key);
+    let ids = world.record(&[waiting.clone(), in_doubt.clone()]).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[1]]).await;
     // `n0` is the key of the unknown mail.
-    let intents = json!([notice_with_key("n0"), waits, may_have_gone, never_seen]);
-    let done = replay(
+    let intents = json!([notice_with_key("n0"), waiting, in_doubt, never_seen]);
+    let result = replay(
         &world,
         &json!({ "batch": "legacy", "mode": "backfill", "intents": intents }),
     )
     .await;
-    assert_eq!((&done["known"], &done["new"]), (&json!(3), &json!(1)));
+    assert_eq!((&result["known"], &result["new"]), (&json!(3), &json!(1)));
     // Only mails that certainly have not gone out become `external` (sent by another system).
     for (id, status) in [
         (&unknown, "unknown"),
-        (&again, "external"),
+        (&resend, "external"),
         (&ids[0], "external"),
         (&ids[1], "retry"),
     ] {
@@ -231,7 +231,7 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
     // mode, `Live`.
     for (mode, recorded_meanwhile) in [(Mode::Shadow, "shadowed"), (Mode::Hold, "sent")] {
         let mut world = TestWorld::new().await;
-        let ids = world.notices(2).await;
+        let ids = world.record_notices(2).await;
         world.mailer.fault("service_unavailable", 1);
         world.deliver_ids(&[&ids[0]]).await;
         set_notice_mode(&mut world, mode);
@@ -253,8 +253,8 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
     let mut world = TestWorld::new().await;
-    let usual = world.config.clone();
-    let id = world.notices(1).await.remove(0);
+    let original_config = world.config.clone();
+    let id = world.record_notices(1).await.remove(0);
     // The provider accepts the mail but the response is lost ("in doubt"). Another account would not recognise its key.
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -262,7 +262,7 @@ async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.state(&id).await, state("retry", "provider_scope_changed"));
     assert_eq!(world.mailer.calls(), 1);
-    world.config = usual;
+    world.config = original_config;
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
 }

@@ -4,7 +4,7 @@
 //! The relay is the cron job that queues due mails and cleans up. One run is a tick.
 
 use sealpost_testkit::{
-    APP, AckOrRetry, DAY, HOUR, MINUTE, Request, TestWorld, config_with, integer, items, message_ids, notice_to,
+    APP, AckOrRetry, DAY, HOUR, MINUTE, Request, TestWorld, config_with, integer, list_items, message_ids, notice_to,
     notice_with_key, ok, operator_get, operator_post, post_provider_event, queue_provider_event, resolve, try_config,
     unknown_mails,
 };
@@ -44,7 +44,7 @@ async fn send(world: &TestWorld, intent: Json) -> String {
 }
 
 #[tokio::test]
-async fn the_size_stays_level_for_200_days() {
+async fn the_database_does_not_grow_over_200_days_of_steady_traffic() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.timing = config_with(SETTINGS).timing;
     let mut sizes = Vec::new();
@@ -102,11 +102,11 @@ async fn the_size_stays_level_for_200_days() {
 #[tokio::test]
 async fn nothing_is_deleted_or_indexed_without_the_setting() {
     let world = TestWorld::new().await;
-    let ids = world.notices(1).await;
+    let ids = world.record_notices(1).await;
     world.deliver().await;
     advance_days_and_tick(&world, 4_000).await;
     // The same request still finds the same mail.
-    assert_eq!(world.notices(1).await, ids);
+    assert_eq!(world.record_notices(1).await, ids);
     // The schema has only the table itself, without the index that deletion needs.
     assert_eq!(
         query_integer(
@@ -125,10 +125,10 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
 #[tokio::test]
 async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_number() {
     let world = world_with_deletion().await;
-    let first = world.notices(1).await;
+    let first = world.record_notices(1).await;
     world.deliver().await;
     advance_days_and_tick(&world, 9).await;
-    assert_eq!(world.notices(1).await, first);
+    assert_eq!(world.record_notices(1).await, first);
     let last_event = query_integer(&world, "SELECT max(seq) FROM events").await;
     advance_days_and_tick(&world, 1).await;
     assert!(!world.dump_database().await.iter().any(|row| row.contains(&first[0])));
@@ -156,13 +156,13 @@ async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_
 #[tokio::test]
 async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
     let world = world_with_deletion().await;
-    world.notices(3).await;
+    world.record_notices(3).await;
     world.deliver().await;
     advance_days_and_tick(&world, 10).await;
     // Three mails have been deleted. Record two more, and remove the first of them as if by accident.
-    world.lose_row(&world.notices(2).await[0]).await;
+    world.lose_row(&world.record_notices(2).await[0]).await;
     advance_days_and_tick(&world, 2).await;
-    let day = items(&world, "/v1/reconciliation").await.remove(0);
+    let day = list_items(&world, "/v1/reconciliation").await.remove(0);
     assert_eq!(json!([day["recorded"], day["missing"]]), json!([5, 1]));
     let found = ok(operator_get(&world, &format!("/v1/reconciliation/{}", day["day"].as_str().unwrap())).await);
     assert_eq!(found["missing"], json!([{ "firstSeq": 4, "lastSeq": 4 }]));
@@ -205,7 +205,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
                 body: Some(body.as_bytes()),
                 ..Request::default()
             };
-            assert_eq!(world.ask(&request).await.status, 200);
+            assert_eq!(world.handle(&request).await.status, 200);
             assert_eq!(world.state(&waiting).await.1, "unsubscribed");
             assert_eq!(send(&world, newsletter(key)).await, status);
         }
@@ -288,14 +288,14 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         crate::send_again::request_copy(&world, &ids[2], json!({})).await.status,
         202
     );
-    let needed = mail_count(&world).await;
+    let needed_count = mail_count(&world).await;
     send(&world, notice_with_key("plain")).await;
     advance_days_and_tick(&world, 20).await;
-    assert_eq!(mail_count(&world).await, needed);
+    assert_eq!(mail_count(&world).await, needed_count);
     advance_days_and_tick(&world, 20).await;
     assert_eq!(
         mail_count(&world).await,
-        needed - 1,
+        needed_count - 1,
         "the canceled mail's time has passed"
     );
 }
@@ -328,11 +328,11 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
 #[tokio::test]
 async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     let mut world = TestWorld::new().await;
-    let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 24000)
+    let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 24000)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
         idempotency_key, status, cause, provider_message_id, letter_bytes, created_at, updated_at, settled_at)
       SELECT 'ntc_years' || i, 'notice', 'f', 1, 'k1', 'h' || i, 'key' || i, 'sent', 'x', 'm' || i, 30000, 1, 1, 1 FROM n";
-    world.sql(many, vec![]).await;
+    world.sql(insert_mails, vec![]).await;
     world
         .sql(
             "INSERT INTO intent_keys SELECT 'k' || seq, 'k1', id FROM outbox",
@@ -355,9 +355,9 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     }
     // A deleted mail's unsubscribe link still works. Then skip a million sequence numbers, as if those were deleted
     // too.
-    sealpost_testkit::click(&world, "ntc_years1").await;
-    world.lose_mails(1_000_000).await;
-    world.notices(1).await;
+    sealpost_testkit::click_unsubscribe_link(&world, "ntc_years1").await;
+    world.skip_sequence_numbers(1_000_000).await;
+    world.record_notices(1).await;
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({})).await);
     assert_eq!(found["next"], Json::Null, "a search does not page through the gap");
 }
@@ -365,7 +365,7 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
 /// Deletion needs an index on `intent_keys`. A restore creates it before it inserts rows, because one transaction could
 /// not build it on a large table.
 #[tokio::test]
-async fn a_restore_makes_the_index_before_the_first_key() {
+async fn a_restore_creates_the_deletion_index_before_inserting_keys() {
     let world = world_with_deletion().await;
     let keys = json!({ "backup": "bkp_large", "table": "intent_keys", "columns": ["key"], "rows": [] });
     for step in ["begin-restore", "insert"] {

@@ -8,13 +8,13 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, refusal,
+    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, status_and_code,
     report, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
-use crate::flows::PAGE;
+use crate::flows::FORM_ORIGIN;
 use crate::flows::renewals::notice;
 
 pub const SHOP: &str = "Bearer shop";
@@ -32,7 +32,7 @@ pub fn config_with_shop(name: Option<&str>, rules: &str) -> Config {
     config_with(&[
         ("PRODUCER_TOKENS", &format!("{token},{}", tokens_of(&["blog"]))),
         ("PRODUCER_RULES", if rules.ends_with(' ') { "" } else { &rules }),
-        ("FORM_ORIGINS", PAGE),
+        ("FORM_ORIGINS", FORM_ORIGIN),
     ])
 }
 
@@ -49,8 +49,8 @@ pub fn invitation(revision: u32) -> Json {
 
 /// Returns a path and a body for each way to submit mails. Together, the requests create 12 mails.
 pub fn requests() -> Vec<(&'static str, Json)> {
-    let mut to_two = email("ada");
-    to_two["reply_to"] = json!(["a@example.com", "b@example.com"]);
+    let mut with_two_reply_addresses = email("ada");
+    with_two_reply_addresses["reply_to"] = json!(["a@example.com", "b@example.com"]);
     let with_files = report("run", json!([file("a.txt", 3)]));
     vec![
         ("/v1/intents", json!({ "intents": [notice_with_key("k"), with_files] })),
@@ -58,7 +58,7 @@ pub fn requests() -> Vec<(&'static str, Json)> {
             "/v1/replays",
             json!({ "batch": "b", "intents": [notice_with_key("replayed")] }),
         ),
-        ("/emails", to_two),
+        ("/emails", with_two_reply_addresses),
         ("/emails/batch", json!([email("bo"), email("cy")])),
         ("/v1/flows/pledges", pledge()),
         (
@@ -75,8 +75,8 @@ pub fn ids(body: &Json) -> Vec<String> {
     match body {
         Json::Array(items) => items.iter().flat_map(ids).collect(),
         Json::Object(members) => {
-            let own = ["id", "invitationId"].map(|name| members.get(name).and_then(Json::as_str));
-            own.into_iter()
+            let direct_ids = ["id", "invitationId"].map(|name| members.get(name).and_then(Json::as_str));
+            direct_ids.into_iter()
                 .flatten()
                 .map(str::to_owned)
                 .chain(members.values().flat_map(ids))
@@ -87,7 +87,7 @@ pub fn ids(body: &Json) -> Vec<String> {
 }
 
 /// Posts a request that must succeed, with its path as the idempotency key. Returns the ids in the response.
-pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
+pub async fn submit_for_ids(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
     let response = world
         .call("POST", path, token, &[("idempotency-key", path)], body)
         .await;
@@ -99,13 +99,13 @@ pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec
 pub async fn submit_all(world: &TestWorld) -> Vec<Vec<String>> {
     let mut responses = Vec::new();
     for (path, body) in requests() {
-        responses.push(ask(world, SHOP, path, &body).await);
+        responses.push(submit_for_ids(world, SHOP, path, &body).await);
     }
     responses
 }
 
 async fn record(world: &TestWorld, token: &str, intent: &Json) -> String {
-    ask(world, token, "/v1/intents", &json!({ "intents": [intent] }))
+    submit_for_ids(world, token, "/v1/intents", &json!({ "intents": [intent] }))
         .await
         .remove(0)
 }
@@ -118,15 +118,15 @@ pub async fn mail_count(world: &TestWorld) -> usize {
 ///
 /// Each case gets a new database, because a repeated request stores keys that would help the next case pass.
 async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
-    let (shop, store, own) = (Some("shop"), Some("store"), "mails=own");
+    let (shop, store, isolated) = (Some("shop"), Some("store"), "mails=own");
     for change in [
-        [(shop, ""), (shop, own)],
-        [(shop, own), (shop, "")],
-        [(None, ""), (shop, own)],
-        [(None, own), (shop, own)],
-        [(shop, ""), (store, own)],
-        [(shop, own), (store, "")],
-        [(shop, own), (None, own)],
+        [(shop, ""), (shop, isolated)],
+        [(shop, isolated), (shop, "")],
+        [(None, ""), (shop, isolated)],
+        [(None, isolated), (shop, isolated)],
+        [(shop, ""), (store, isolated)],
+        [(shop, isolated), (store, "")],
+        [(shop, isolated), (None, isolated)],
     ] {
         let [before, after] = change.map(|(name, rules)| config_with_shop(name, rules));
         test(TestWorld::with(before).await, after, format!("{change:?}")).await;
@@ -139,7 +139,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
         let first = submit_all(&world).await;
         world.config = after;
         assert_eq!(submit_all(&world).await, first, "{case}");
-        let reminded = ask(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
+        let reminded = submit_for_ids(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
         // The seventh request is the invitation. Its reminder adds two mails, one for each colleague.
         assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
         assert_eq!(mail_count(&world).await, 12 + 2, "{case}");
@@ -230,7 +230,7 @@ async fn a_forbidden_family_is_still_refused_for_a_new_key_or_another_apps_key()
                 &json!({ "intents": [notice_with_key("own"), other] }),
             )
             .await;
-        assert_eq!(refusal(&response), (403, "not_allowed"));
+        assert_eq!(status_and_code(&response), (403, "not_allowed"));
         assert_eq!(response.body["errors"][0]["path"], "/intents/1/family");
     }
     assert_eq!(mail_count(&world).await, 2);
@@ -241,7 +241,7 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
     let mut world = TestWorld::with(config_with_shop(None, "")).await;
     let mut later = email("ada");
     later["scheduled_at"] = json!("in 1 hour");
-    let id = ask(&world, SHOP, "/emails", &later).await.remove(0);
+    let id = submit_for_ids(&world, SHOP, "/emails", &later).await.remove(0);
     world.config = config_with_shop(Some("shop"), "mails=own");
     for path in [format!("/emails/{id}"), format!("/v1/intents/{id}")] {
         assert_eq!(world.get(&path, SHOP).await.status, 200, "{path}");
@@ -272,7 +272,7 @@ async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
 }
 
 #[tokio::test]
-async fn files_are_recognised_after_their_store_is_gone() {
+async fn a_request_with_large_files_is_still_a_duplicate_after_the_file_store_is_removed() {
     let mut world = TestWorld::with(config_with_shop(Some("shop"), ""))
         .await
         .with_file_store();
@@ -280,9 +280,9 @@ async fn files_are_recognised_after_their_store_is_gone() {
         .map(|run| report(run, json!([file("a.txt", 1_600_000)])))
         .into();
     let body = json!({ "intents": intents });
-    let first = ask(&world, SHOP, "/v1/intents", &body).await;
+    let first = submit_for_ids(&world, SHOP, "/v1/intents", &body).await;
     world.files = None;
-    assert_eq!(ask(&world, SHOP, "/v1/intents", &body).await, first);
+    assert_eq!(submit_for_ids(&world, SHOP, "/v1/intents", &body).await, first);
 }
 
 #[tokio::test]
@@ -311,7 +311,7 @@ async fn a_form_creates_one_mail_whoever_posts_it() {
     let request = Request {
         method: "POST",
         path: "/v1/flows/pledges",
-        origin: Some(PAGE),
+        origin: Some(FORM_ORIGIN),
         content_type: Some("application/json"),
         body: Some(body.as_bytes()),
         ..Request::default()
@@ -322,7 +322,7 @@ async fn a_form_creates_one_mail_whoever_posts_it() {
         for authorization in senders {
             assert!(
                 world
-                    .ask(&Request {
+                    .handle(&Request {
                         authorization,
                         ..request
                     })
@@ -341,22 +341,22 @@ async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     let shared = record(&world, BLOG, &notice_with_key("shared")).await;
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
     // While this mail waits, its `id` makes an intent with another key a duplicate.
-    let mut named = notice_with_key("first");
-    named["id"] = json!("digest");
-    let digest = record(&world, SHOP, &named).await;
+    let mut with_id = notice_with_key("first");
+    with_id["id"] = json!("digest");
+    let digest = record(&world, SHOP, &with_id).await;
 
     world.config = config_with_shop(Some("shop"), "mails=own");
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
-    named["idempotencyKey"] = json!("second");
-    assert_eq!(record(&world, SHOP, &named).await, digest);
-    let of_shop = record(&world, SHOP, &notice_with_key("both")).await;
+    with_id["idempotencyKey"] = json!("second");
+    assert_eq!(record(&world, SHOP, &with_id).await, digest);
+    let shop_id = record(&world, SHOP, &notice_with_key("both")).await;
     let mut other = notice_with_key("both");
     other["content"]["text"] = json!("The blog's news.");
-    let of_blog = record(&world, BLOG, &other).await;
+    let blog_id = record(&world, BLOG, &other).await;
 
     world.config = config_with_shop(Some("shop"), "");
-    assert_eq!(record(&world, SHOP, &notice_with_key("both")).await, of_shop);
-    assert_eq!(record(&world, BLOG, &other).await, of_blog);
+    assert_eq!(record(&world, SHOP, &notice_with_key("both")).await, shop_id);
+    assert_eq!(record(&world, BLOG, &other).await, blog_id);
     assert_eq!(mail_count(&world).await, 4);
 }
 
@@ -364,7 +364,7 @@ async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
 async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
     let world = TestWorld::with(config_with_shop(Some("shop"), "mails=own")).await;
     let submit_notice = async |token, revision| {
-        ask(
+        submit_for_ids(
             &world,
             token,
             "/v1/flows/renewal-notices",
@@ -391,21 +391,21 @@ async fn an_isolated_app_shares_no_mail_with_the_letterbox_or_a_form() {
     world.put_in_letterbox("letter-1", &receipt(1, "Bo").to_string()).await;
     world.tick().await;
     record(&world, SHOP, &receipt(0, "Bob")).await;
-    ask(&world, BLOG, "/v1/flows/pledges", &pledge()).await;
+    submit_for_ids(&world, BLOG, "/v1/flows/pledges", &pledge()).await;
     assert_eq!(mail_count(&world).await, 3);
 }
 
 #[tokio::test]
-async fn the_mails_of_an_app_with_a_new_name_do_not_become_anothers() {
+async fn renaming_an_app_does_not_expose_its_keys_to_another_app() {
     let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
-    let ask_as = async |world: &TestWorld, token| {
-        ask(world, token, "/v1/flows/invitations", &invitation(0)).await;
+    let submit_as = async |world: &TestWorld, token| {
+        submit_for_ids(world, token, "/v1/flows/invitations", &invitation(0)).await;
         record(world, token, &notice_with_key("k")).await;
     };
-    ask_as(&world, SHOP).await;
+    submit_as(&world, SHOP).await;
     let tokens = tokens_of(&["shop", "blog"]).replace("shop:", "store:");
     world.config = config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", "blog: mails=own")]);
-    ask_as(&world, BLOG).await;
+    submit_as(&world, BLOG).await;
     // Each app has its own two invitations and one notice.
     assert_eq!(mail_count(&world).await, 6);
 }

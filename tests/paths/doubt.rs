@@ -9,7 +9,7 @@
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, envelope, notice_with_key, state,
+    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, queue_message_for, notice_with_key, state,
 };
 
 fn window_closed() -> (String, String) {
@@ -18,7 +18,7 @@ fn window_closed() -> (String, String) {
 
 /// Creates `count` mails that the provider accepted but whose responses were lost.
 async fn create_mails_in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
-    let ids = world.notices(count).await;
+    let ids = world.record_notices(count).await;
     world.mailer.fault("accept_then_drop", i64::try_from(count).unwrap());
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, vec!["retry"; count]);
@@ -26,7 +26,7 @@ async fn create_mails_in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
+async fn a_mail_in_doubt_is_not_retried_after_its_idempotency_key_expires() {
     let world = TestWorld::new().await;
     let ids = create_mails_in_doubt(&world, 3).await;
     world.clock.advance(25 * HOUR);
@@ -34,7 +34,7 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
     // relay.
     assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(
-        world.deliver_dead(&[envelope(&ids[1])]).await,
+        world.deliver_from_dead_letter_queue(&[queue_message_for(&ids[1])]).await,
         [AckOrRetry::Acknowledge]
     );
     world.run_for(48 * HOUR, 8 * HOUR).await;
@@ -48,7 +48,7 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_closes() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // Every call (`-1`) gets a 503, which does not prove that nothing was sent.
     world.mailer.fault("service_unavailable", -1);
     let began = world.clock.now();
@@ -95,7 +95,7 @@ async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_c
 #[tokio::test]
 async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
-    let lost = world.notices(1).await.remove(0);
+    let lost = world.record_notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
@@ -114,7 +114,7 @@ async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed()
     let world = TestWorld::new().await;
     let ids = create_mails_in_doubt(&world, 3).await;
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
-        world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
+        world.mailer.add_fault_rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
     world.run_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["unknown"; 3]);

@@ -1,47 +1,47 @@
 //! Load test of a large campaign: each mail is sent once, every rate limit is kept, urgent mails are not held up, and
-//! the last mails cost the database no more than the first. `release` runs the campaign and measures it.
+//! the last mails cost the database no more than the first. `run_campaign` runs the campaign and measures it.
 
 use std::time::Duration;
 
-use sealpost_testkit::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
+use sealpost_testkit::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, run_campaign};
 
 #[tokio::test]
 async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtake_them() {
-    let release = release(2_000).await;
-    println!("{}", release.line());
-    assert_eq!((release.unsent, release.twice), (0, 0));
+    let measured = run_campaign(2_000).await;
+    println!("{}", measured.summary());
+    assert_eq!((measured.unsent, measured.duplicated_recipients), (0, 0));
     // One urgent mail is submitted with each tick of the relay.
     assert_eq!(
-        release.calls,
-        release.rows + usize::try_from(release.ticks).expect("few"),
+        measured.calls,
+        measured.mails + usize::try_from(measured.ticks).expect("few"),
         "each once"
     );
     assert!(
-        release.share() >= 0.95,
+        measured.rate_limit_usage() >= 0.95,
         "only {:.3} of the rate limit was used",
-        release.share()
+        measured.rate_limit_usage()
     );
     // These four fields are peaks: the most calls in any second or minute, overall and for one kind of mail or domain.
-    assert!(release.second <= PER_SECOND, "{} calls within a second", release.second);
-    assert!(release.minute <= 60 * PER_SECOND, "{} within a minute", release.minute);
-    assert!(release.family <= FAMILY_PER_MINUTE, "{} of the family", release.family);
-    assert!(release.domain <= DOMAIN_PER_MINUTE, "{} of a domain", release.domain);
-    assert!(release.urgent <= Duration::from_secs(20), "waited {:?}", release.urgent);
+    assert!(measured.peak_per_second <= PER_SECOND, "{} calls within a second", measured.peak_per_second);
+    assert!(measured.peak_per_minute <= 60 * PER_SECOND, "{} within a minute", measured.peak_per_minute);
+    assert!(measured.peak_family_per_minute <= FAMILY_PER_MINUTE, "{} of the family", measured.peak_family_per_minute);
+    assert!(measured.peak_domain_per_minute <= DOMAIN_PER_MINUTE, "{} of a domain", measured.peak_domain_per_minute);
+    assert!(measured.longest_urgent_wait <= Duration::from_secs(20), "waited {:?}", measured.longest_urgent_wait);
     // The queue holds only about two minutes of mails.
     assert!(
-        release.most_queued <= 2 * 60 * PER_SECOND + 20,
+        measured.most_queued <= 2 * 60 * PER_SECOND + 20,
         "{} queued",
-        release.most_queued
+        measured.most_queued
     );
     // Each part measures a tenth of the mails.
-    for part in &release.parts {
-        let per_100 = release.consumer_per_100(part);
-        assert!(per_100 <= 6.0, "{per_100} round trips per 100 rows: {part:?}");
+    for tenth in &measured.tenths {
+        let per_100 = measured.consumer_per_100(tenth);
+        assert!(per_100 <= 6.0, "{per_100} round trips per 100 rows: {tenth:?}");
     }
-    let [first, .., last] = release.parts.as_slice() else {
+    let [first, .., last] = measured.tenths.as_slice() else {
         panic!("too few parts");
     };
     // Compare the rows read, and the size of the largest database request, which may grow by 10%.
-    assert!(last.visited <= first.visited, "{last:?} after {first:?}");
-    assert!(last.largest * 10 <= first.largest * 11, "{last:?} after {first:?}");
+    assert!(last.rows_read <= first.rows_read, "{last:?} after {first:?}");
+    assert!(last.largest_round_trip_bytes * 10 <= first.largest_round_trip_bytes * 11, "{last:?} after {first:?}");
 }

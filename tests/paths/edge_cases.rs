@@ -11,7 +11,7 @@ const REQUEST_BYTES: usize = 20_000_000;
 #[tokio::test]
 async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
     let world = TestWorld::new().await;
-    let ids = world.notices(40).await;
+    let ids = world.record_notices(40).await;
     // A trigger makes the database refuse to mark this one mail as sent.
     world.refuse_sent_update(&ids[16], true).await;
     let decisions = world.deliver().await;
@@ -23,7 +23,7 @@ async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
         );
     }
     assert_eq!(
-        (world.count("sent").await, world.status(&ids[16]).await.as_str()),
+        (world.count_in_state("sent").await, world.status(&ids[16]).await.as_str()),
         (39, "processing")
     );
     // Remove the trigger. The retry has the same idempotency key, so the provider sends no second mail.
@@ -36,7 +36,7 @@ async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
 }
 
 #[tokio::test]
-async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the_database_takes() {
+async fn heavily_escaped_content_stays_within_the_database_request_limit() {
     let world = TestWorld::new().await;
     // Each quote is escaped, so the request has 40 times 100 kB.
     let intents: Vec<_> = (0..40)
@@ -47,7 +47,7 @@ async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the
         })
         .collect();
     // Reset the measurement of the largest database request.
-    world.transport.take_largest();
+    world.transport.take_largest_round_trip_bytes();
     let ids = world.record(&intents).await;
     let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
     // A consumer loads only a few megabytes at a time, so deliver the messages several times.
@@ -55,8 +55,8 @@ async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the
         world.deliver_ids(&batch).await;
         world.clock.advance(MINUTE);
     }
-    assert_eq!(world.count("sent").await, 40);
-    let largest = world.transport.take_largest();
+    assert_eq!(world.count_in_state("sent").await, 40);
+    let largest = world.transport.take_largest_round_trip_bytes();
     assert!(largest < REQUEST_BYTES, "{largest} bytes");
 }
 
@@ -65,10 +65,10 @@ async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_early_despite_a_retry_after_of_a_day() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world
         .mailer
-        .rule(&json!({ "kind": "service_unavailable", "retryAfter": 86_400 }));
+        .add_fault_rule(&json!({ "kind": "service_unavailable", "retryAfter": 86_400 }));
     world.deliver().await;
     assert_eq!(world.status(&id).await, "retry");
     world.run_for(2 * HOUR, 30 * MINUTE).await;

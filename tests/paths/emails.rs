@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    APP, HOUR, MINUTE, Response, TestWorld, config_with, envelope, id_of, message_ids, post_provider_event,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, queue_message_for, id_of, message_ids, post_provider_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -78,7 +78,7 @@ async fn a_batch_has_one_key() {
             (409, "invalid_idempotent_request")
         );
     }
-    assert_eq!(world.count("enqueued").await, 3);
+    assert_eq!(world.count_in_state("enqueued").await, 3);
 }
 
 #[tokio::test]
@@ -94,8 +94,8 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
     let other = id_of(&world.post("/emails", APP, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     // The queue message of any one member sends the whole batch.
-    world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (101, 2));
+    world.deliver_bodies(&[bodies[57].clone(), queue_message_for(&other)]).await;
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (101, 2));
     world.deliver_bodies(&bodies[..100]).await;
     assert_eq!(world.mailer.calls(), 2);
     let last = response.body["data"][99]["id"].as_str().unwrap();
@@ -106,7 +106,7 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
 }
 
 #[tokio::test]
-async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
+async fn every_mail_of_a_batch_is_sent_even_if_it_needs_several_calls() {
     let mut with_file = emails(3);
     with_file[0]["attachments"] = json!([{ "filename": "a.txt", "content": [104, 105] }]);
     // Cloudflare has no batches, so it gets 3 calls. If Resend refuses the batch, 3 single calls follow. A mail with a
@@ -121,7 +121,7 @@ async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
         world.post("/emails/batch", APP, &batch).await;
         world.run_for(3 * MINUTE, MINUTE).await;
         assert_eq!(
-            (world.count("sent").await, world.mailer.calls()),
+            (world.count_in_state("sent").await, world.mailer.calls()),
             (3, calls),
             "{provider} {fault:?}"
         );
@@ -167,8 +167,8 @@ async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
     world.run_for(4 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 0);
     world.run_for(MINUTE, MINUTE).await;
-    for (id, wanted) in ids.iter().zip(["scheduled", "sent", "canceled"]) {
-        assert_eq!(last_event(&world, id).await, wanted);
+    for (id, expected) in ids.iter().zip(["scheduled", "sent", "canceled"]) {
+        assert_eq!(last_event(&world, id).await, expected);
     }
     for too_late in [
         update(&ids[1], "in 1 hour").await,
@@ -214,8 +214,8 @@ async fn last_event_follows_the_mails_state_and_provider_events() {
         ((422, "validation_error"), json!("unknown"))
     );
     // Resend's Rust SDK is given `queued` instead of `unknown`, which is not one of Resend's values.
-    let in_rust = [("user-agent", "resend-rs/0.35.1")];
-    let list = world.call("GET", "/emails", APP, &in_rust, &Json::Null).await.body;
+    let rust_sdk_headers = [("user-agent", "resend-rs/0.35.1")];
+    let list = world.call("GET", "/emails", APP, &rust_sdk_headers, &Json::Null).await.body;
     assert_eq!(list["data"][0]["last_event"], "queued");
 }
 
@@ -265,7 +265,7 @@ async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
 #[tokio::test]
 async fn every_refusal_has_resends_shape() {
     let world = TestWorld::new().await;
-    for (field, value, wanted) in [
+    for (field, value, expected) in [
         ("to", Json::Null, "missing_required_field"),
         ("html", json!(""), "missing_required_field"),
         ("from", json!("nobody"), "invalid_from_address"),
@@ -281,14 +281,14 @@ async fn every_refusal_has_resends_shape() {
         let mut mail = email("ada");
         mail[field] = value;
         let response = world.post("/emails", APP, &mail).await;
-        assert_eq!(error(&response), (422, wanted), "{field}");
+        assert_eq!(error(&response), (422, expected), "{field}");
         assert!(
             response.body["message"].as_str().unwrap().contains(field),
             "{}",
             response.body
         );
         let batch = world.post("/emails/batch", APP, &json!([email("eve"), mail])).await;
-        assert_eq!(error(&batch), (422, wanted), "{field}");
+        assert_eq!(error(&batch), (422, expected), "{field}");
         assert!(
             batch.body["message"].as_str().unwrap().starts_with("`emails[1]"),
             "{}",
@@ -325,9 +325,9 @@ async fn a_message_id_is_left_out_where_cloudflare_sets_its_own() {
     mail["headers"] = json!({ "Message-ID": "<own@example.com>" });
     let id = id_of(&world.post("/emails", APP, &mail).await);
     world.deliver().await;
-    let shown = world.get(&format!("/emails/{id}"), APP).await.body;
+    let details = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
-        (&shown["last_event"], &shown["message_id"]),
+        (&details["last_event"], &details["message_id"]),
         (&json!("sent"), &Json::Null)
     );
 }

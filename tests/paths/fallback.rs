@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
-    Config, MINUTE, SECOND, TestWorld, config_with, items, notice_with_key, operator_get, policy_with, report, state,
+    Config, MINUTE, SECOND, TestWorld, config_with, list_items, notice_with_key, operator_get, policy_with, report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -21,11 +21,11 @@ pub const SETTINGS: &[(&str, &str)] = &[
 ];
 
 /// Returns a world that falls back from Resend to Cloudflare. Notices are urgent in it, and reports are not.
-async fn world(settings: &[(&str, &str)]) -> TestWorld {
+async fn world_with_fallback(settings: &[(&str, &str)]) -> TestWorld {
     world_with_at_least_once(settings, false).await
 }
 
-/// Like `world`, and sets `at_least_once` for every family.
+/// Like `world_with_fallback`, and sets `at_least_once` for every family.
 async fn world_with_at_least_once(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
     let config = config_with(&[settings, SETTINGS].concat());
     let policy = policy_with(|family| (family.urgent, family.at_least_once) = (family.name == "notice", at_least_once));
@@ -53,7 +53,7 @@ fn ordinary_mail(key: &str) -> Json {
 }
 
 async fn status_and_provider(world: &TestWorld, id: &str) -> (Json, Json) {
-    let mail = world.intent(id).await;
+    let mail = world.mail_details(id).await;
     (mail["status"].clone(), mail["provider"].clone())
 }
 
@@ -62,31 +62,31 @@ fn sent_by(provider: &str) -> (Json, Json) {
 }
 
 /// Returns the field `name` of each item in the list at `path`.
-async fn column(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
-    items(world, path).await.iter().map(|item| item[name].clone()).collect()
+async fn listed_field(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
+    list_items(world, path).await.iter().map(|item| item[name].clone()).collect()
 }
 
 #[tokio::test]
 async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
     for fault in ["invalid_key", "daily_quota", "unverified_domain"] {
-        let world = world(&[]).await;
+        let world = world_with_fallback(&[]).await;
         start_outage(&world, "resend", fault);
         let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "provider_down"), "{fault}");
         world.run_without_ticks(2 * SECOND).await;
         assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"), "{fault}");
-        assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+        assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         // The alarm is raised once the pause has lasted 30 s.
         world.run_queue_for(40 * SECOND, 40 * SECOND).await;
-        assert_eq!(column(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
-        assert_eq!(column(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
+        assert_eq!(listed_field(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
+        assert_eq!(listed_field(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
         assert_eq!(operator_get(&world, "/health").await.status, 200, "mail goes out");
     }
 }
 
 #[tokio::test]
 async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "accept_then_drop");
     let (first, second) = (send_urgent(&world, "a").await, send_urgent(&world, "b").await);
     assert_eq!(status_and_provider(&world, &second).await, sent_by("cloudflare"));
@@ -104,12 +104,12 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
         sent_by("resend")
     );
     assert_eq!(world.mailer.accepted(), 3);
-    assert!(items(&world, "/v1/alarms").await.is_empty());
+    assert!(list_items(&world, "/v1/alarms").await.is_empty());
 }
 
 #[tokio::test]
 async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "invalid_key");
     send_urgent(&world, "a").await;
     world.run_queue_for(40 * MINUTE, MINUTE).await;
@@ -117,7 +117,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
     world.mailer.outages.take();
     world.run_queue_for(16 * MINUTE, 4 * MINUTE).await;
-    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty());
     assert_eq!(world.mailer.accepted(), 2);
 }
 
@@ -141,13 +141,13 @@ async fn one_good_response_among_errors_ends_no_pause() {
         });
     world.tick().await;
     assert!(world.mailer.responses.borrow().is_empty());
-    assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+    assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
 }
 
 /// A health check has no recipient, so it can pass while real mails fail. Unless it has failed during this pause, its
 /// success does not show that the fault is over.
 #[tokio::test]
-async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
+async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
     // `minutes` is roughly how long it takes until an urgent mail may be the probe.
     for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
         let world = world_with_at_least_once(&[], true).await;
@@ -160,39 +160,39 @@ async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later
             "{fault}"
         );
         world.run_queue_for(3 * MINUTE, MINUTE).await;
-        assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+        assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         assert_eq!(
             status_and_provider(&world, &send_urgent(&world, "c").await).await,
             sent_by("resend"),
             "{fault}"
         );
-        assert!(items(&world, "/v1/pauses").await.is_empty());
+        assert!(list_items(&world, "/v1/pauses").await.is_empty());
     }
 }
 
 #[tokio::test]
 async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     // The fault hits two calls: one to each provider.
     world.mailer.fault("unverified_domain", 2);
     let id = send_urgent(&world, "a").await;
     world.run_without_ticks(2 * SECOND).await;
-    assert_eq!(items(&world, "/v1/pauses").await.len(), 2);
+    assert_eq!(list_items(&world, "/v1/pauses").await.len(), 2);
     world.run_queue_for(5 * MINUTE, MINUTE).await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("resend"));
-    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
 
 #[tokio::test]
 async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_one_probe() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "daily_quota");
     start_outage(&world, "cloudflare", "daily_quota");
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(5 * SECOND).await;
     let before = world.mailer.calls();
     // The lift wakes three mails and leaves none waiting.
-    assert_eq!(world.lift("provider%3Aresend").await, (3, 0));
+    assert_eq!(world.lift_pause("provider%3Aresend").await, (3, 0));
     let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
     tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
     assert_eq!(world.mailer.calls(), before + 1);
@@ -200,7 +200,7 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
 
 /// The first copy may have arrived, so the mail ends as `unknown` even if the fallback refuses the second.
 #[tokio::test]
-async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
+async fn a_failed_second_copy_leaves_the_mail_unknown_and_causes_no_third() {
     // Columns: the fault of the fallback's call, and how many copies the providers accept in total.
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
         let world = world_with_at_least_once(&[], true).await;
@@ -253,7 +253,7 @@ async fn urgent_mail_delays(world: &TestWorld) -> Vec<i64> {
 
 #[tokio::test]
 async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itself() {
-    let mut world = world(&[]).await;
+    let mut world = world_with_fallback(&[]).await;
     world.mailer.fault("daily_quota", 1);
     send_urgent(&world, "a").await;
     // Date the pause 30 s ahead, as if a newer deployment that has a fallback had created it during the tick.
@@ -261,19 +261,19 @@ async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itse
         .sql("UPDATE pauses SET created_at = created_at + 30000", vec![])
         .await;
     world.config = config_with(&[]);
-    for left in [1, 0] {
+    for remaining_pauses in [1, 0] {
         world.tick().await;
-        assert_eq!(world.sql("SELECT scope FROM pauses", vec![]).await.len(), left);
+        assert_eq!(world.sql("SELECT scope FROM pauses", vec![]).await.len(), remaining_pauses);
         world.clock.advance(MINUTE);
     }
 }
 
 #[tokio::test]
 async fn an_operator_can_end_the_pause_of_a_provider() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     world.mailer.fault("daily_quota", 1);
     send_urgent(&world, "a").await;
-    world.lift("provider%3Aresend").await;
+    world.lift_pause("provider%3Aresend").await;
     world.tick().await;
     assert_eq!(
         status_and_provider(&world, &send_urgent(&world, "b").await).await,
@@ -283,7 +283,7 @@ async fn an_operator_can_end_the_pause_of_a_provider() {
 
 #[tokio::test]
 async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "invalid_key");
     start_outage(&world, "cloudflare", "refuse");
     // Cloudflare does not support this header, so only the other mail causes a call to it (`/binding`).
@@ -309,7 +309,7 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 
 #[tokio::test]
 async fn where_both_are_down_mails_wait_for_the_first_that_works() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "daily_quota");
     start_outage(&world, "cloudflare", "unverified_domain");
     let id = send_urgent(&world, "a").await;
@@ -326,7 +326,7 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
 
 #[tokio::test]
 async fn no_mail_waits_behind_a_probe_that_hangs() {
-    let world = world(&[]).await;
+    let world = world_with_fallback(&[]).await;
     world.mailer.fault("invalid_key", 1);
     send_urgent(&world, "a").await;
     world.run_without_ticks(3 * MINUTE).await;
@@ -336,11 +336,11 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     world.deliver_all_due().await;
     // The first mail is the probe, and times out. The others go through the fallback at once.
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
-    assert!(world.mailer.sends().iter().all(|seen| seen.at.since(start) < SECOND));
+    assert!(world.mailer.sends().iter().all(|request| request.at.since(start) < SECOND));
 }
 
 #[tokio::test]
-async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
+async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     // Allow one report a minute (0 means no limit). The second mail uses the first slot, and the probe must get the
     // next.
     let policy = policy_with(|family| family.rate_per_minute = u32::from(family.name == "report"));
@@ -362,8 +362,8 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
 #[tokio::test]
 async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
     // After a 503, Resend may have accepted the first code, so that code must wait for Resend.
-    for (fault, codes_that_stay) in [("service_unavailable", 1), ("invalid_key", 0)] {
-        let world = world(&[("PACE_PER_SECOND", "8")]).await;
+    for (fault, delayed_codes) in [("service_unavailable", 1), ("invalid_key", 0)] {
+        let world = world_with_fallback(&[("PACE_PER_SECOND", "8")]).await;
         start_outage(&world, "resend", fault);
         let (start, mut codes) = (world.clock.now(), Vec::new());
         for step in 0..100 {
@@ -380,7 +380,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
                 .await;
             world.clock.advance(next.since(world.clock.now()));
         }
-        let sent_during_outage = world.count("sent").await;
+        let sent_during_outage = world.count_in_state("sent").await;
         world.mailer.outages.take();
         world.run_queue_for(20 * MINUTE, MINUTE).await;
         let distinct_mails: BTreeSet<String> = world
@@ -390,14 +390,14 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             .map(|mail| format!("{}{}", mail["subject"], mail["headers"]))
             .collect();
         assert_eq!(
-            (world.count("sent").await, world.mailer.accepted(), distinct_mails.len()),
+            (world.count_in_state("sent").await, world.mailer.accepted(), distinct_mails.len()),
             (1_100, 1_100, 1_100)
         );
         let waits = urgent_mail_delays(&world).await;
         println!("{fault}: {sent_during_outage} mails went out during the outage; the codes after {waits:?} ms");
         assert_eq!(
             waits.iter().filter(|ms| **ms > 10_000).count(),
-            codes_that_stay,
+            delayed_codes,
             "{waits:?}"
         );
         // Nearly all of the 1,100 mails went out before the outage ended.
@@ -410,7 +410,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
 
 #[tokio::test]
 async fn each_provider_can_have_a_rate_limit_of_its_own() {
-    let world = world(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
+    let world = world_with_fallback(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
     world.clock.wake_in_order();
     start_outage(&world, "resend", "invalid_key");
     world.record(&["a", "b", "c", "d"].map(ordinary_mail)).await;
@@ -419,8 +419,8 @@ async fn each_provider_can_have_a_rate_limit_of_its_own() {
     let times = Vec::from_iter(
         sends
             .iter()
-            .filter(|seen| seen.path == "/binding")
-            .map(|seen| seen.at.get()),
+            .filter(|request| request.path == "/binding")
+            .map(|request| request.at.get()),
     );
     assert_eq!(times.len(), 4);
     // One of the two calls a second is kept for urgent mails.

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    APP, DAY, TestWorld, click, config_with, message_ids, notice_with_key, operator_post, pipeline_dead_letters,
-    post_provider_event, queue_provider_event, refusal, tokens_of, unknown_mail, world_with_sent_mail,
+    APP, DAY, TestWorld, click_unsubscribe_link, config_with, message_ids, notice_with_key, operator_post, pipeline_dead_letters,
+    post_provider_event, queue_provider_event, status_and_code, tokens_of, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -29,7 +29,7 @@ async fn read_feed(world: &TestWorld, token: &str, after: &str, limit: usize) ->
 }
 
 /// Returns every event in the feed.
-async fn all(world: &TestWorld) -> Vec<Json> {
+async fn all_events(world: &TestWorld) -> Vec<Json> {
     read_feed(world, APP, "", 100).await.0
 }
 
@@ -40,12 +40,12 @@ fn types(events: &[Json]) -> Vec<&str> {
 #[tokio::test]
 async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let world = TestWorld::new().await;
-    assert!(all(&world).await.is_empty());
+    assert!(all_events(&world).await.is_empty());
     let mut mail = crate::emails::email("ada");
     mail["tags"] = json!([{ "name": "order", "value": "7" }]);
     let recorded_at = world.clock.now().to_string();
     let response = world.post("/emails", APP, &mail).await;
-    world.finish(&response).await;
+    world.run_background_work(&response).await;
     world.deliver().await;
     let (id, message_id) = (response.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
     let click =
@@ -71,7 +71,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
             post_provider_event(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
         }
     }
-    let events = all(&world).await;
+    let events = all_events(&world).await;
     assert_eq!(
         types(&events),
         kinds_and_details.iter().map(|(kind, _)| *kind).collect::<Vec<_>>()
@@ -87,7 +87,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         assert_eq!(event["data"], data);
     }
     // Opens appear in the feed, but not as state changes in the mail's history.
-    let history = world.intent(id).await.to_string();
+    let history = world.mail_details(id).await.to_string();
     assert!(!history.contains(r#""cause":"opened""#), "{history}");
 
     // Erasing the person removes personal data from the events. The bounce (the seventh event) keeps its type.
@@ -97,11 +97,11 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         &json!({ "address": "ada@example.com" }),
     )
     .await;
-    let left = format!("{:?} {:?}", all(&world).await, world.dump_database().await);
+    let remaining_data = format!("{:?} {:?}", all_events(&world).await, world.dump_database().await);
     for personal in ["ada@", "192.0.2.1", "Full.", "Hello"] {
-        assert!(!left.contains(personal), "{personal}");
+        assert!(!remaining_data.contains(personal), "{personal}");
     }
-    assert_eq!(all(&world).await[6]["data"]["bounce"]["type"], "Transient");
+    assert_eq!(all_events(&world).await[6]["data"]["bounce"]["type"], "Transient");
 }
 
 #[tokio::test]
@@ -112,7 +112,7 @@ async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
     world.record(&[intent]).await;
     world.deliver().await;
     queue_provider_event(&world, &message_ids(&world)[0], "email.bounced").await;
-    let events = all(&world).await;
+    let events = all_events(&world).await;
     assert_eq!(types(&events), ["email.sent", "email.bounced"]);
     assert_eq!(events[0]["data"]["to"], json!(["ada@example.com", "eve@example.com"]));
     assert_eq!(events[1]["data"]["to"], json!(["ada@example.com"]));
@@ -146,7 +146,7 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
         ]
     );
     // The recipient clicks the mail's unsubscribe link.
-    click(&world, &ids[0]).await;
+    click_unsubscribe_link(&world, &ids[0]).await;
     assert_eq!(
         types(&read_feed(&world, APP, &end, 100).await.0),
         ["sealpost.unsubscribed"]
@@ -158,11 +158,10 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
     let world = TestWorld::new().await;
     let id = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "asked for" });
-    world
-        .finish(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
+    world.run_background_work(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
         .await;
     world.deliver().await;
-    let events = all(&world).await;
+    let events = all_events(&world).await;
     assert_eq!(types(&events), ["sealpost.unknown", "email.sent"]);
     assert!(events.iter().all(|event| event["data"]["email_id"] == id));
 }
@@ -173,29 +172,29 @@ async fn the_feed_stores_nothing_until_its_first_read_which_includes_earlier_eve
     post_provider_event(&world, "e1", &message_id, "email.bounced", json!({})).await;
     let opened = json!({ "open": { "ipAddress": "192.0.2.1" } });
     post_provider_event(&world, "e2", &message_id, "email.opened", opened).await;
-    click(&world, &id).await;
+    click_unsubscribe_link(&world, &id).await;
     world.tick().await;
     // Select the rows that only the feed needs. `receipts` holds provider events, and `news` is the event type.
     let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
         UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL AND news <> 'bounced'";
     assert!(world.sql(rows, vec![]).await.is_empty());
-    let events = all(&world).await;
+    let events = all_events(&world).await;
     assert_eq!(
         types(&events),
         ["email.sent", "email.bounced", "email.opened", "sealpost.unsubscribed"]
     );
-    assert_eq!(all(&world).await, events);
+    assert_eq!(all_events(&world).await, events);
 }
 
 #[tokio::test]
 async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() {
     let world = TestWorld::new().await;
     let (_, first) = read_feed(&world, APP, "", 1).await;
-    let ids = world.notices(5).await;
+    let ids = world.record_notices(5).await;
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     let (events, end) = read_feed(&world, APP, &first, 2).await;
-    assert_eq!((events.len(), &events), (6, &all(&world).await));
+    assert_eq!((events.len(), &events), (6, &all_events(&world).await));
     assert!(
         ids.iter()
             .all(|id| events.iter().any(|event| event["data"]["email_id"] == *id))
@@ -205,13 +204,13 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     post_provider_event(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
     world.clock.advance(2 * DAY);
     world.tick().await;
-    let ask = async |after: &str| world.get(&format!("/v1/events?after={after}"), APP).await;
-    assert_eq!(refusal(&ask(&first).await), (410, "cursor_expired"));
+    let page_after = async |after: &str| world.get(&format!("/v1/events?after={after}"), APP).await;
+    assert_eq!(status_and_code(&page_after(&first).await), (410, "cursor_expired"));
     for wrong in ["x", "-1", "99999"] {
-        assert_eq!(refusal(&ask(wrong).await), (422, "query_invalid"), "{wrong}");
+        assert_eq!(status_and_code(&page_after(wrong).await), (422, "query_invalid"), "{wrong}");
     }
     assert_eq!(types(&read_feed(&world, APP, &end, 2).await.0), ["email.opened"]);
-    assert_eq!(types(&all(&world).await), ["email.opened"]);
+    assert_eq!(types(&all_events(&world).await), ["email.opened"]);
     world.clock.advance(7 * DAY);
     world.tick().await;
     // After the retention, one history row remains for each mail.
@@ -230,7 +229,7 @@ async fn an_isolated_app_reads_only_its_own_events_and_no_other_app_reads_them()
         let response = world
             .post("/emails", format!("Bearer {app}").as_str(), &crate::emails::email(app))
             .await;
-        world.finish(&response).await;
+        world.run_background_work(&response).await;
     }
     world.deliver().await;
     for app in ["shop", "blog"] {
@@ -241,23 +240,23 @@ async fn an_isolated_app_reads_only_its_own_events_and_no_other_app_reads_them()
 }
 
 #[tokio::test]
-async fn a_token_with_families_reads_only_their_events_whatever_lies_between() {
+async fn a_token_restricted_to_families_pages_past_the_events_of_other_families() {
     let tokens = tokens_of(&["shop", "blog"]);
     let settings = [
         ("PRODUCER_TOKENS", tokens.as_str()),
         ("PRODUCER_RULES", "shop: families=emails"),
     ];
     let world = TestWorld::with(config_with(&settings)).await;
-    let foreign = world.notices(3).await;
+    let foreign = world.record_notices(3).await;
     world.deliver().await;
     // Insert more events of another family than one request for a page examines.
-    let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100)
+    let insert_events = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100)
         INSERT INTO events (outbox_id, to_status, cause, at) SELECT id, 'sent', 'accepted', created_at
         FROM n, outbox WHERE id = ?1";
-    world.sql(many, vec![foreign[0].clone().into()]).await;
+    world.sql(insert_events, vec![foreign[0].clone().into()]).await;
     for to in ["ada", "eve"] {
         let response = world.post("/emails", "Bearer blog", &crate::emails::email(to)).await;
-        world.finish(&response).await;
+        world.run_background_work(&response).await;
         world.deliver().await;
     }
     let (events, _) = read_feed(&world, "Bearer shop", "", 1).await;

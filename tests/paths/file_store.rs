@@ -4,14 +4,14 @@
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
 use sealpost_testkit::{
-    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, refusal, report, state, text,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, status_and_code, report, state, text,
 };
 use serde_json::json;
 
 /// The smallest size of an attachment that goes to the file store.
 const LARGE: usize = 64 * 1024 + 1;
 
-async fn world() -> TestWorld {
+async fn world_with_file_store() -> TestWorld {
     TestWorld::new().await.with_file_store()
 }
 
@@ -28,7 +28,7 @@ async fn record(world: &TestWorld, run: &str) -> String {
 
 #[tokio::test]
 async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_bytes() {
-    let world = world().await;
+    let world = world_with_file_store().await;
     let sizes = [400_000, 10, LARGE];
     world.transport.take_requests();
     let id = post(&world, "1", &sizes).await.body["intents"][0]["id"]
@@ -44,7 +44,7 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
     world.deliver().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
     world.run_for(MINUTE, MINUTE).await;
-    let body_hashes = world.mailer.hashes_by_key().into_values().next().unwrap();
+    let body_hashes = world.mailer.body_hashes_by_key().into_values().next().unwrap();
     assert_eq!(
         (world.status(&id).await.as_str(), body_hashes.len(), &body_hashes[0]),
         ("sent", 2, &body_hashes[1])
@@ -67,7 +67,7 @@ async fn a_repeated_request_is_a_duplicate_with_or_without_the_store_and_leaves_
     let world = world.with_file_store();
     assert_eq!((record(&world, "1").await, world.files().keys()), (id, vec![]));
     assert_eq!(
-        refusal(&post(&world, "1", &[LARGE + 1]).await),
+        status_and_code(&post(&world, "1", &[LARGE + 1]).await),
         (409, "key_known_with_other_meaning")
     );
 }
@@ -75,30 +75,30 @@ async fn a_repeated_request_is_a_duplicate_with_or_without_the_store_and_leaves_
 #[tokio::test]
 async fn without_the_store_a_refusal_names_the_binding() {
     let world = TestWorld::new().await;
-    let two = [
+    let two_mails = [
         report("1", json!([file("a", 1_600_000)])),
         report("2", json!([file("a", 1_600_000)])),
     ];
     // One file is too large for the database, and so are two mails together.
-    for (response, wanted) in [
+    for (response, expected) in [
         (
             post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
             (422, "intents_invalid"),
         ),
-        (world.submit(APP, &two).await, (413, "body_too_large")),
+        (world.submit(APP, &two_mails).await, (413, "body_too_large")),
     ] {
-        assert_eq!(refusal(&response), wanted);
+        assert_eq!(status_and_code(&response), expected);
         assert!(response.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
     }
 }
 
 #[tokio::test]
 async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded() {
-    let world = world().await;
+    let world = world_with_file_store().await;
     let id = record(&world, "1").await;
     world.files().is_down.set(true);
-    assert_eq!(refusal(&post(&world, "2", &[LARGE]).await), (503, "files_unavailable"));
-    let plain = world.notices(1).await.remove(0);
+    assert_eq!(status_and_code(&post(&world, "2", &[LARGE]).await), (503, "files_unavailable"));
+    let plain = world.record_notices(1).await.remove(0);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("retry", "files_unavailable"));
     assert_eq!(
@@ -115,7 +115,7 @@ async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded(
 
 #[tokio::test]
 async fn a_mail_never_goes_out_with_a_file_that_is_gone_or_changed() {
-    let world = world().await;
+    let world = world_with_file_store().await;
     let (gone, changed) = (record(&world, "1").await, record(&world, "2").await);
     world
         .files
@@ -149,13 +149,13 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     // The response is lost, and an operator sends the mail again. The new mail shares the first one's file.
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    let again = operator_post(
+    let resend = operator_post(
         &world,
         &format!("/v1/unknown/{id}/resolve"),
         &json!({ "verdict": "send_again", "note": "asked" }),
     )
     .await;
-    assert!(again.status < 300, "{}", again.body);
+    assert!(resend.status < 300, "{}", resend.body);
     let forget = async |dry_run: bool| {
         operator_post(
             &world,
@@ -191,7 +191,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
 /// The sweep is part of the cron job (`tick`). It lists the store page by page, and deletes files that no mail uses.
 #[tokio::test]
 async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_page() {
-    let world = world().await;
+    let world = world_with_file_store().await;
     let put = async |key: String| {
         world
             .files

@@ -1,16 +1,16 @@
 //! Tests of `POST /v1/mails/find`, which searches mails by part of an address, a name or a subject. It uses each mail's
 //! `search_text` column, and fills that in where it is missing.
 
-use sealpost_testkit::{DAY, TestWorld, copy_rows, items, notice_to, ok, operator_get, operator_post, refusal};
+use sealpost_testkit::{DAY, TestWorld, copy_rows, list_items, notice_to, ok, operator_get, operator_post, status_and_code};
 use serde_json::{Value as Json, json};
 
 pub async fn find(world: &TestWorld, arguments: Json) -> Json {
     ok(operator_post(world, "/v1/mails/find", &arguments).await)
 }
 
-/// Returns the ids on the first page of results for the query `q`.
-pub async fn found_ids(world: &TestWorld, q: &str) -> Vec<String> {
-    let page = find(world, json!({ "q": q })).await;
+/// Returns the ids on the first page of results for the query `query`.
+pub async fn found_ids(world: &TestWorld, query: &str) -> Vec<String> {
+    let page = find(world, json!({ "q": query })).await;
     let items = page["items"].as_array().unwrap().iter();
     items.map(|item| item["id"].as_str().unwrap().to_owned()).collect()
 }
@@ -22,7 +22,7 @@ fn mail(to: &str, subject: &str) -> Json {
 }
 
 #[tokio::test]
-async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_search_text() {
+async fn search_matches_substrings_in_any_case_and_script_with_or_without_stored_search_text() {
     let world = TestWorld::new().await;
     let mut copied = mail("team@corp.example", "100% of_it");
     copied["bcc"] = json!("Grace O'Neil <grace@b\u{fc}cher.example>");
@@ -35,7 +35,7 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
         ])
         .await;
     // Each query, with the indexes in `ids` of the mails that it must find.
-    let rows: [(&str, &[usize]); 19] = [
+    let cases: [(&str, &[usize]); 19] = [
         ("lovelace", &[0]),
         ("VELA", &[0]),
         ("@example.com", &[0]),
@@ -57,14 +57,14 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
         ("' OR 1=1 --", &[]),
     ];
     for is_stored in [true, false] {
-        for (q, wanted) in rows {
+        for (query, expected) in cases {
             if !is_stored {
                 world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
             }
             assert_eq!(
-                found_ids(&world, q).await,
-                Vec::from_iter(wanted.iter().map(|at| ids[*at].clone())),
-                "{q}"
+                found_ids(&world, query).await,
+                Vec::from_iter(expected.iter().map(|at| ids[*at].clone())),
+                "{query}"
             );
         }
     }
@@ -80,10 +80,10 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
 async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     let world = TestWorld::new().await;
     // This template's subject names the plan "Tea", and the mail's secret link contains "s3cr3t".
-    let mut own_subject = crate::message::mail_with_secret_link();
-    (own_subject["subject"], own_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
+    let mut custom_subject = crate::message::mail_with_secret_link();
+    (custom_subject["subject"], custom_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
     let ids = world
-        .record(&[crate::message::mail_with_secret_link(), own_subject])
+        .record(&[crate::message::mail_with_secret_link(), custom_subject])
         .await;
     assert_eq!(found_ids(&world, "TEA").await, ids[..1]);
     assert_eq!(found_ids(&world, "your code").await, ids[1..]);
@@ -111,13 +111,13 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
     let log = operator_get(&world, "/v1/audit").await.body;
     assert_eq!(log["items"][0]["action"], "mails_searched");
     assert!(!log.to_string().contains("hell"));
-    for q in [" ", "\u{200b}", &"a".repeat(2_049)] {
+    for query in [" ", "\u{200b}", &"a".repeat(2_049)] {
         assert_eq!(
-            refusal(&operator_post(&world, "/v1/mails/find", &json!({ "q": q })).await).1,
+            status_and_code(&operator_post(&world, "/v1/mails/find", &json!({ "q": query })).await).1,
             "query_invalid"
         );
     }
-    assert_eq!(items(&world, "/v1/audit").await.len(), 1);
+    assert_eq!(list_items(&world, "/v1/audit").await.len(), 1);
     world.clock.advance(400 * DAY);
     world.tick().await;
     assert_eq!(found_ids(&world, "hell").await, [] as [String; 0]);
@@ -166,7 +166,7 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
     assert_eq!(seqs, Vec::from_iter((1..=1_201).rev()));
 
     // Leave a gap in the sequence numbers that is wider than one page searches.
-    world.lose_mails(150_000).await;
+    world.skip_sequence_numbers(150_000).await;
     world.record(&[mail("bo@example.com", "Later")]).await;
     let first = find(&world, json!({ "q": "hello" })).await;
     let second = find(&world, json!({ "q": "hello", "after": first["next"] })).await;

@@ -9,8 +9,8 @@
 use sealpost_testkit::{DAY, Request, TestWorld, operator_post};
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{BLOG, SHOP, ask, config_with_shop, invitation, mail_count, pledge, submit_all};
-use crate::flows::PAGE;
+use crate::deployments::{BLOG, SHOP, submit_for_ids, config_with_shop, invitation, mail_count, pledge, submit_all};
+use crate::flows::FORM_ORIGIN;
 
 const INVITATIONS: &str = "/v1/flows/invitations";
 const DEMO_REQUESTS: &str = "/v1/flows/demo-requests";
@@ -35,12 +35,12 @@ async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: 
         method: "POST",
         path,
         authorization,
-        origin: Some(PAGE),
+        origin: Some(FORM_ORIGIN),
         content_type: Some("application/json"),
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    let response = world.ask(&request).await;
+    let response = world.handle(&request).await;
     assert!(response.status < 300, "{path}: {}", response.body);
 }
 
@@ -69,13 +69,13 @@ async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_of
 #[tokio::test]
 async fn a_reminder_after_isolation_leads_to_no_second_invitation() {
     // The numbers are revisions: 0 is the invitation and 1 its reminder.
-    for (first, then) in [(0, 1), (1, 1)] {
+    for (first, later_revision) in [(0, 1), (1, 1)] {
         let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
-        let ids = ask(&world, SHOP, INVITATIONS, &invitation(first)).await;
+        let ids = submit_for_ids(&world, SHOP, INVITATIONS, &invitation(first)).await;
         forget_ada(&world).await;
         world.config = config_with_shop(Some("shop"), ISOLATED);
-        ask(&world, SHOP, INVITATIONS, &invitation(then)).await;
-        assert_eq!(ask(&world, SHOP, INVITATIONS, &invitation(first)).await, ids);
+        submit_for_ids(&world, SHOP, INVITATIONS, &invitation(later_revision)).await;
+        assert_eq!(submit_for_ids(&world, SHOP, INVITATIONS, &invitation(first)).await, ids);
     }
 }
 
@@ -109,8 +109,8 @@ async fn an_isolated_app_shares_no_forgotten_mail_with_another() {
     for tokens in [[BLOG, SHOP], [SHOP, BLOG]] {
         let world = TestWorld::with(config_with_shop(Some("shop"), ISOLATED)).await;
         for token in tokens {
-            ask(&world, token, INVITATIONS, &invitation(0)).await;
-            ask(&world, token, PLEDGES, &pledge()).await;
+            submit_for_ids(&world, token, INVITATIONS, &invitation(0)).await;
+            submit_for_ids(&world, token, PLEDGES, &pledge()).await;
             forget_ada(&world).await;
         }
         assert_eq!(mail_count(&world).await, 6, "{tokens:?}");

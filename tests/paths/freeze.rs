@@ -32,7 +32,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     // Each idempotency key was always sent with the same body.
-    let body_hashes = world.mailer.hashes_by_key();
+    let body_hashes = world.mailer.body_hashes_by_key();
     assert_eq!(body_hashes.len(), 3);
     assert!(
         body_hashes
@@ -91,7 +91,7 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
 #[tokio::test]
 async fn a_mail_whose_frozen_request_was_lost_or_changed_is_not_made_anew() {
     let world = TestWorld::new().await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     // The provider declines both first calls.
     world.mailer.fault("security_error", 2);
     world.deliver().await;

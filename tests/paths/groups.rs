@@ -31,7 +31,7 @@ async fn sequential_requests_do_not_wait_for_a_group() {
     for intent in notices(3) {
         world.record(&[intent]).await;
     }
-    assert_eq!((world.clock.now(), world.count("enqueued").await), (start, 3));
+    assert_eq!((world.clock.now(), world.count_in_state("enqueued").await), (start, 3));
 }
 
 #[tokio::test]
@@ -41,7 +41,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
     // Recording takes two transactions (1 + 19 mails). Marking them as queued takes three (1 + 1 + 18), because the
     // first of the nineteen finds no transaction running.
     assert_eq!(world.transport.take_requests(), 2 + 3);
-    assert_eq!(world.count("enqueued").await, 20);
+    assert_eq!(world.count_in_state("enqueued").await, 20);
     world.deliver().await;
     let ids = message_ids(&world);
     for kind in ["email.delivered", "email.bounced"] {
@@ -78,7 +78,7 @@ async fn a_group_is_bounded_and_a_large_request_runs_alone() {
 #[tokio::test]
 async fn a_group_shares_the_failure_of_an_unreachable_database() {
     let world = TestWorld::new().await.with_groups();
-    world.transport.always(Some(DatabaseFault::Refuse));
+    world.transport.fault_always(Some(DatabaseFault::Refuse));
     for response in join_all(notices(20).map(|intent| record(&world, intent))).await {
         assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
@@ -96,12 +96,12 @@ async fn a_member_reports_an_ambiguous_outcome_after_its_leader_crashed() {
         assert!(crash_when(|| world.transport.executed() == 2, leader).await.is_none());
         world
             .transport
-            .always(Some(DatabaseFault::RespondWith(429, String::new())));
+            .fault_always(Some(DatabaseFault::RespondWith(429, String::new())));
     };
     let (_, response) = join(join(first, leader), member).await;
     assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
-    world.transport.always(None);
-    assert_eq!(world.count("pending").await, 3);
+    world.transport.fault_always(None);
+    assert_eq!(world.count_in_state("pending").await, 3);
 }
 
 #[tokio::test]
@@ -112,7 +112,7 @@ async fn a_group_whose_members_all_crashed_is_not_recorded_later() {
     }
     world.clock.advance(MINUTE);
     record(&world, notice_with_key("later")).await.unwrap();
-    assert_eq!(world.count("pending").await, 1);
+    assert_eq!(world.count_in_state("pending").await, 1);
 }
 
 #[tokio::test]

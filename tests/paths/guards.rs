@@ -8,12 +8,12 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, notice_to, notice_with_key, operator_get,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, record_bulk_mails, config_with, list_items, notice_to, notice_with_key, operator_get,
     policy_with, report, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
-use crate::smtp::{self, refuses, script_dialogue};
+use crate::smtp::{self, script_unexplained_refusals, script_dialogue};
 
 const CLOUDFLARE: &[(&str, &str)] = &[
     ("PROVIDER", "cloudflare"),
@@ -22,7 +22,7 @@ const CLOUDFLARE: &[(&str, &str)] = &[
 ];
 
 /// Returns a world with these settings, urgent notices, and no quiet hours.
-async fn world(settings: &[(&str, &str)]) -> TestWorld {
+async fn world_with_urgent_notices(settings: &[(&str, &str)]) -> TestWorld {
     let policy = policy_with(|family| (family.urgent, family.quiet_hours) = (family.name == "notice", None));
     let mut config = Config {
         policy,
@@ -41,9 +41,9 @@ async fn send_code(world: &TestWorld, key: &str) -> String {
 }
 
 /// Sends a code to each of `people` addresses, all of which the SMTP server refuses.
-async fn send_junk(world: &TestWorld, people: usize) {
+async fn send_undeliverable_codes(world: &TestWorld, people: usize) {
     for number in 0..people {
-        refuses(world, 1);
+        script_unexplained_refusals(world, 1);
         send_code(world, &format!("junk{number}")).await;
     }
 }
@@ -53,25 +53,25 @@ async fn explain(world: &TestWorld, id: &str) -> Json {
 }
 
 #[tokio::test]
-async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
-    let world = world(smtp::SETTINGS).await;
-    send_junk(&world, 15).await;
-    assert_eq!(items(&world, "/v1/pauses").await.len(), 1);
+async fn a_deliverable_code_is_sent_at_once_and_ends_the_pause_that_refusals_caused() {
+    let world = world_with_urgent_notices(smtp::SETTINGS).await;
+    send_undeliverable_codes(&world, 15).await;
+    assert_eq!(list_items(&world, "/v1/pauses").await.len(), 1);
     // The SMTP server accepts the next mail, with a 250 at the end of the dialogue.
     script_dialogue(&world, "End", 250, &[]);
     assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
-    assert!(items(&world, "/v1/pauses").await.is_empty() && items(&world, "/v1/alarms").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty() && list_items(&world, "/v1/alarms").await.is_empty());
 }
 
 #[tokio::test]
 async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
     for scope in ["notice", "*"] {
-        let world = world(smtp::SETTINGS).await;
-        send_junk(&world, 3).await;
+        let world = world_with_urgent_notices(smtp::SETTINGS).await;
+        send_undeliverable_codes(&world, 3).await;
         world.pause(scope, 20 * SECOND).await;
         let id = send_code(&world, "good").await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
-        world.lift(scope).await;
+        world.lift_pause(scope).await;
         script_dialogue(&world, "End", 250, &[]);
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.status(&id).await, "sent");
@@ -79,33 +79,33 @@ async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
 }
 
 #[tokio::test]
-async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
-    let world = world(CLOUDFLARE).await;
+async fn failed_deliveries_at_cloudflare_pause_bulk_mail_but_not_sign_in_codes() {
+    let world = world_with_urgent_notices(CLOUDFLARE).await;
     // This error does not show whether the mail went out, so each mail that gets it becomes `unknown`.
     for number in 0..10 {
-        world.mailer.throws("E_DELIVERY_FAILED");
+        world.mailer.fail_binding_once("E_DELIVERY_FAILED");
         let id = send_code(&world, &format!("junk{number}")).await;
         assert_eq!(world.state(&id).await, state("unknown", "unclear_delivery"));
     }
     assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
-    bulk(&world, "announcement", "a", 30).await;
-    (0..30).for_each(|_| world.mailer.throws("E_DELIVERY_FAILED"));
+    record_bulk_mails(&world, "announcement", "a", 30).await;
+    (0..30).for_each(|_| world.mailer.fail_binding_once("E_DELIVERY_FAILED"));
     world.tick().await;
     world.run_without_ticks(30 * SECOND).await;
     assert!(
-        world.count("unknown").await <= 10 + 5,
+        world.count_in_state("unknown").await <= 10 + 5,
         "the ten codes, and at most one round of five calls"
     );
 }
 
 #[tokio::test]
 async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
-    let world = world(CLOUDFLARE).await;
+    let world = world_with_urgent_notices(CLOUDFLARE).await;
     for number in 0..25 {
-        world.mailer.throws("E_DELIVERY_FAILED");
+        world.mailer.fail_binding_once("E_DELIVERY_FAILED");
         send_code(&world, &format!("k{number}")).await;
     }
-    assert_eq!([world.count("unknown").await, world.count("retry").await], [20, 5]);
+    assert_eq!([world.count_in_state("unknown").await, world.count_in_state("retry").await], [20, 5]);
     let paused = world
         .sql(
             "SELECT 1 FROM pauses WHERE scope NOT IN (SELECT family FROM outbox)",
@@ -116,41 +116,41 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
 }
 
 #[tokio::test]
-async fn a_junk_code_is_not_late_between_its_deadline_and_the_next_tick() {
-    let world = world(smtp::SETTINGS).await;
+async fn a_refused_code_is_not_reported_as_overdue_just_after_its_deadline() {
+    let world = world_with_urgent_notices(smtp::SETTINGS).await;
     let mut mail = notice_with_key("junk");
     mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
-    refuses(&world, 1);
+    script_unexplained_refusals(&world, 1);
     world.record(&[mail]).await;
     // Just after its deadline the mail does not count as late. It does two minutes later, if no consumer has expired
     // it.
     for (time, status, alarms) in [(11 * MINUTE, 200, 0), (2 * MINUTE, 503, 1)] {
         world.clock.advance(time);
         world.tick().await;
-        let late = items(&world, "/v1/alarms")
+        let late = list_items(&world, "/v1/alarms")
             .await
             .iter()
-            .filter(|one| one["alarm"] == "rows_late")
+            .filter(|alarm| alarm["alarm"] == "rows_late")
             .count();
         assert_eq!((operator_get(&world, "/health").await.status, late), (status, alarms));
     }
 }
 
 #[tokio::test]
-async fn a_familys_refused_sender_pauses_no_other() {
-    let mut world = world(&[]).await;
+async fn a_refused_sender_pauses_only_the_family_that_uses_it() {
+    let mut world = world_with_urgent_notices(&[]).await;
     // Only reports have a sender of their own, whose domain the provider refuses.
     world.config.policy = policy_with(|family| family.from = (family.name == "report").then_some("a@new.example"));
     world.record(&[report("a", Json::Null)]).await;
     world.mailer.fault("unverified_domain", 1);
     world.deliver().await;
-    assert_eq!(items(&world, "/v1/pauses").await[0]["scope"], "report");
+    assert_eq!(list_items(&world, "/v1/pauses").await[0]["scope"], "report");
 }
 
 #[tokio::test]
 async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole_backlog() {
     let world = TestWorld::with(config_with(CLOUDFLARE)).await;
-    let ids = world.notices(30).await;
+    let ids = world.record_notices(30).await;
     world.mailer.fault("daily_quota", -1);
     world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
     // Only a few mails are woken to test (probe) the quota, so consumers rarely pick up the later half.
@@ -169,13 +169,13 @@ async fn submit(world: &TestWorld, mails: &[Json]) -> String {
 }
 
 async fn world_with_shop_rules(rules: &str) -> TestWorld {
-    world(&[("PRODUCER_TOKENS", &tokens_of(&["shop"])), ("PRODUCER_RULES", rules)]).await
+    world_with_urgent_notices(&[("PRODUCER_TOKENS", &tokens_of(&["shop"])), ("PRODUCER_RULES", rules)]).await
 }
 
 #[tokio::test]
 async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
     // Of the 20 mails a day, bulk mails may use 16 and ordinary mails 18. Urgent mails may use the rest.
-    for (is_bulk, share) in [(true, 16), (false, 18)] {
+    for (is_bulk, mailing_quota) in [(true, 16), (false, 18)] {
         let mut world = world_with_shop_rules("shop: per_day=20").await;
         world.config.policy = policy_with(|family| {
             (family.urgent, family.bulk) = (family.name == "notice", is_bulk && family.name == "report")
@@ -187,16 +187,16 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
         .await;
         for day in 0..2 {
             world.run_queue_for(4 * MINUTE, MINUTE).await;
-            assert_eq!(world.mailer.accepted(), day * 20 + share);
-            for number in share..20 {
+            assert_eq!(world.mailer.accepted(), day * 20 + mailing_quota);
+            for number in mailing_quota..20 {
                 let id = submit(&world, &[notice_with_key(&format!("c{day}{number}"))]).await;
                 assert_eq!(world.status(&id).await, "sent");
             }
             assert_eq!(operator_get(&world, "/health").await.status, 200);
             // One more urgent mail exceeds the quota, and expires while it is held.
-            let mut over = notice_with_key(&format!("over{day}"));
-            over["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
-            let id = submit(&world, &[over]).await;
+            let mut over_quota = notice_with_key(&format!("over{day}"));
+            over_quota["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
+            let id = submit(&world, &[over_quota]).await;
             assert_eq!(
                 operator_get(&world, "/health").await.body["troubles"],
                 json!(["urgent_mail_held"])
@@ -258,7 +258,7 @@ async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quo
 /// Admission is the step in which a tick queues bulk mails. Here both providers are paused for their daily quota.
 #[tokio::test]
 async fn explain_and_admission_see_the_pauses_of_providers() {
-    let world = world(&[&[("PACE_PER_SECOND", "1")], crate::fallback::SETTINGS].concat()).await;
+    let world = world_with_urgent_notices(&[&[("PACE_PER_SECOND", "1")], crate::fallback::SETTINGS].concat()).await;
     world
         .mailer
         .outages
@@ -266,7 +266,7 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
         .extend([("resend", "daily_quota"), ("cloudflare", "daily_quota")]);
     let id = send_code(&world, "a").await;
     world.run_without_ticks(10 * SECOND).await;
-    let mailing = bulk(&world, "campaign", "c", 200).await;
+    let mailing = record_bulk_mails(&world, "campaign", "c", 200).await;
     assert_eq!(world.tick().await.published, 0);
     for id in [&id, &mailing[0]] {
         let explanation = explain(&world, id).await;
@@ -277,14 +277,14 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
     }
     // The fallback has no batches and makes one call a second. So only about two minutes of mails (118) are queued,
     // plus the waiting code.
-    world.lift("provider:cloudflare").await;
+    world.lift_pause("provider:cloudflare").await;
     world.tick().await;
-    assert_eq!(world.count("enqueued").await, 1 + 118);
+    assert_eq!(world.count_in_state("enqueued").await, 1 + 118);
 }
 
 #[tokio::test]
 async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
-    let world = world(CLOUDFLARE).await;
+    let world = world_with_urgent_notices(CLOUDFLARE).await;
     // The tenth failure in a row raises the alarm, and the fifth success after it clears the alarm.
     for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]]
         .concat()
@@ -292,16 +292,16 @@ async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
         .enumerate()
     {
         if fails {
-            world.mailer.throws("E_CONTENT_TOO_LARGE");
+            world.mailer.fail_binding_once("E_CONTENT_TOO_LARGE");
         }
         world
             .record(&[notice_to(&format!("k{number}"), "ada@example.com")])
             .await;
         world.record(&[report(&format!("r{number}"), Json::Null)]).await;
         world.run_queue_for(MINUTE, MINUTE).await;
-        let raised = items(&world, "/v1/alarms").await;
+        let raised = list_items(&world, "/v1/alarms").await;
         assert_eq!(
-            Vec::from_iter(raised.iter().map(|one| &one["alarm"])),
+            Vec::from_iter(raised.iter().map(|alarm| &alarm["alarm"])),
             vec!["mails_failing"; alarms],
             "{number}"
         );

@@ -25,13 +25,13 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         // One round trip records the mails before the response.
         assert_eq!((response.status, world.transport.take_requests()), (202, 1), "{count}");
         // The background work queues the mails, and marks them as queued.
-        world.finish(&response).await;
+        world.run_background_work(&response).await;
         assert_eq!(world.transport.take_requests(), 1, "after the response, for {count}");
         assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
         // The consumer claims the mails, stores their provider requests, and writes the results.
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
-        assert_eq!(world.count("sent").await, count as i64, "{}", world.logs.text());
+        assert_eq!(world.count_in_state("sent").await, count as i64, "{}", world.logs.text());
         assert!(world.logs.alarms().is_empty(), "{}", world.logs.text());
     }
 }
@@ -40,8 +40,8 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
 async fn the_relay_publishes_mails_that_the_queue_refused() {
     let world = TestWorld::new().await;
     world.broker.refuse(true);
-    let ids = world.notices(3).await;
-    assert_eq!(world.count("pending").await, 3);
+    let ids = world.record_notices(3).await;
+    assert_eq!(world.count_in_state("pending").await, 3);
     world.broker.refuse(false);
     // The relay (the cron job) picks up mails that have not been queued after 30 s.
     world.clock.advance(Duration::from_secs(31));

@@ -40,7 +40,7 @@ async fn health_reports_each_failure_until_it_is_over() {
     assert_eq!(troubles(&world).await, unhealthy("relay_stopped"));
 
     world.broker.refuse(true);
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
     assert_eq!(troubles(&world).await, unhealthy("queue_refuses"));
@@ -52,9 +52,9 @@ async fn health_reports_each_failure_until_it_is_over() {
     world.record(&[notice_with_key("n9")]).await;
     assert_eq!(troubles(&world).await, HEALTHY);
 
-    world.transport.always(Some(DatabaseFault::Refuse));
+    world.transport.fault_always(Some(DatabaseFault::Refuse));
     assert_eq!(troubles(&world).await, unhealthy("database_ambiguous"));
-    world.transport.always(None);
+    world.transport.fault_always(None);
     world.mailer.fault("invalid_key", 1);
     world.deliver().await;
     assert_eq!(troubles(&world).await, unhealthy("sending_paused"));
@@ -68,11 +68,11 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
     let mut later = notice_with_key("later");
     later["notBefore"] = json!(world.clock.now().plus(130 * MINUTE).to_string());
     world.record(&[later]).await;
-    world.notices(2).await;
+    world.record_notices(2).await;
     world.deliver().await;
     world.run_for(120 * MINUTE, 4 * MINUTE).await;
     assert_eq!(troubles(&world).await, HEALTHY);
-    world.lift("notice").await;
+    world.lift_pause("notice").await;
     for minute in 0..13 {
         // The mails are in the queue, but the test runs no consumer.
         world.tick().await;
@@ -81,6 +81,6 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
         world.clock.advance(MINUTE);
     }
     world.run_queue_for(MINUTE, Duration::from_secs(10)).await;
-    assert_eq!(world.count("sent").await, 3);
+    assert_eq!(world.count_in_state("sent").await, 3);
     assert_eq!(troubles(&world).await, HEALTHY);
 }

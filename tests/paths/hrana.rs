@@ -65,8 +65,8 @@ fn one_statement() -> Vec<Statement> {
     vec![Statement::new("UPDATE t SET a = ?1", vec![Value::Integer(1)])]
 }
 
-async fn run(script: &CannedTransport, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
-    Hrana::new(script, TestClock::new()).run(transaction).await
+async fn run(transport: &CannedTransport, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
+    Hrana::new(transport, TestClock::new()).run(transaction).await
 }
 
 /// Returns the failures after which the client cannot determine whether the transaction was committed.
@@ -86,38 +86,38 @@ fn lost_responses() -> Vec<Result<Reply, TransportError>> {
 
 #[tokio::test]
 async fn only_reads_and_repeatable_writes_are_retried_after_a_lost_response() {
-    for lost in lost_responses() {
-        let shown = format!("{lost:?}");
-        let script = CannedTransport::of(vec![lost.clone()]);
-        let result = run(&script, Transaction::write(one_statement())).await;
+    for lost_response in lost_responses() {
+        let label = format!("{lost_response:?}");
+        let transport = CannedTransport::of(vec![lost_response.clone()]);
+        let result = run(&transport, Transaction::write(one_statement())).await;
         assert_eq!(
-            (result, script.requests()),
+            (result, transport.requests()),
             (Err(DatabaseError::Ambiguous), 1),
-            "{shown}"
+            "{label}"
         );
         for transaction in [
             Transaction::read(one_statement()),
             Transaction::repeatable_write(one_statement()),
         ] {
-            let script = CannedTransport::of(vec![lost.clone(), http(200, committed())]);
-            assert!(run(&script, transaction).await.is_ok(), "{shown}");
+            let transport = CannedTransport::of(vec![lost_response.clone(), http(200, committed())]);
+            assert!(run(&transport, transaction).await.is_ok(), "{label}");
             // Each entry of `seen` is a request's base URL and body. A baton would continue an earlier stream.
-            let seen = script.seen.borrow();
-            assert!(seen.len() == 2 && seen[0] == seen[1], "the very same request: {shown}");
+            let seen = transport.seen.borrow();
+            assert!(seen.len() == 2 && seen[0] == seen[1], "the very same request: {label}");
             assert_eq!(seen[1].1.get("baton"), None, "on a stream of its own");
         }
     }
     // The client gives up after two retries.
-    let script = CannedTransport::of(vec![Err(TransportError::Disconnected); 3]);
-    let result = run(&script, Transaction::repeatable_write(one_statement())).await;
-    assert_eq!((result, script.requests()), (Err(DatabaseError::Ambiguous), 3));
+    let transport = CannedTransport::of(vec![Err(TransportError::Disconnected); 3]);
+    let result = run(&transport, Transaction::repeatable_write(one_statement())).await;
+    assert_eq!((result, transport.requests()), (Err(DatabaseError::Ambiguous), 3));
 }
 
 #[tokio::test]
 async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
     for refusal in [http(200, request_error("SQLITE_FULL")), http(429, ""), http(401, "")] {
-        let script = CannedTransport::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
-        let result = run(&script, Transaction::repeatable_write(one_statement())).await;
+        let transport = CannedTransport::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
+        let result = run(&transport, Transaction::repeatable_write(one_statement())).await;
         assert_eq!(result, Err(DatabaseError::Ambiguous));
     }
 }
@@ -125,7 +125,7 @@ async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
 /// The columns are the server's response to a write that must not run twice, the expected error, and the number of
 /// requests.
 #[tokio::test]
-async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
+async fn a_refused_transaction_is_retried_only_if_no_statement_ran() {
     let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
     for (response, error, requests) in [
         // A busy `BEGIN` or a 429 is retried four times.
@@ -154,10 +154,10 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         // If `COMMIT` itself fails in this way, the outcome is ambiguous.
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
     ] {
-        let shown = format!("{response:?}");
-        let script = CannedTransport::of(vec![response; 5]);
-        let result = run(&script, Transaction::write(one_statement())).await;
-        assert_eq!((result, script.requests()), (Err(error), requests), "{shown}");
+        let label = format!("{response:?}");
+        let transport = CannedTransport::of(vec![response; 5]);
+        let result = run(&transport, Transaction::write(one_statement())).await;
+        assert_eq!((result, transport.requests()), (Err(error), requests), "{label}");
     }
 }
 
@@ -171,12 +171,12 @@ async fn a_failure_has_the_name_of_the_statement_that_failed() {
         // This step is COMMIT.
         (2, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: None }),
     ] {
-        let script = CannedTransport::of(vec![http(200, failed_at(step, code))]);
+        let transport = CannedTransport::of(vec![http(200, failed_at(step, code))]);
         let named = one_statement()
             .into_iter()
             .map(|statement| statement.named(NAME))
             .collect();
-        assert_eq!(run(&script, Transaction::write(named)).await, Err(error));
+        assert_eq!(run(&transport, Transaction::write(named)).await, Err(error));
     }
 }
 
@@ -222,10 +222,10 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
         ("another kind of JSON", json!("ok")),
     ];
     for (name, response) in cases {
-        let script = CannedTransport::of(vec![http(200, response)]);
-        let result = run(&script, Transaction::write(one_statement())).await;
+        let transport = CannedTransport::of(vec![http(200, response)]);
+        let result = run(&transport, Transaction::write(one_statement())).await;
         assert!(result.is_err(), "{name}: {result:?}");
-        assert_eq!(script.requests(), 1, "{name}");
+        assert_eq!(transport.requests(), 1, "{name}");
     }
 }
 
@@ -239,9 +239,9 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         response["baton"] = json!("b1");
         response["base_url"] = base_url.clone();
         // A baton means that the server kept the stream open. The request that closes it may fail without harm.
-        let script = CannedTransport::of(vec![http(200, response), http(400, "Received an invalid baton")]);
-        let _ = run(&script, Transaction::write(one_statement())).await;
-        let seen = script.seen.borrow();
+        let transport = CannedTransport::of(vec![http(200, response), http(400, "Received an invalid baton")]);
+        let _ = run(&transport, Transaction::write(one_statement())).await;
+        let seen = transport.seen.borrow();
         assert_eq!(seen[0].0, None, "the first request goes to the configured address");
         assert_eq!(seen[1].0.as_deref(), base_url.as_str());
         assert_eq!(seen[1].1, json!({ "baton": "b1", "requests": [{ "type": "close" }] }));
@@ -260,11 +260,11 @@ async fn a_statement_that_ends_the_transaction_is_refused_before_it_is_sent() {
         "-- harmless\nCOMMIT",
         "/* one */ /* two */ ;Rollback",
     ] {
-        let script = CannedTransport::default();
+        let transport = CannedTransport::default();
         let mut statements = one_statement();
         statements.push(Statement::new(sql, Vec::new()));
-        let result = run(&script, Transaction::write(statements)).await;
+        let result = run(&transport, Transaction::write(statements)).await;
         assert_eq!(result, Err(DatabaseError::Failed { guard: None }), "{sql}");
-        assert_eq!(script.requests(), 0, "{sql}");
+        assert_eq!(transport.requests(), 0, "{sql}");
     }
 }

@@ -26,15 +26,15 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
         DatabaseFault::Truncate,
     ];
     for (number, fault) in faults.into_iter().enumerate() {
-        let fact = [notice_with_key(&format!("n{number}"))];
-        world.transport.next(fault.clone());
-        let first = world.submit(APP, &fact).await;
+        let original = [notice_with_key(&format!("n{number}"))];
+        world.transport.fault_next(fault.clone());
+        let first = world.submit(APP, &original).await;
         assert_eq!(
             outcome(&first),
             (202, None, Some(false)),
             "{fault:?}: the retried transaction must not report its own mail as a duplicate"
         );
-        let second = world.submit(APP, &fact).await;
+        let second = world.submit(APP, &original).await;
         assert_eq!(outcome(&second), (202, None, Some(true)), "{fault:?}");
         assert_eq!(
             first.body["intents"][0]["id"], second.body["intents"][0]["id"],
@@ -47,7 +47,7 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
 }
 
 #[tokio::test]
-async fn a_fact_is_one_mail_however_its_key_is_spelled() {
+async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
     let world = TestWorld::new().await;
     let intent_with = |name: &str| {
         json!({ "family": "invitation", "key": { "invitationId": name }, "to": "ada@example.com",
@@ -115,11 +115,11 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
         );
         assert_eq!(response.body["errors"].as_array().unwrap().len(), 1);
     }
-    assert_eq!(world.count("pending").await, 0, "nothing was written");
+    assert_eq!(world.count_in_state("pending").await, 0, "nothing was written");
 
     // A known key outranks a validation error, because the template may have changed since the mail was recorded.
-    let fact = intent_with(json!({}));
-    assert_eq!(outcome(&world.submit(APP, &[fact]).await), (202, None, Some(false)));
+    let original = intent_with(json!({}));
+    assert_eq!(outcome(&world.submit(APP, &[original]).await), (202, None, Some(false)));
     let incomplete = intent_with(json!({ "amount": null }));
     let known = (409, Some("key_known_with_other_meaning"), None);
     assert_eq!(outcome(&world.submit(APP, &[incomplete]).await), known);
@@ -139,9 +139,9 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
         ),
         ("n1", busy, "database_busy", "Nothing was written", false),
     ] {
-        world.transport.always(Some(fault));
+        world.transport.fault_always(Some(fault));
         let response = world.submit(APP, &[notice_with_key(key)]).await;
-        world.transport.always(None);
+        world.transport.fault_always(None);
         assert_eq!(outcome(&response), (503, Some(code), None));
         assert!(
             response.body["detail"].as_str().unwrap().contains(expected_detail),
@@ -176,12 +176,12 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
     ];
     let mut world = TestWorld::new().await;
     for (number, order) in orders.into_iter().enumerate() {
-        let fact = notice_with_key(&format!("n{number}"));
-        let mut other = fact.clone();
+        let original = notice_with_key(&format!("n{number}"));
+        let mut other = original.clone();
         other["content"]["text"] = json!("Bad news.");
         for (step, secrets) in order.iter().enumerate() {
             world.config = config_with(&[("KEY_SECRETS", secrets)]);
-            let response = world.submit(APP, std::slice::from_ref(&fact)).await;
+            let response = world.submit(APP, std::slice::from_ref(&original)).await;
             assert_eq!(
                 outcome(&response),
                 (202, None, Some(step > 0)),
@@ -218,30 +218,30 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
         ("the same", |_| {}, DUPLICATE),
         (
             "address in another case",
-            |it| it["to"]["email"] = json!(" N0@EXAMPLE.com "),
+            |intent| intent["to"]["email"] = json!(" N0@EXAMPLE.com "),
             DUPLICATE,
         ),
         (
             "recipient",
-            |it| it["to"]["email"] = json!("other@example.com"),
+            |intent| intent["to"]["email"] = json!("other@example.com"),
             CONFLICT,
         ),
-        ("name", |it| it["to"]["name"] = json!("Bob"), CONFLICT),
-        ("subject", |it| it["content"]["subject"] = json!("Another"), CONFLICT),
+        ("name", |intent| intent["to"]["name"] = json!("Bob"), CONFLICT),
+        ("subject", |intent| intent["content"]["subject"] = json!("Another"), CONFLICT),
         (
             "html",
-            |it| it["content"]["html"] = json!("<p>Good news.</p>"),
+            |intent| intent["content"]["html"] = json!("<p>Good news.</p>"),
             CONFLICT,
         ),
-        ("tags", |it| it["tags"] = json!({ "a": "b" }), CONFLICT),
-        ("window", |it| it["notAfter"] = json!("2027-01-01T00:00:00Z"), CONFLICT),
-        ("revision", |it| it["revision"] = json!(1), NEW_MAIL),
-        ("family", |it| it["family"] = json!("announcement"), NEW_MAIL),
+        ("tags", |intent| intent["tags"] = json!({ "a": "b" }), CONFLICT),
+        ("window", |intent| intent["notAfter"] = json!("2027-01-01T00:00:00Z"), CONFLICT),
+        ("revision", |intent| intent["revision"] = json!(1), NEW_MAIL),
+        ("family", |intent| intent["family"] = json!("announcement"), NEW_MAIL),
         (
             "a key of fields",
-            |it| {
-                it.as_object_mut().unwrap().remove("idempotencyKey");
-                it["key"] = json!({ "reference": "n0" });
+            |intent| {
+                intent.as_object_mut().unwrap().remove("idempotencyKey");
+                intent["key"] = json!({ "reference": "n0" });
             },
             NEW_MAIL,
         ),
@@ -250,48 +250,48 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
         ("the same", |_| {}, DUPLICATE),
         (
             "file name",
-            |it| it["attachments"][0]["filename"] = json!("month.pdf"),
+            |intent| intent["attachments"][0]["filename"] = json!("month.pdf"),
             CONFLICT,
         ),
         (
             "content type",
-            |it| it["attachments"][1]["contentType"] = json!("text/csv"),
+            |intent| intent["attachments"][1]["contentType"] = json!("text/csv"),
             CONFLICT,
         ),
         (
             "content",
-            |it| it["attachments"][1]["content"] = json!("QUJE"),
+            |intent| intent["attachments"][1]["content"] = json!("QUJE"),
             CONFLICT,
         ),
         (
             "order of files",
-            |it| it["attachments"].as_array_mut().unwrap().reverse(),
+            |intent| intent["attachments"].as_array_mut().unwrap().reverse(),
             CONFLICT,
         ),
         (
             "no files",
-            |it| drop(it.as_object_mut().unwrap().remove("attachments")),
+            |intent| drop(intent.as_object_mut().unwrap().remove("attachments")),
             CONFLICT,
         ),
-        ("a number in the key", |it| it["key"]["period"] = json!(7), NEW_MAIL),
-        ("its digits as text", |it| it["key"]["period"] = json!("7"), NEW_MAIL),
+        ("a number in the key", |intent| intent["key"]["period"] = json!(7), NEW_MAIL),
+        ("its digits as text", |intent| intent["key"]["period"] = json!("7"), NEW_MAIL),
     ];
     let files = json!([file("week.pdf", 100), file("notes.pdf", 10)]);
     let world = TestWorld::new().await;
     for (base, cases) in [(notice_with_key("n0"), notice), (report("w1", files), with_files)] {
         world.record(std::slice::from_ref(&base)).await;
-        for (what, change, expected) in cases {
+        for (label, change, expected) in cases {
             let mut other = base.clone();
             change(&mut other);
             let response = world.submit(APP, &[other]).await;
             let (status, _, duplicate) = outcome(&response);
-            assert_eq!((status, duplicate), *expected, "{what}: {}", response.body);
+            assert_eq!((status, duplicate), *expected, "{label}: {}", response.body);
         }
     }
 }
 
 #[tokio::test]
-async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact() {
+async fn a_request_is_recorded_atomically_and_deduplicates_its_own_intents() {
     let world = TestWorld::new().await;
     world.record(&[notice_with_key("n41")]).await;
     let mut intents: Vec<Json> = (0..100).map(|n| notice_with_key(&format!("n{n}"))).collect();
@@ -306,10 +306,10 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
 
     let twice = [notice_with_key("n0"), notice_with_key("n1"), notice_with_key("n0")];
     let response = world.submit(APP, &twice).await;
-    let shown = response.body["intents"].as_array().unwrap();
-    let duplicates: Vec<&Json> = shown.iter().map(|one| &one["duplicate"]).collect();
+    let entries = response.body["intents"].as_array().unwrap();
+    let duplicates: Vec<&Json> = entries.iter().map(|one| &one["duplicate"]).collect();
     assert_eq!(duplicates, [false, false, true], "the refused request recorded nothing");
-    assert_eq!(shown[0]["id"], shown[2]["id"]);
+    assert_eq!(entries[0]["id"], entries[2]["id"]);
     world.deliver().await;
     assert_eq!(world.mailer.accepted(), 2);
 }

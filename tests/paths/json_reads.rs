@@ -9,7 +9,7 @@ use std::ops::Range;
 use serde_json::Value as Json;
 
 /// The columns from which SQL reads members.
-pub const STORED: &[(&str, &str)] = &[
+pub const JSON_COLUMNS: &[(&str, &str)] = &[
     ("attachments", "body"),
     ("form_submissions", "fields"),
     ("letterbox", "intent"),
@@ -22,21 +22,21 @@ pub const STORED: &[(&str, &str)] = &[
 type Path = String;
 
 /// Whether the JSON has something at the end of these steps. A null counts, because its name is right.
-pub fn has(json: &Json, steps: &[&str]) -> bool {
+pub fn has_path(json: &Json, steps: &[&str]) -> bool {
     match (json, steps) {
         (_, []) => true,
-        (Json::Array(items), ["*", rest @ ..]) => items.iter().any(|item| has(item, rest)),
-        (Json::Object(members), ["*", rest @ ..]) => members.values().any(|member| has(member, rest)),
-        (_, [step, rest @ ..]) => json.pointer(&format!("/{step}")).is_some_and(|inner| has(inner, rest)),
+        (Json::Array(items), ["*", rest @ ..]) => items.iter().any(|item| has_path(item, rest)),
+        (Json::Object(members), ["*", rest @ ..]) => members.values().any(|member| has_path(member, rest)),
+        (_, [step, rest @ ..]) => json.pointer(&format!("/{step}")).is_some_and(|inner| has_path(inner, rest)),
     }
 }
 
 /// Returns the path of each JSON read in `sql`. The error quotes a read that cannot be traced.
-pub fn reads(sql: &str) -> Result<Vec<Path>, String> {
-    let sql = Tokens::of(sql);
+pub fn json_paths_read(sql: &str) -> Result<Vec<Path>, String> {
+    let sql = Tokens::parse(sql);
     let mut paths = Vec::new();
-    for at in 0..sql.0.len() {
-        let quote = || sql.0[at.saturating_sub(3)..sql.0.len().min(at + 6)].join(" ");
+    for at in 0..sql.tokens.len() {
+        let quote = || sql.tokens[at.saturating_sub(3)..sql.tokens.len().min(at + 6)].join(" ");
         paths.extend(sql.reads_at(at).ok_or_else(quote)?);
     }
     Ok(paths)
@@ -44,14 +44,14 @@ pub fn reads(sql: &str) -> Result<Vec<Path>, String> {
 
 /// A statement without its comments. A name such as `j.value` is one token, and so is a string. Methods take positions of tokens,
 /// and return `None` for what they do not understand.
-struct Tokens<'a>(Vec<&'a str>);
+struct Tokens<'a> { tokens: Vec<&'a str> }
 
-fn is_in_name(character: char) -> bool {
+fn is_name_character(character: char) -> bool {
     character.is_alphanumeric() || "_.:".contains(character)
 }
 
 impl<'a> Tokens<'a> {
-    fn of(sql: &'a str) -> Self {
+    fn parse(sql: &'a str) -> Self {
         let (mut tokens, mut rest) = (Vec::new(), sql.trim());
         while !rest.is_empty() {
             // The token is a comment, an arrow, a string, a name, or else one character.
@@ -61,7 +61,7 @@ impl<'a> Tokens<'a> {
                 [b'-', b'>', ..] => 2,
                 [b'\'', ..] => rest[1..].find('\'').unwrap() + 2,
                 _ => rest
-                    .find(|character| !is_in_name(character))
+                    .find(|character| !is_name_character(character))
                     .unwrap_or(rest.len())
                     .max(1),
             };
@@ -70,16 +70,16 @@ impl<'a> Tokens<'a> {
             }
             rest = rest[length..].trim_start();
         }
-        Self(tokens)
+        Self { tokens }
     }
 
     /// Returns the token at `at`, or an empty string beyond the end.
     fn get(&self, at: usize) -> &'a str {
-        self.0.get(at).copied().unwrap_or_default()
+        self.tokens.get(at).copied().unwrap_or_default()
     }
 
     /// The first of these positions that has one of the `wanted` tokens, passing over whole pairs of parentheses.
-    fn seek(&self, mut positions: impl Iterator<Item = usize>, wanted: &[&str]) -> Option<usize> {
+    fn find_token(&self, mut positions: impl Iterator<Item = usize>, wanted: &[&str]) -> Option<usize> {
         let mut depth = 0;
         positions.find(|at| {
             let token = self.get(*at);
@@ -89,15 +89,15 @@ impl<'a> Tokens<'a> {
         })
     }
 
-    fn seek_after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
-        self.seek(at + 1..self.0.len(), wanted)
+    fn find_token_after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
+        self.find_token(at + 1..self.tokens.len(), wanted)
     }
 
     /// Returns the token range of each argument of the function whose name is at position `name`.
     fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
         let (mut arguments, mut at) = (Vec::new(), name + 1);
         while self.get(at) != ")" {
-            let end = self.seek_after(at, &[",", ")"])?;
+            let end = self.find_token_after(at, &[",", ")"])?;
             arguments.push(at + 1..end);
             at = end;
         }
@@ -109,18 +109,18 @@ impl<'a> Tokens<'a> {
         let arguments_per_path = match self.get(at).to_lowercase().as_str() {
             // The right side of an arrow is an expression in parentheses, a function call, or a single token.
             "->" | "->>" if self.get(at + 1) == "(" => {
-                return Some(vec![self.source(self.seek_after(at + 1, &[")"])?)?]);
+                return Some(vec![self.path_of_expression(self.find_token_after(at + 1, &[")"])?)?]);
             }
             "->" | "->>" if self.get(at + 2) == "(" => {
-                return Some(vec![self.source(self.seek_after(at + 2, &[")"])?)?]);
+                return Some(vec![self.path_of_expression(self.find_token_after(at + 2, &[")"])?)?]);
             }
-            "->" | "->>" => return Some(vec![self.source(at + 1)?]),
+            "->" | "->>" => return Some(vec![self.path_of_expression(at + 1)?]),
             // A search for a member's name in the text: instr(body, '"secret":').
             text if text.starts_with('\'') && text.contains("\":") => {
                 let [_, member, _] = Vec::from_iter(self.get(at).split('"'))[..] else {
                     return None;
                 };
-                return Some(vec![format!("{}/{member}", self.source(at - 2)?)]);
+                return Some(vec![format!("{}/{member}", self.path_of_expression(at - 2)?)]);
             }
             // The first argument is the JSON. The others are all paths (1), or pairs of a path and a value (2).
             "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => 1,
@@ -134,13 +134,13 @@ impl<'a> Tokens<'a> {
         let arguments = self.arguments(at)?;
         let paths = arguments[1..].iter().step_by(arguments_per_path);
         paths
-            .map(|path| Some(self.source(arguments[0].end - 1)? + &self.steps(path.clone())?))
+            .map(|path| Some(self.path_of_expression(arguments[0].end - 1)? + &self.steps(path.clone())?))
             .collect()
     }
 
     /// The steps that a JSON path or the right side of an arrow names.
     fn steps(&self, tokens: Range<usize>) -> Option<Path> {
-        match &self.0[tokens] {
+        match &self.tokens[tokens] {
             [literal] if literal.starts_with('\'') || literal.parse::<usize>().is_ok() => {
                 // `$.a[1]` becomes `/a/1`. SQLite's `#-1`, the last element, becomes `*`.
                 let literal = literal.replace("#-1", "*");
@@ -159,79 +159,79 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns the path of the JSON value of the expression whose last token is at `end`.
-    fn source(&self, end: usize) -> Option<Path> {
+    fn path_of_expression(&self, end: usize) -> Option<Path> {
         let mut start = end;
         // Extend the expression back to its opening parenthesis, and to the function's name if there is one.
         if self.get(end) == ")" {
-            start = self.seek((0..end).rev(), &["("])?;
-            start -= usize::from(self.get(start - 1).starts_with(is_in_name));
+            start = self.find_token((0..end).rev(), &["("])?;
+            start -= usize::from(self.get(start - 1).starts_with(is_name_character));
         }
         // In `x -> 'a'`, the path is that of `x` followed by `/a`.
         if self.get(start - 1).starts_with("->") {
-            return Some(self.source(start - 2)? + &self.steps(start..end + 1)?);
+            return Some(self.path_of_expression(start - 2)? + &self.steps(start..end + 1)?);
         }
-        let argument = |number: usize| self.source(self.arguments(start)?.get(number)?.end - 1);
+        let argument = |number: usize| self.path_of_expression(self.arguments(start)?.get(number)?.end - 1);
         // Only two functions pass JSON through: `json_replace`, and an `iif` whose branches have the same source.
         match self.get(start) {
             "json_replace" => argument(0),
             "iif" if argument(1) == argument(2) => argument(1),
             _ if start != end => None,
             parameter if parameter.starts_with(':') => Some(parameter.to_owned()),
-            _ => self.column(end),
+            _ => self.path_of_column(end),
         }
     }
 
     /// Returns the path of the JSON value of the column named at `at`. As in SQL, the innermost query with that column
     /// wins.
-    fn column(&self, at: usize) -> Option<Path> {
+    fn path_of_column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
         let provides_column = |table: &usize| match (alias, self.get(*table)) {
-            ("", name) => STORED.contains(&(name, column)) || self.column_of(*table, column).is_some(),
+            ("", name) => JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table, column).is_some(),
             (_, name) => name == alias || self.alias(*table) == Some(alias),
         };
-        let tables = (1..self.0.len()).filter(|table| self.is_table(*table));
+        let tables = (1..self.tokens.len()).filter(|table| self.starts_table_reference(*table));
         let visible = tables
             .filter(provides_column)
-            .filter(|table| self.query(*table).contains(&at));
-        let table = visible.min_by_key(|table| self.query(*table).len())?;
+            .filter(|table| self.enclosing_query(*table).contains(&at));
+        let table = visible.min_by_key(|table| self.enclosing_query(*table).len())?;
         match self.get(table) {
-            name if STORED.contains(&(name, column)) => Some(format!("{name}.{column}")),
+            name if JSON_COLUMNS.contains(&(name, column)) => Some(format!("{name}.{column}")),
             "json_each" if column == "value" => {
                 // `json_each(x, '$.a')` iterates over `x/a`, and `json_each(x)` over `x` itself.
                 let mut below_a_path = self.reads_at(table)?;
                 let list = below_a_path
                     .pop()
-                    .or_else(|| self.source(self.column_of(table, column)?))?;
+                    .or_else(|| self.path_of_expression(self.column_definition_end(table, column)?))?;
                 Some(list + "/*")
             }
-            _ => self.source(self.column_of(table, column)?),
+            _ => self.path_of_expression(self.column_definition_end(table, column)?),
         }
     }
 
     /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
-    fn column_of(&self, table: usize, column: &str) -> Option<usize> {
+    fn column_definition_end(&self, table: usize, column: &str) -> Option<usize> {
         // Find the parenthesis that opens the subquery or the definition of the `WITH` table.
         let open = match self.get(table) {
             "json_each" if column == "value" => return Some(self.arguments(table)?[0].end - 1),
             "(" => table,
             name => {
-                self.0
+                self.tokens
                     .windows(4)
                     .position(|with| with == [name, "AS", "MATERIALIZED", "("])?
                     + 3
             }
         };
         // Find the column in the select list, as `expression AS column` or by itself.
-        let selected = open + 1..self.seek_after(open, &["FROM", ")"])?;
-        let at = self.seek(selected, &[column])?;
+        let selected = open + 1..self.find_token_after(open, &["FROM", ")"])?;
+        let at = self.find_token(selected, &[column])?;
         let end = if self.get(at - 1) == "AS" { at - 2 } else { at };
         [",", "FROM"].contains(&self.get(at + 1)).then_some(end)
     }
 
     /// Whether the token at `at` starts a table reference: after `FROM`, `JOIN`, `UPDATE` or a comma in a `FROM`
     /// clause.
-    fn is_table(&self, at: usize) -> bool {
-        let clause = || self.seek((0..at).rev(), &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
+    fn starts_table_reference(&self, at: usize) -> bool {
+        let clause = || self.find_token((0..at).rev(), &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
         match self.get(at - 1) {
             "," => clause().is_some_and(|clause| self.get(clause) == "FROM"),
             before => ["FROM", "JOIN", "UPDATE"].contains(&before),
@@ -241,18 +241,18 @@ impl<'a> Tokens<'a> {
     /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
     fn alias(&self, table: usize) -> Option<&str> {
         let end = match self.get(table) {
-            "json_each" => self.seek_after(table + 1, &[")"])?,
-            "(" => self.seek_after(table, &[")"])?,
+            "json_each" => self.find_token_after(table + 1, &[")"])?,
+            "(" => self.find_token_after(table, &[")"])?,
             _ => table,
         };
         Some(self.get(end + 1 + usize::from(self.get(end + 1) == "AS")))
     }
 
     /// Returns the token range of the innermost query that contains `at`.
-    fn query(&self, at: usize) -> Range<usize> {
-        let start = self.seek((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
-        let end = self.seek_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
-        start.unwrap_or(0)..end.unwrap_or(self.0.len())
+    fn enclosing_query(&self, at: usize) -> Range<usize> {
+        let start = self.find_token((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        let end = self.find_token_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        start.unwrap_or(0)..end.unwrap_or(self.tokens.len())
     }
 }
 
@@ -282,7 +282,7 @@ fn a_read_is_traced_to_its_own_parameter_or_column() {
         ("SELECT instr(body, '\"a\":') FROM attachments", "attachments.body/a"),
         ("SELECT :x->family->>'a' FROM outbox -- sent -> unknown", ":x/* :x/*/a"),
     ] {
-        assert_eq!(reads(sql).unwrap().join(" "), paths, "{sql}");
+        assert_eq!(json_paths_read(sql).unwrap().join(" "), paths, "{sql}");
     }
 }
 
@@ -297,13 +297,13 @@ fn a_read_that_cannot_be_traced_is_an_error() {
         "SELECT NEW.body ->> 'a'",
         "SELECT 1 FROM letters WHERE body LIKE '%\"a\":{\"b\":%'",
     ] {
-        assert!(reads(sql).is_err(), "{sql}");
+        assert!(json_paths_read(sql).is_err(), "{sql}");
     }
 }
 
 #[test]
-fn a_member_counts_only_in_its_own_place() {
+fn a_path_matches_a_member_only_at_the_right_depth() {
     let json = serde_json::json!([{ "keys": [] }, { "id": null, "keys": [{ "key": 1 }] }]);
-    assert!(has(&json, &["*", "id"]) && has(&json, &["*", "keys", "0", "key"]));
-    assert!(!has(&json, &["*", "key"]) && !has(&json, &["*", "keys", "*", "id"]));
+    assert!(has_path(&json, &["*", "id"]) && has_path(&json, &["*", "keys", "0", "key"]));
+    assert!(!has_path(&json, &["*", "key"]) && !has_path(&json, &["*", "keys", "*", "id"]));
 }

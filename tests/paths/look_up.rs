@@ -69,7 +69,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
     let world = TestWorld::new().await;
     let ids = unknown_mails(&world, 1).await;
     let mail_id = ids[0].as_str();
-    let found = list_page("m1", "n0@example.com");
+    let matching_page = list_page("m1", "n0@example.com");
     let garbled = CallResult::Response {
         status: 200,
         headers: Vec::new(),
@@ -91,7 +91,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         (
             "another row's tag",
             vec![
-                response(200, &found),
+                response(200, &matching_page),
                 response(200, &message_details("m1", "ntc_other", "test")),
             ],
             "not_found",
@@ -99,27 +99,27 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         (
             "another environment",
             vec![
-                response(200, &found),
+                response(200, &matching_page),
                 response(200, &message_details("m1", mail_id, "staging")),
             ],
             "not_found",
         ),
         (
             "a mail without tags",
-            vec![response(200, &found), response(200, &json!({ "id": "m1" }))],
+            vec![response(200, &matching_page), response(200, &json!({ "id": "m1" }))],
             "not_conclusive",
         ),
         (
             "another id than asked for",
             vec![
-                response(200, &found),
+                response(200, &matching_page),
                 response(200, &message_details("m2", mail_id, "test")),
             ],
             "not_conclusive",
         ),
         (
             "a mail that cannot be read",
-            vec![response(200, &found), garbled.clone()],
+            vec![response(200, &matching_page), garbled.clone()],
             "not_conclusive",
         ),
         (
@@ -152,17 +152,17 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
             "restricted_key",
         ),
     ];
-    for (what, responses, expected) in cases {
+    for (label, responses, expected) in cases {
         let calls = look_up_calls(&world) + responses.len();
         world.mailer.look_up_results.borrow_mut().extend(responses);
         let looked_up = look_up(&world, mail_id).await;
-        assert_eq!(looked_up.body["result"], expected, "{what}: {}", looked_up.body);
-        assert_eq!(look_up_calls(&world), calls, "{what}");
-        assert_eq!(world.status(mail_id).await, "unknown", "{what}");
-        let shown = format!("{} {}", looked_up.body, world.logs.text());
+        assert_eq!(looked_up.body["result"], expected, "{label}: {}", looked_up.body);
+        assert_eq!(look_up_calls(&world), calls, "{label}");
+        assert_eq!(world.status(mail_id).await, "unknown", "{label}");
+        let output = format!("{} {}", looked_up.body, world.logs.text());
         assert!(
-            !shown.contains('@') && !shown.contains("Subject"),
-            "no personal data: {shown}"
+            !output.contains('@') && !output.contains("Subject"),
+            "no personal data: {output}"
         );
     }
     assert_eq!(
@@ -175,7 +175,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
 #[tokio::test]
 async fn a_message_id_that_another_mail_has_proves_nothing() {
     let world = TestWorld::new().await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.deliver().await;
     // The provider errs: it gives the first mail's id to a second one.
     *world.mailer.next_id.borrow_mut() = Some("00000000-0000-4000-8000-000000000001".to_owned());
@@ -192,7 +192,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
 #[tokio::test]
 async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.clock.advance(HOUR / 2);
@@ -214,14 +214,14 @@ fn look_up_settings(rate_limit: &str) -> [(&str, &str); 2] {
 #[tokio::test]
 async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_attempts() {
     let world = TestWorld::with(config_with(&look_up_settings("0"))).await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     // Both mails become unknown, but the provider has accepted only the second.
     world
         .mailer
-        .rule(&json!({ "kind": "service_unavailable", "match": { "to": "n0@" } }));
+        .add_fault_rule(&json!({ "kind": "service_unavailable", "match": { "to": "n0@" } }));
     world
         .mailer
-        .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
+        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
     world.deliver().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
@@ -229,9 +229,9 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
     world.tick().await;
     world.tick().await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
-    let due = async || operator_get(&world, "/v1/unknown").await.body["items"][0]["lookUpAt"].clone();
+    let next_look_up_at = async || operator_get(&world, "/v1/unknown").await.body["items"][0]["lookUpAt"].clone();
     let mut waits = Vec::new();
-    while let Some(at) = due().await.as_str().map(str::to_owned) {
+    while let Some(at) = next_look_up_at().await.as_str().map(str::to_owned) {
         let now = world.clock.now();
         let wait = Millis::parse_rfc3339(&at).expect("a time").since(now);
         let calls = look_up_calls(&world);

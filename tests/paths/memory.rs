@@ -4,13 +4,13 @@
 //! that one app cannot block another for long.
 //!
 //! `world.upload(delay, upload)` starts a request after the delay, and returns its response and duration. An `Upload`
-//! delivers `start` bytes at once, and then `per_second` bytes each second.
+//! delivers `initial_bytes` bytes at once, and then `bytes_per_second` bytes each second.
 
 use std::time::Duration;
 
 use futures_util::future::{join, join_all, join3, select};
 use sealpost::ports::memory::Budget;
-use sealpost_testkit::{SECOND, TestWorld, Upload, config_with, file, id_of, operator_get, refusal, tokens_of};
+use sealpost_testkit::{SECOND, TestWorld, Upload, config_with, file, id_of, operator_get, status_and_code, tokens_of};
 use serde_json::json;
 
 use crate::emails::email;
@@ -21,7 +21,7 @@ const LARGE: usize = 300_000;
 const NO_DELAY: Duration = Duration::ZERO;
 const TOO_SLOW: (u16, &str) = (503, "upload_too_slow");
 
-async fn world() -> TestWorld {
+async fn world_with_memory_limit() -> TestWorld {
     let config = config_with(&[("PRODUCER_TOKENS", &tokens_of(&["shop", "blog"]))]);
     TestWorld::with(config).await.with_file_store().with_memory()
 }
@@ -42,7 +42,7 @@ fn with_html(app: &'static str, bytes: usize) -> Upload {
 fn stalled(request: Upload, length: Option<usize>) -> Upload {
     Upload {
         length,
-        start: request.body.len() - 1_000,
+        initial_bytes: request.body.len() - 1_000,
         ..request
     }
 }
@@ -63,7 +63,7 @@ fn chunked(request: Upload) -> Upload {
 #[tokio::test]
 async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it() {
     let trickling = Upload {
-        per_second: 1,
+        bytes_per_second: 1,
         ..stalled_file()
     };
     let stalled_html = stalled(with_html("shop", LARGE), None);
@@ -74,23 +74,23 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
         (chunked(stalled_file()), chunked(with_file("blog", LARGE))),
         (stalled_html, chunked(with_html("blog", LARGE))),
     ];
-    let world = world().await;
-    for (slow, victim) in &cases {
-        let ((stalled_response, elapsed), (victim_response, waited)) =
-            join(world.upload(NO_DELAY, slow), world.upload(SECOND / 10, victim)).await;
+    let world = world_with_memory_limit().await;
+    for (slow, competitor) in &cases {
+        let ((stalled_response, elapsed), (competitor_response, waited)) =
+            join(world.upload(NO_DELAY, slow), world.upload(SECOND / 10, competitor)).await;
         assert_eq!(
-            (refusal(&stalled_response), elapsed, victim_response.status),
+            (status_and_code(&stalled_response), elapsed, competitor_response.status),
             (TOO_SLOW, 2 * SECOND, 200)
         );
         assert!(stalled_response.headers.contains(&("retry-after", "5".to_owned())) && waited <= 2 * SECOND);
     }
     // Without a competitor, it is tolerated for 10 s.
     let (alone, elapsed) = world.upload(NO_DELAY, &stalled_file()).await;
-    assert_eq!((refusal(&alone), elapsed), (TOO_SLOW, 10 * SECOND));
+    assert_eq!((status_and_code(&alone), elapsed), (TOO_SLOW, 10 * SECOND));
 
     // The four competitors were recorded, and three of them have a file.
     let files = world.files().keys().len();
-    assert_eq!((world.count("pending").await, files), (4, 3));
+    assert_eq!((world.count_in_state("pending").await, files), (4, 3));
     let memory = json!({ "reservedBytes": 0, "waiting": 0, "stalledUploads": 5 });
     assert_eq!(operator_get(&world, "/health").await.body["memory"], memory);
     assert!(world.logs.text().contains(r#"{"app":"shop","code":"upload_too_slow""#));
@@ -99,31 +99,31 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
 }
 
 #[tokio::test]
-async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_turn_each_time() {
-    let world = world().await;
-    let (slow, victim) = (stalled_file(), chunked(with_file("blog", LARGE)));
+async fn repeated_stalled_uploads_delay_another_app_by_at_most_five_seconds() {
+    let world = world_with_memory_limit().await;
+    let (slow, competitor) = (stalled_file(), chunked(with_file("blog", LARGE)));
     let stalls = join_all((0..6).map(async |_| {
         loop {
             world.upload(NO_DELAY, &slow).await;
         }
     }));
-    let victims = async {
+    let competitors = async {
         for _ in 0..3 {
-            let (response, waited) = world.upload(SECOND / 10, &victim).await;
+            let (response, waited) = world.upload(SECOND / 10, &competitor).await;
             assert!(response.status == 200 && waited <= 5 * SECOND, "{waited:?}");
         }
     };
     // The stalled uploads repeat for ever, so stop when the other app is done.
-    select(Box::pin(stalls), Box::pin(victims)).await;
-    assert_eq!(world.count("pending").await, 3);
+    select(Box::pin(stalls), Box::pin(competitors)).await;
+    assert_eq!(world.count_in_state("pending").await, 3);
 }
 
 #[tokio::test]
 async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
-    let world = world().await;
+    let world = world_with_memory_limit().await;
     let slow = Upload {
-        start: 0,
-        per_second: 40_000,
+        initial_bytes: 0,
+        bytes_per_second: 40_000,
         ..chunked(with_file("shop", 2 * LARGE))
     };
     // Each competing upload, with the status that the slow one then gets.
@@ -139,8 +139,8 @@ async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
 }
 
 #[tokio::test]
-async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
-    let world = world().await;
+async fn the_memory_reservation_of_a_terminated_invocation_expires() {
+    let world = world_with_memory_limit().await;
     let slow = stalled_file();
     let mut ended = Box::pin(world.upload(NO_DELAY, &slow));
     select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
@@ -157,7 +157,7 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
 
 #[tokio::test]
 async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it() {
-    let world = world().await;
+    let world = world_with_memory_limit().await;
     // The shop reserves all memory for files. `holding` below keeps renewing that reservation.
     let holder = world.memory.as_ref().unwrap().holder("shop");
     assert!(holder.ask(Budget::Files, usize::MAX, world.clock.now()));
@@ -170,10 +170,10 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
         world.clock.sleep(11 * SECOND).await;
         assert!(reports_shortage().await);
     };
-    let victim = chunked(with_file("blog", LARGE));
-    let both = join(world.upload(NO_DELAY, &victim), check_health);
+    let competitor = chunked(with_file("blog", LARGE));
+    let both = join(world.upload(NO_DELAY, &competitor), check_health);
     let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
-    assert_eq!((refusal(&response), waited), ((503, "worker_busy"), 60 * SECOND));
+    assert_eq!((status_and_code(&response), waited), ((503, "worker_busy"), 60 * SECOND));
     // The shortage stays reported for a minute after the refusal.
     assert!(reports_shortage().await);
     world.clock.advance(61 * SECOND);
@@ -182,7 +182,7 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
 
 #[tokio::test]
 async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
-    let world = world().await;
+    let world = world_with_memory_limit().await;
     let mut both = email("shop");
     // This name sorts before `attachments`, so the body starts with a long text and has its file afterwards.
     both["Html first"] = json!("a".repeat(LARGE));
@@ -194,7 +194,7 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
     ];
     let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
     let slow = join_all(slow.iter().map(|request| world.upload(NO_DELAY, request)));
-    let (_, responses) = join(slow, join_all(plain.iter().map(|one| world.upload(SECOND / 10, one)))).await;
+    let (_, responses) = join(slow, join_all(plain.iter().map(|request| world.upload(SECOND / 10, request)))).await;
     for (response, waited) in responses {
         assert_eq!((response.status, waited), (200, NO_DELAY));
     }
@@ -202,7 +202,7 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
 
 #[tokio::test]
 async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() {
-    let world = world().await;
+    let world = world_with_memory_limit().await;
     let mut ids = Vec::new();
     for request in [
         with_file("blog", LARGE),
@@ -241,13 +241,13 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
         mail_comes_back,
     )
     .await;
-    assert_eq!((refusal(&stalled_response), later.status), (TOO_SLOW, 200));
+    assert_eq!((status_and_code(&stalled_response), later.status), (TOO_SLOW, 200));
     assert!(waited > SECOND, "{waited:?}");
 }
 
 #[tokio::test]
 async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
-    let world = world().await;
+    let world = world_with_memory_limit().await;
     let with_files = id_of(&world.upload(NO_DELAY, &with_file("blog", LARGE)).await.0);
     world.files().get_latency.set(5 * SECOND);
     // Reading files may delay the other mails by a second at first. That limit doubles each time, to 8 s in the fourth.
@@ -260,8 +260,8 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
 }
 
 #[tokio::test]
-async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
-    let world = world().await;
+async fn a_hanging_file_store_delays_mails_without_files_by_only_a_second() {
+    let world = world_with_memory_limit().await;
     let with_files = id_of(&world.upload(NO_DELAY, &with_file("blog", LARGE)).await.0);
     let plain = id_of(&world.upload(NO_DELAY, &with_html("blog", 10)).await.0);
     world.files().get_latency.set(30 * SECOND);

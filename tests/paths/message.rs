@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, SECOND, TestWorld, click, file, message_ids, notice_with_key, ok, operator_get, operator_post,
-    post_provider_event, refusal, report, world_with_sent_mail,
+    APP, SECOND, TestWorld, click_unsubscribe_link, file, message_ids, notice_with_key, ok, operator_get, operator_post,
+    post_provider_event, status_and_code, report, world_with_sent_mail,
 };
 
 /// Returns the mail as an operator sees it, with its content and timeline.
@@ -55,7 +55,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
         json!({ "position": position, "canBeDownloaded": true,
         "name": name, "contentType": "application/pdf", "bytes": bytes, "inline": false })
     };
-    for (name, wanted) in [
+    for (name, expected) in [
         ("content", json!("stored")),
         ("from", json!("Reports <reports@example.com>")),
         ("to", json!(["Ada <ada@example.com>"])),
@@ -65,7 +65,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
         ("text", json!("See the attachments.")),
         ("files", json!([pdf(0, "small.pdf", 4), pdf(1, "large.pdf", 70_000)])),
     ] {
-        assert_eq!(mail[name], wanted, "{name}");
+        assert_eq!(mail[name], expected, "{name}");
     }
     let line = operator_get(&world, "/v1/audit").await.body["items"][0].clone();
     assert_eq!(
@@ -73,7 +73,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
         (&json!("message_revealed"), &json!(id))
     );
     let nobody = operator_post(&world, "/v1/intents/ntc_nobody123/message", &json!({})).await;
-    assert_eq!(refusal(&nobody), (404, "no_such_intent"));
+    assert_eq!(status_and_code(&nobody), (404, "no_such_intent"));
 }
 
 #[tokio::test]
@@ -136,7 +136,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
     post_provider_event(&world, "e2", &message_id, "email.opened", json!({})).await;
     world.clock.advance(SECOND);
     // The recipient clicks the unsubscribe link.
-    click(&world, &id).await;
+    click_unsubscribe_link(&world, &id).await;
     let history = operator_get(&world, &format!("/v1/intents/{id}/timeline")).await.body;
     assert_eq!(
         timeline_field(&history, "text"),

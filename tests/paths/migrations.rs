@@ -2,11 +2,11 @@
 //! on an incompatible schema.
 
 use sealpost_testkit::{
-    APP, AckOrRetry, DatabaseFault, EngineTransport, TestClock, TestWorld, envelope,
+    APP, AckOrRetry, DatabaseFault, EngineTransport, TestClock, TestWorld, queue_message_for,
     internals::{
         Database as _, Hrana, MIGRATIONS, MigrateError, Migration, SCHEMA_VERSION, Statement, Transaction, migrate,
     },
-    one_intent, operator_get, refusal, text,
+    one_intent, operator_get, status_and_code, text,
 };
 
 type Database = Hrana<EngineTransport, TestClock>;
@@ -64,13 +64,13 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
         let before = (schema(&database).await, applied_count(&database).await);
         // Insert a failing statement near the start, in the middle, and at the end.
         for after in [1, list.len() / 2, list.len()] {
-            let (done, rest) = list.split_at(after);
-            let script = format!("{}SELECT broken FROM nowhere;\n{}", done.concat(), rest.concat()).leak();
+            let (leading, rest) = list.split_at(after);
+            let script = format!("{}SELECT broken FROM nowhere;\n{}", leading.concat(), rest.concat()).leak();
             let broken_migration = Migration { script, ..*migration };
             let result = migrate(&database, &[broken_migration], clock.now()).await;
             assert!(matches!(result, Err(MigrateError::Failed { .. })), "{result:?}");
-            let left = (schema(&database).await, applied_count(&database).await);
-            assert_eq!(left, before, "{} after {after}", migration.name);
+            let after_failure = (schema(&database).await, applied_count(&database).await);
+            assert_eq!(after_failure, before, "{} after {after}", migration.name);
         }
         let result = migrate(&database, MIGRATIONS, clock.now())
             .await
@@ -83,7 +83,7 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
 }
 
 #[tokio::test]
-async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs_at_the_same_time() {
+async fn each_migration_is_applied_once_despite_lost_responses_and_concurrent_runs() {
     let busy =
         r#"{"baton":null,"results":[{"type":"error","error":{"message":"database is locked","code":"SQLITE_BUSY"}}]}"#;
     for fault in [
@@ -94,7 +94,7 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
     ] {
         let (database, transport, clock) = empty_database().await;
         // The fault hits the first script, which the database protocol calls a `sequence`.
-        transport.next_with("\"sequence\"", fault);
+        transport.fault_next_containing("\"sequence\"", fault);
         migrate(&database, MIGRATIONS, clock.now()).await.expect("applied");
         assert_eq!(applied_count(&database).await, MIGRATIONS.len());
         let again = migrate(&database, MIGRATIONS, clock.now()).await.expect("again");
@@ -122,7 +122,7 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
 }
 
 /// Puts each column on its own line. SQLite appends the columns of `ALTER TABLE` to a single line.
-fn a_line_for_each_column(statement: &str) -> String {
+fn one_column_per_line(statement: &str) -> String {
     let is_column = |part: &&str| matches!(part.split_whitespace().nth(1), Some("INTEGER" | "TEXT"));
     let mut parts = statement.split(", ");
     let mut lines = parts.next().unwrap_or_default().to_owned();
@@ -140,24 +140,24 @@ async fn the_documented_schema_is_up_to_date() {
     let sql = "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND tbl_name NOT LIKE 'sqlite!_%' ESCAPE '!'
       ORDER BY (SELECT t.rowid FROM sqlite_schema t WHERE t.name = sqlite_schema.tbl_name), type <> 'table', name";
     let rows = world.sql(sql, vec![]).await;
-    let statements: Vec<String> = rows.iter().map(|row| a_line_for_each_column(&text(&row[0]))).collect();
+    let statements: Vec<String> = rows.iter().map(|row| one_column_per_line(&text(&row[0]))).collect();
     let heading = "-- Today's schema, as all migrations together make it. Written by a test:\n\
                    -- SEALPOST_RENEW=1 cargo test --test paths schema_is_up_to_date\n\n";
-    let now = format!("{heading}{};\n", statements.join(";\n\n"));
+    let generated = format!("{heading}{};\n", statements.join(";\n\n"));
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/migrations/schema.sql");
     if std::env::var_os("SEALPOST_RENEW").is_some() {
-        std::fs::write(path, &now).expect("the page is written");
+        std::fs::write(path, &generated).expect("the page is written");
     }
     assert!(
-        std::fs::read_to_string(path).is_ok_and(|page| page == now),
+        std::fs::read_to_string(path).is_ok_and(|page| page == generated),
         "migrations/schema.sql is not what the migrations make: its first lines say how to renew it"
     );
 }
 
 #[tokio::test]
-async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_nothing() {
+async fn the_worker_sends_and_acknowledges_nothing_on_an_incompatible_schema() {
     // `serves_from` is the oldest Worker schema version that a migration still supports.
-    for (why, sql) in [
+    for (label, sql) in [
         (
             "older than the program",
             "UPDATE schema_migrations SET version = -version",
@@ -174,24 +174,24 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
         if sql.is_empty() {
             world.transport.replace_database("");
         } else {
-            id = world.notices(1).await.remove(0);
+            id = world.record_notices(1).await.remove(0);
             world.sql(sql, vec![]).await;
         }
         let refused = world.post("/v1/intents", APP, &one_intent()).await;
-        assert_eq!(refusal(&refused), (503, "schema_mismatch"), "{why}");
+        assert_eq!(status_and_code(&refused), (503, "schema_mismatch"), "{label}");
         let health = operator_get(&world, "/health").await;
         assert!(
             health.status == 503 && health.body["troubles"].to_string().contains("schema_mismatch"),
-            "{why}"
+            "{label}"
         );
         // Neither queue's consumer may drop a message, whether it is valid, for no mail, or unreadable.
-        let batch = [envelope(&id), envelope("ntc_nobody123"), "what?".to_owned()];
-        for decisions in [world.deliver_bodies(&batch).await, world.deliver_dead(&batch).await] {
-            assert!(!decisions.contains(&AckOrRetry::Acknowledge), "{why}: {decisions:?}");
+        let batch = [queue_message_for(&id), queue_message_for("ntc_nobody123"), "what?".to_owned()];
+        for decisions in [world.deliver_bodies(&batch).await, world.deliver_from_dead_letter_queue(&batch).await] {
+            assert!(!decisions.contains(&AckOrRetry::Acknowledge), "{label}: {decisions:?}");
         }
         let tick = world.tick().await;
-        assert_eq!((tick.published, tick.stopped_by), (0, Some("schema_mismatch")), "{why}");
-        assert_eq!(world.mailer.calls(), 0, "{why}");
+        assert_eq!((tick.published, tick.stopped_by), (0, Some("schema_mismatch")), "{label}");
+        assert_eq!(world.mailer.calls(), 0, "{label}");
         if sql.is_empty() {
             continue;
         }
@@ -201,6 +201,6 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
         world.sql("DELETE FROM schema_migrations", vec![]).await;
         world.sql(compatible_history, vec![SCHEMA_VERSION.into()]).await;
         world.deliver_ids(&[&id]).await;
-        assert_eq!(world.status(&id).await, "sent", "{why}");
+        assert_eq!(world.status(&id).await, "sent", "{label}");
     }
 }

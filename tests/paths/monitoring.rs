@@ -2,7 +2,7 @@
 //! rows.
 //!
 //! A tick is one run of the cron job, which raises and clears alarms. Several tests cause an alarm with an `unknown`
-//! mail: one that may or may not have gone out. `world.logs.refuses` makes `ALARM_URL` reject posts. `broker` is the
+//! mail: one that may or may not have gone out. `world.logs.refuses_alarm_posts` makes `ALARM_URL` reject posts. `broker` is the
 //! fake queue and `mailer` the fake provider, where a fault with the count `-1` hits every call.
 
 use std::time::Duration;
@@ -12,12 +12,12 @@ use serde_json::json;
 
 use crate::pauses::{dashboard, sign_in};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, TestWorld, config_with, items, notice_with_key, operator_get, operator_post, policy_with,
+    DAY, HOUR, MINUTE, TestWorld, config_with, list_items, notice_with_key, operator_get, operator_post, policy_with,
     post_provider_event, unknown_mail, world_with_sent_mail,
 };
 
 async fn alarms(world: &TestWorld) -> Vec<String> {
-    let items = items(world, "/v1/alarms").await;
+    let items = list_items(world, "/v1/alarms").await;
     items
         .iter()
         .map(|item| item["alarm"].as_str().unwrap_or_default().to_owned())
@@ -37,9 +37,9 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
             world.logs.posted_alarms.borrow().len(),
         )
     };
-    world.logs.refuses.set(true);
+    world.logs.refuses_alarm_posts.set(true);
     assert_eq!(tick_after(MINUTE).await, (1, 1));
-    world.logs.refuses.set(false);
+    world.logs.refuses_alarm_posts.set(false);
     assert_eq!(tick_after(HOUR).await, (1, 2), "the refused post is repeated");
     assert_eq!(tick_after(HOUR).await, (1, 2), "an accepted post is not repeated");
     assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
@@ -66,8 +66,8 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     let after_a_tick = async |world: &TestWorld| {
         world.clock.advance(MINUTE);
         world.tick().await;
-        let alarm = items(world, "/v1/alarms").await.remove(0);
-        let causes = items(world, "/v1/causes").await;
+        let alarm = list_items(world, "/v1/alarms").await.remove(0);
+        let causes = list_items(world, "/v1/causes").await;
         let in_overview = causes.iter().any(|cause| cause["cause"] == "alarms_unheard");
         let troubles = operator_get(world, "/health").await.body["troubles"].clone();
         json!([alarm["toldAt"], alarm["unheard"], in_overview, troubles])
@@ -79,7 +79,7 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
         "without ALARM_URL, logging the alarm counts as reporting it"
     );
     world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);
-    world.logs.refuses.set(true);
+    world.logs.refuses_alarm_posts.set(true);
     for _ in 0..2 {
         assert_eq!(
             after_a_tick(&world).await,
@@ -88,7 +88,7 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     }
     let overview = dashboard(&world, &sign_in(&world).await, "/dashboard", None).await;
     assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
-    world.logs.refuses.set(false);
+    world.logs.refuses_alarm_posts.set(false);
     assert_eq!(after_a_tick(&world).await, reported(&world));
     // The alarm was logged once, and posted three times.
     assert_eq!(
@@ -109,10 +109,10 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
         "https://teams.example/workflows/1/triggers/manual/paths/invoke?api-version=1&sig=s",
     ] {
         let world = TestWorld::with(config_with(&[("ALARM_URL", url)])).await;
-        world.notices(2).await;
+        world.record_notices(2).await;
         world.mailer.fault("invalid_key", -1);
         world.deliver().await;
-        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        let alarm = list_items(&world, "/v1/alarms").await.remove(0);
         assert_eq!(alarm["alarm"], "sending_paused");
         assert!(alarm["toldAt"].is_string(), "{url}");
         world.run_for(5 * MINUTE, MINUTE).await;
@@ -125,8 +125,8 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
 #[tokio::test]
 async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none() {
     let world = TestWorld::new().await;
-    world.notices(1).await;
-    world.mailer.rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
+    world.record_notices(1).await;
+    world.mailer.add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
     world.deliver().await;
     world.broker.is_missing.set(true);
     world.record(&[notice_with_key("next")]).await;
@@ -163,20 +163,20 @@ async fn an_alarm_is_raised_again_when_its_count_doubles() {
 #[tokio::test]
 async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
     let world = TestWorld::new().await;
-    world.notices(3).await;
+    world.record_notices(3).await;
     world.mailer.fault("invalid_key", -1);
     world.deliver_all_due().await;
     world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(alarms(&world).await, ["sending_paused"]);
     world.mailer.clear_faults();
     world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
-    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (3, 0));
+    assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (3, 0));
 }
 
 #[tokio::test]
 async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
     let world = TestWorld::new().await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.run_for(MINUTE, MINUTE).await;
     world.mailer.fault("service_unavailable", -1);
     world.record(&[notice_with_key("outage")]).await;
@@ -184,14 +184,14 @@ async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
     assert_eq!(alarms(&world).await, ["provider_fails"]);
     world.mailer.clear_faults();
     world.run_for(HOUR, MINUTE).await;
-    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (2, 0));
+    assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (2, 0));
 }
 
 #[tokio::test]
 async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     let world = TestWorld::new().await;
     world.broker.refuse(true);
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
     assert_eq!(world.logs.count("alarm_raised"), 0, "one refusal may be temporary");
@@ -200,7 +200,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
     world.broker.refuse(false);
     world.run_for(2 * HOUR, HOUR).await;
-    assert_eq!((world.count("sent").await, alarms(&world).await.len()), (1, 0));
+    assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (1, 0));
 }
 
 /// The provider accepts the mail and later reports that it failed. The mail stays `sent`, so nobody would notice
@@ -225,7 +225,7 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
         world.record(&[notice_with_key("untried")]).await;
         world.clock.advance(HOUR);
         world.run_for(2 * MINUTE, MINUTE).await;
-        assert_eq!((world.count("expired").await, alarms(&world).await.len()), (1, 0));
+        assert_eq!((world.count_in_state("expired").await, alarms(&world).await.len()), (1, 0));
         // The SMTP server refuses every attempt of the second mail.
         let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": text }, "refused": [] });
         world
@@ -239,13 +239,13 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
             }));
         world.record(&[notice_with_key("refused")]).await;
         world.run_for(30 * MINUTE, 2 * MINUTE).await;
-        assert_eq!(world.count("expired").await, 2);
+        assert_eq!(world.count_in_state("expired").await, 2);
         assert_eq!(alarms(&world).await, ["mails_expired"]);
     }
 }
 
 #[tokio::test]
-async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_person_accepts_it() {
+async fn lost_rows_raise_an_alarm_until_an_operator_accepts_the_loss() {
     let (world, _, message_id) = world_with_sent_mail().await;
     let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
     world.deliver().await;
@@ -253,7 +253,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     world.clock.advance(3 * HOUR);
     // Makes this many rows vanish, lets a day pass, and returns whether the alarm about missing rows is raised.
     let alarms_after_losing = async |mails: i64| {
-        world.lose_mails(mails).await;
+        world.skip_sequence_numbers(mails).await;
         world.clock.advance(DAY);
         world.tick().await;
         // One tick counts the day's mails, and the next raises the alarm.
@@ -261,14 +261,14 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
         alarms(&world).await.contains(&"rows_missing".to_owned())
     };
     assert!(!alarms_after_losing(0).await);
-    let day = items(&world, "/v1/reconciliation").await.remove(0);
+    let day = list_items(&world, "/v1/reconciliation").await.remove(0);
     // `notHeardOf` counts sent mails without any provider event.
     let reported = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
     assert_eq!(
         (day["day"].as_str(), reported),
         (Some("2026-01-01"), [Some(0), Some(2), Some(1)])
     );
-    assert_eq!(items(&world, "/v1/undelivered").await[0]["id"], json!(silent));
+    assert_eq!(list_items(&world, "/v1/undelivered").await[0]["id"], json!(silent));
 
     assert!(alarms_after_losing(1).await);
     assert!(alarms_after_losing(0).await, "it does not end by itself");

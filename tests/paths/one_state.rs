@@ -15,7 +15,7 @@ use sealpost_testkit::{
 /// Returns the state of `id`, after asserting that all four endpoints agree on it.
 async fn agreed_status(world: &TestWorld, id: &str) -> Json {
     let status = world.get(&format!("/v1/intents?ids={id}"), APP).await.body["intents"][0]["status"].take();
-    assert_eq!(world.intent(id).await["status"], status);
+    assert_eq!(world.mail_details(id).await["status"], status);
     assert_eq!(
         ok(operator_get(world, &format!("/v1/explain/{id}")).await)["status"],
         status
@@ -48,14 +48,14 @@ async fn an_unknown_mail_is_sent_once_its_resend_is() {
     let (world, id, resend) = world_with_resend().await;
     run_half_an_hour(&world).await;
     assert_eq!(agreed_status(&world, &id).await, "sent");
-    assert_eq!(world.intent(&id).await["stateOf"], resend);
+    assert_eq!(world.mail_details(&id).await["stateOf"], resend);
     // An event about the original arrives too. It must not cause a second `email.sent`.
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(
         event_types(&world, &id).await,
         ["sealpost.unknown", "email.sent", "email.delivered"]
     );
-    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+    assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
 }
 
 #[tokio::test]
@@ -79,7 +79,7 @@ async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
 }
 
 #[tokio::test]
-async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_second_mail() {
+async fn an_event_about_the_original_cancels_its_resend_but_allows_a_deliberate_copy() {
     let (world, id, resend) = world_with_resend().await;
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     run_half_an_hour(&world).await;
@@ -97,7 +97,7 @@ async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_s
 async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
     for is_by_app in [true, false] {
         let world = TestWorld::new().await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         // A purge cancels all waiting mails.
         ok(operator_post(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
         request_copy(&world, &id, json!({})).await;
@@ -118,7 +118,7 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
 #[tokio::test]
 async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_are_forgotten() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("refuse", 1);
     world.deliver().await;
     send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com" })).await;

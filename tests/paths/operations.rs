@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    DatabaseFault, HOUR, TestWorld, notice_with_key, operator_get, operator_post, pipeline_dead_letters, refusal,
+    DatabaseFault, HOUR, TestWorld, notice_with_key, operator_get, operator_post, pipeline_dead_letters, status_and_code,
     unknown_mail,
 };
 
@@ -29,14 +29,14 @@ async fn a_dry_run_changes_nothing() {
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&unknown]).await;
     // A vanished row appears in that day's reconciliation report.
-    world.lose_mails(1).await;
+    world.skip_sequence_numbers(1).await;
     world.clock.advance(27 * HOUR);
     world.tick().await;
     let day = operator_get(&world, "/v1/reconciliation").await.body["items"][0]["day"].clone();
     let day = day.as_str().expect("a day that is over");
     // An unsendable mail, a waiting one, and an unreadable queue message, which goes to the quarantine (`/v1/parking`).
     let dead = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
+    let waiting = world.record(&[notice_with_key("waits")]).await.remove(0);
     world.broker.take();
     world.deliver_bodies(&["what?".to_owned()]).await;
     let entries = operator_get(&world, "/v1/parking").await.body["items"].clone();
@@ -56,7 +56,7 @@ async fn a_dry_run_changes_nothing() {
     for (path, body) in [
         ("/v1/queues/main/retry-dead".to_owned(), json!({ "limit": 100 })),
         (PURGE.to_owned(), json!({ "scope": "all" })),
-        (format!("/v1/intents/{waits}/cancel"), json!({})),
+        (format!("/v1/intents/{waiting}/cancel"), json!({})),
         (
             format!("/v1/unknown/{unknown}/resolve"),
             json!({ "verdict": "send_again" }),
@@ -114,22 +114,22 @@ async fn a_dry_run_changes_nothing() {
 #[tokio::test]
 async fn an_operation_with_an_id_runs_once_even_if_a_response_is_lost() {
     let world = TestWorld::new().await;
-    world.notices(5).await;
+    world.record_notices(5).await;
     let purge = |id: &str| json!({ "limit": 2, "note": "over", "orderId": id });
     // A purge reads and then writes. Lose the response to the write.
-    world.transport.next(DatabaseFault::Pass);
-    world.transport.next(DatabaseFault::LoseResponse);
+    world.transport.fault_next(DatabaseFault::Pass);
+    world.transport.fault_next(DatabaseFault::LoseResponse);
     assert_eq!(
-        refusal(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
+        status_and_code(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
         (503, "database_ambiguous")
     );
     for _ in 0..2 {
         assert_eq!(
-            refusal(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
+            status_and_code(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
             (409, "order_known")
         );
     }
-    assert_eq!(world.count("canceled").await, 2);
+    assert_eq!(world.count_in_state("canceled").await, 2);
     assert_eq!(
         operator_post(&world, PURGE, &purge("tuesday-2")).await.body["purged"],
         2
@@ -143,7 +143,7 @@ async fn an_operation_with_an_id_runs_once_even_if_a_response_is_lost() {
     world.clock.advance(Duration::from_secs(1));
     assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(
-        refusal(&operator_post(&world, "/v1/pauses/notice/lift", &lift).await),
+        status_and_code(&operator_post(&world, "/v1/pauses/notice/lift", &lift).await),
         (409, "order_known")
     );
     assert_eq!(
@@ -158,12 +158,12 @@ async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
     let id = world.record(&[notice_with_key("old")]).await.remove(0);
     let misspelt = json!({ "family": "notices", "note": "over" });
     assert_eq!(
-        refusal(&operator_post(&world, PURGE, &misspelt).await),
+        status_and_code(&operator_post(&world, PURGE, &misspelt).await),
         (422, "family_unknown")
     );
     for list in ["/v1/mails", "/v1/queues/main/dead-letters"] {
         let response = operator_get(&world, &format!("{list}?family=notices")).await;
-        assert_eq!(refusal(&response), (422, "family_unknown"), "{list}");
+        assert_eq!(status_and_code(&response), (422, "family_unknown"), "{list}");
         assert_eq!(
             operator_get(&world, &format!("{list}?family=campaign")).await.status,
             200,
@@ -181,10 +181,10 @@ async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
 async fn try_now_skips_the_backoff_after_an_outage() {
     let world = TestWorld::new().await;
     world.mailer.fault("service_unavailable", -1);
-    let ids = world.notices(2).await;
-    let mut late = notice_with_key("late");
-    late["notBefore"] = json!(in_an_hour(&world));
-    let late = world.record(&[late]).await.remove(0);
+    let ids = world.record_notices(2).await;
+    let mut scheduled = notice_with_key("late");
+    scheduled["notBefore"] = json!(in_an_hour(&world));
+    let scheduled = world.record(&[scheduled]).await.remove(0);
     world.run_for(2 * HOUR / 3, Duration::from_secs(60)).await;
     world.mailer.clear_faults();
     let explained = operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body;
@@ -199,12 +199,12 @@ async fn try_now_skips_the_backoff_after_an_outage() {
     };
     assert_eq!(try_now(&json!({ "family": "campaign" })).await, [Some(0), Some(0)]);
     // The scheduled mail is never woken, so this call and the next wake one failing mail each.
-    assert_eq!(try_now(&json!({ "ids": [ids[0], late] })).await, [Some(1), Some(0)]);
+    assert_eq!(try_now(&json!({ "ids": [ids[0], scheduled] })).await, [Some(1), Some(0)]);
     assert_eq!(try_now(&json!({})).await, [Some(1), Some(0)]);
     world.tick().await;
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
-    assert_eq!(world.status(&late).await, "pending", "its time has not come");
+    assert_eq!(world.status(&scheduled).await, "pending", "its time has not come");
 }
 
 #[tokio::test]
@@ -236,10 +236,10 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
     assert_eq!(listed("family=campaign".to_owned()).await, Vec::<String>::new());
     // The default list has waiting mails, which cannot be filtered by the time at which they finished.
     let waiting = operator_get(&world, "/v1/mails?settledFrom=2026-01-01T00:00:00Z").await;
-    assert_eq!(refusal(&waiting), (422, "query_invalid"));
+    assert_eq!(status_and_code(&waiting), (422, "query_invalid"));
 
     // Purge only the last ten minutes, so that the older mail stays queued.
-    let before = world.notices(1).await;
+    let before = world.record_notices(1).await;
     world.clock.advance(HOUR);
     let wrong = world.record(&[notice_with_key("wrong")]).await;
     let since = json!({ "recordedFrom": minutes_ago(10), "note": "wrong text" });
@@ -254,8 +254,8 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
 async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
     let world = TestWorld::new().await;
     let unknown = unknown_mail(&world).await;
-    let [may_have_gone, sent, waits] = ["may_have_gone", "sent", "waits"].map(notice_with_key);
-    let ids = world.record(&[may_have_gone, sent, waits.clone()]).await;
+    let [in_doubt, sent, waiting] = ["may_have_gone", "sent", "waits"].map(notice_with_key);
+    let ids = world.record(&[in_doubt, sent, waiting.clone()]).await;
     world.broker.take();
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[0]]).await;
@@ -277,14 +277,14 @@ async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
     // Neither a leftover queue message nor a repeated request sends the purged mail.
     let calls = world.mailer.calls();
     world.deliver_ids(&[&ids[2]]).await;
-    assert_eq!(world.record(&[waits]).await, [ids[2].clone()]);
+    assert_eq!(world.record(&[waiting]).await, [ids[2].clone()]);
     assert_eq!(world.mailer.calls(), calls);
 }
 
 #[tokio::test]
 async fn an_explanation_says_what_will_happen() {
     let world = TestWorld::new().await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     let explain = async |id: &str| {
         let explanation = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
         ["why", "stop", "until"].map(|name| explanation[name].as_str().unwrap_or("-").to_owned())
@@ -312,21 +312,21 @@ async fn an_explanation_says_what_will_happen() {
 async fn revealing_a_recipient_is_recorded_in_the_audit_log() {
     let world = TestWorld::new().await;
     let id = world.record(&[notice_with_key("needle")]).await.remove(0);
-    let shown = operator_post(
+    let revealed = operator_post(
         &world,
         &format!("/v1/intents/{id}/reveal"),
         &json!({ "note": "a question of hers" }),
     )
     .await;
     assert!(
-        shown.body["to"]
+        revealed.body["to"]
             .as_str()
             .expect("an address")
             .contains("needle@example.com")
     );
-    let line = operator_get(&world, "/v1/audit").await.body["items"][0].clone();
+    let log_entry = operator_get(&world, "/v1/audit").await.body["items"][0].clone();
     assert_eq!(
-        (&line["action"], &line["subject"]),
+        (&log_entry["action"], &log_entry["subject"]),
         (&json!("recipient_revealed"), &json!(id))
     );
 }

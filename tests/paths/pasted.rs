@@ -1,7 +1,7 @@
 //! Tests that the mail search accepts what support staff paste, such as reply prefixes, quotes and `mailto:` links, and
 //! that its results reveal nothing about hidden text such as one-time codes.
 
-use sealpost_testkit::{TestWorld, config_with, notice_to, ok, operator_post, policy_with, refusal, tokens_of};
+use sealpost_testkit::{TestWorld, config_with, notice_to, ok, operator_post, policy_with, status_and_code, tokens_of};
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
@@ -207,7 +207,7 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
     for (at, to) in ["ada", "nada", "ada", "ada", "nada", "ada"].iter().enumerate() {
         if at == 4 {
             // Leave a gap in the sequence numbers that is wider than one page searches.
-            world.lose_mails(250_000).await;
+            world.skip_sequence_numbers(250_000).await;
         }
         ids.push(record(&world, &format!("k{at}"), &format!("{to}@example.com"), "About k0").await);
     }
@@ -255,7 +255,7 @@ async fn both_searches_and_their_pages_filter_by_app() {
         // Only the first mail, the shop's, is listed.
         assert_eq!(json!([page["items"][0]["seq"], page["items"][1]]), json!([1, null]));
         let mistyped = operator_post(&world, &path, &json!({ "q": q, "app": "shpo" })).await;
-        assert_eq!(refusal(&mistyped), (422, "query_invalid"));
+        assert_eq!(status_and_code(&mistyped), (422, "query_invalid"));
     }
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.open("/dashboard/mails?app=shop").await;

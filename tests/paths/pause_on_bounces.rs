@@ -11,8 +11,8 @@ use sealpost::config::Config;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, DatabaseFault, TestWorld, config_with, items, message_ids, notice_to, notice_with_key, ok, operator_get,
-    operator_post, policy_with, post_provider_event, refusal, report, state, unknown_mails,
+    DAY, DatabaseFault, TestWorld, config_with, list_items, message_ids, notice_to, notice_with_key, ok, operator_get,
+    operator_post, policy_with, post_provider_event, status_and_code, report, state, unknown_mails,
 };
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -54,7 +54,7 @@ async fn report_bounces(world: &TestWorld, mails: &[String], kind: &str) {
 /// Runs the relay once, and returns the scope and reason of each active pause.
 async fn tick_and_list_pauses(world: &TestWorld) -> String {
     world.tick().await;
-    let all = items(world, "/v1/pauses").await;
+    let all = list_items(world, "/v1/pauses").await;
     let name = |pause: &Json| ["scope", "reason"].map(|name| pause[name].as_str().unwrap()).join(" ");
     Vec::from_iter(all.iter().filter(|pause| pause["state"] != "run_out").map(name)).join(", ")
 }
@@ -71,7 +71,7 @@ async fn world_with_bounces() -> (TestWorld, Vec<String>) {
 #[tokio::test]
 async fn a_family_is_paused_only_with_enough_mails_and_a_high_enough_rate() {
     // Columns: mails sent, how many of them bounce or get a complaint, the kind of event, and the expected pause.
-    for (sent, bad, kind, wanted) in [
+    for (sent, bad, kind, expected) in [
         (49, 9, "Permanent", ""),
         (50, 4, "Permanent", ""),
         (50, 5, "Undetermined", "notice bounces_high"),
@@ -83,7 +83,7 @@ async fn a_family_is_paused_only_with_enough_mails_and_a_high_enough_rate() {
     ] {
         let world = TestWorld::with(config_with_bounce_pause()).await;
         report_bounces(&world, &send(&world, sent).await[..bad], kind).await;
-        assert_eq!(tick_and_list_pauses(&world).await, wanted, "{bad} {kind} of {sent}");
+        assert_eq!(tick_and_list_pauses(&world).await, expected, "{bad} {kind} of {sent}");
     }
 }
 
@@ -102,7 +102,7 @@ async fn one_person_cannot_pause_a_family() {
 }
 
 #[tokio::test]
-async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
+async fn a_high_hourly_bounce_rate_across_midnight_pauses_despite_a_low_daily_rate() {
     let world = TestWorld::with(config_with_bounce_pause()).await;
     // Send 700 good mails at 22:00, and 25 each at 23:45 and 00:15. Only the last hour's rate is too high, and it
     // counts from the 20th bounce.
@@ -144,7 +144,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifted() {
     let (mut world, _) = world_with_bounces().await;
     // Lose the response to the transaction that creates the pause, whose SQL contains this word.
-    world.transport.next_with("suspects", DatabaseFault::LoseResponse);
+    world.transport.fault_next_containing("suspects", DatabaseFault::LoseResponse);
     assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
@@ -152,7 +152,7 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
         .record(&[notice_with_key("waits"), code, report("other", json!(null))])
         .await;
     world.deliver().await;
-    assert_eq!(world.intent(&ids[0]).await["cause"], "paused");
+    assert_eq!(world.mail_details(&ids[0]).await["cause"], "paused");
     let explained = format!("/v1/explain/{}", ids[0]);
     // Each report names the family and the reason. All but `/health` also suggest a purge, which cancels waiting mails.
     for (path, expected_word) in [
@@ -171,13 +171,13 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     }
     // The pause outlasts a lift for all mail (`*`), a shorter pause, and the removal of the setting.
     let lifted = operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
-    assert_eq!(refusal(&lifted), (404, "no_such_pause"));
+    assert_eq!(status_and_code(&lifted), (404, "no_such_pause"));
     world.pause("notice", HOUR).await;
     world.config = config_with(&[]);
     world.run_for(200 * DAY, 50 * DAY).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
     // The lift wakes one mail, and leaves none waiting.
-    assert_eq!(world.lift("notice").await, (1, 0));
+    assert_eq!(world.lift_pause("notice").await, (1, 0));
     world.run_for(10 * SECOND, SECOND).await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "accepted"));
 }
@@ -188,7 +188,7 @@ async fn after_a_lift_only_new_mails_count() {
     unknown_mails(&world, 5).await;
     report_bounces(&world, &send(&world, 50).await[45..], "Permanent").await;
     assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
-    world.lift("notice").await;
+    world.lift_pause("notice").await;
     // The first mail after a pause is sent alone, as a probe.
     send(&world, 1).await;
     let sent = send(&world, 49).await;
@@ -198,7 +198,7 @@ async fn after_a_lift_only_new_mails_count() {
     assert_eq!(
         (
             tick_and_list_pauses(&world).await.as_str(),
-            world.count("unknown").await
+            world.count_in_state("unknown").await
         ),
         ("", 0)
     );
@@ -208,14 +208,14 @@ async fn after_a_lift_only_new_mails_count() {
 
 #[tokio::test]
 async fn an_operators_pause_remains_after_the_bounce_pause_is_lifted() {
-    let (world, late) = world_with_bounces().await;
+    let (world, not_bounced) = world_with_bounces().await;
     world.pause("notice", DAY).await;
     assert_eq!(
         tick_and_list_pauses(&world).await,
         "notice bounces_high, notice maintenance"
     );
-    world.lift("notice").await;
-    report_bounces(&world, &late[..1], "Permanent").await;
+    world.lift_pause("notice").await;
+    report_bounces(&world, &not_bounced[..1], "Permanent").await;
     assert_eq!(tick_and_list_pauses(&world).await, "notice maintenance");
 }
 
@@ -234,7 +234,7 @@ async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_a
         world.clock.advance(SECOND);
         assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     }
-    assert_eq!(items(&world, "/v1/pauses").await[0]["state"], "in_force");
+    assert_eq!(list_items(&world, "/v1/pauses").await[0]["state"], "in_force");
     assert_eq!(world.logs.text().matches("sending_paused").count(), 1);
 }
 
@@ -254,7 +254,7 @@ async fn the_limits_are_those_of_the_provider_in_use() {
             (limits["provider"].as_str(), limits["bouncePercent"].as_f64()),
             (name, Some(percent))
         );
-        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        let alarm = list_items(&world, "/v1/alarms").await.remove(0);
         assert!(alarm["text"].as_str().unwrap().ends_with(end), "{alarm}");
     }
 }

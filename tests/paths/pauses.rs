@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 
 use crate::access::send;
 use sealpost_testkit::{
-    HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, notice_with_key, ok, operator_get, operator_post,
+    HOUR, MINUTE, SECOND, TestWorld, record_bulk_mails, config_with, notice_with_key, ok, operator_get, operator_post,
 };
 
 async fn pause(world: &TestWorld, reason: &str, time: Duration) {
@@ -28,9 +28,9 @@ async fn lift(world: &TestWorld) -> Json {
 async fn pauses(world: &TestWorld) -> Vec<String> {
     let list = operator_get(world, "/v1/pauses").await.body;
     let items = list["items"].as_array().expect("a list").iter();
-    let shown = |pause: &Json, name: &str| pause[name].as_str().unwrap_or_default().to_owned();
+    let text = |pause: &Json, name: &str| pause[name].as_str().unwrap_or_default().to_owned();
     items
-        .map(|pause| format!("{} {}", shown(pause, "reason"), shown(pause, "state")))
+        .map(|pause| format!("{} {}", text(pause, "reason"), text(pause, "state")))
         .collect()
 }
 
@@ -38,7 +38,7 @@ async fn pauses(world: &TestWorld) -> Vec<String> {
 async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift() {
     let world = TestWorld::new().await;
     pause(&world, "wrong_content", HOUR).await;
-    let ids = world.notices(5).await;
+    let ids = world.record_notices(5).await;
     let reports: Vec<Json> = (0..5)
         .map(|number| {
             let mut report = notice_with_key(&format!("r{number}"));
@@ -49,15 +49,15 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
     world.record(&reports).await;
     world.deliver_all_due().await;
     assert_eq!(
-        (world.count("sent").await, world.mailer.calls()),
+        (world.count_in_state("sent").await, world.mailer.calls()),
         (5, 5),
         "the reports alone"
     );
     assert_eq!(lift(&world).await["woken"], 5);
     world.tick().await;
     // Hold back the response to the probe, the sixth call, while another consumer receives all five notices.
-    world.mailer.hold_next.set(true);
-    let another_worker = async {
+    world.mailer.hold_next_response.set(true);
+    let second_consumer = async {
         while world.mailer.calls() < 6 {
             tokio::task::yield_now().await;
         }
@@ -65,12 +65,12 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
         world.deliver_ids(&batch).await;
         assert_eq!(pauses(&world).await, ["wrong_content probing"]);
         assert_eq!(world.mailer.calls(), 6, "the others wait for the probe's response");
-        world.mailer.release_held.set(true);
+        world.mailer.release_held_response.set(true);
     };
-    tokio::join!(world.deliver_due(), another_worker);
+    tokio::join!(world.deliver_due(), second_consumer);
     assert_eq!(pauses(&world).await, Vec::<String>::new());
     world.run_queue_for(5 * MINUTE, MINUTE).await;
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (10, 10));
 }
 
 #[tokio::test]
@@ -81,7 +81,7 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
     pause(&world, "reputation", 6 * HOUR).await;
     let all = ["reputation in_force", "maintenance behind", "wrong_recipients behind"];
     assert_eq!(pauses(&world).await, all);
-    world.notices(2).await;
+    world.record_notices(2).await;
     world.deliver().await;
     for next in ["maintenance", "wrong_recipients"] {
         let lifted = lift(&world).await;
@@ -95,7 +95,7 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
     }
     assert_eq!(lift(&world).await["woken"], 2);
     world.run_for(15 * MINUTE, 5 * MINUTE).await;
-    assert_eq!(world.count("sent").await, 2);
+    assert_eq!(world.count_in_state("sent").await, 2);
 }
 
 /// A problem with the account or the provider pauses all mail. A problem with one mail does not.
@@ -127,19 +127,19 @@ async fn only_an_account_or_provider_error_pauses_all_mail() {
             first["content"]["from"] = json!("Stranger <mail@stranger.example>");
         }
         let first = world.record(&[first]).await.remove(0);
-        world.mailer.rule(&rule);
+        world.mailer.add_fault_rule(&rule);
         world.deliver_due().await;
-        world.notices(3).await;
+        world.record_notices(3).await;
         world.deliver_due().await;
-        let wanted: Vec<String> = reason.iter().map(|reason| format!("{reason} in_force")).collect();
-        assert_eq!(pauses(&world).await, wanted, "{rule}");
+        let expected: Vec<String> = reason.iter().map(|reason| format!("{reason} in_force")).collect();
+        assert_eq!(pauses(&world).await, expected, "{rule}");
         let calls = if reason.is_some() { 1 } else { 4 };
         assert_eq!(world.mailer.calls(), calls, "{rule}");
         world.run_queue_for(2 * HOUR, 20 * MINUTE).await;
         assert_eq!(world.status(&first).await, end, "{rule}");
         let sent = if end == "sent" { 4 } else { 3 };
         assert_eq!(
-            (world.count("sent").await, world.mailer.accepted()),
+            (world.count_in_state("sent").await, world.mailer.accepted()),
             (sent, sent as usize),
             "{rule}"
         );
@@ -151,7 +151,7 @@ async fn only_an_account_or_provider_error_pauses_all_mail() {
 #[tokio::test]
 async fn a_request_stored_with_an_old_sender_is_rebuilt_with_the_new_one() {
     let mut world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.mailer.fault("unverified_domain", 2);
     world.deliver_due().await;
     world.config = config_with(&[("MAIL_FROM", "Sealpost <mail@new.example>")]);
@@ -172,7 +172,7 @@ async fn a_request_stored_with_an_old_sender_is_rebuilt_with_the_new_one() {
 #[tokio::test]
 async fn a_repeated_claim_returns_only_the_mails_of_its_first_run() {
     let world = TestWorld::new().await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     assert_eq!(world.claim(&[&ids[0]], "a token").await, [ids[0].as_str()]);
     assert_eq!(world.claim(&[&ids[0], &ids[1]], "a token").await, [ids[0].as_str()]);
 }
@@ -181,11 +181,11 @@ async fn a_repeated_claim_returns_only_the_mails_of_its_first_run() {
 #[tokio::test]
 async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause() {
     let world = TestWorld::new().await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.mailer.fault("invalid_key", 1);
     world.deliver_due().await;
     let mut requests = world.transport.bodies();
-    while world.count("sent").await == 0 {
+    while world.count_in_state("sent").await == 0 {
         world.run_queue_for(MINUTE, MINUTE).await;
         requests.extend(world.transport.bodies());
     }
@@ -193,7 +193,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
     // Run the requests that created the pause and started its probe once more.
     for late in ["INSERT INTO pauses ", "UPDATE pauses SET probe_token = :token"] {
         let request = requests.iter().find(|request| request.contains(late)).expect(late);
-        world.transport.arrives_late(request);
+        world.transport.execute_delayed(request);
     }
     let second = world.record(&[notice_with_key("second")]).await.remove(0);
     world.deliver_due().await;
@@ -203,7 +203,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
 /// Creates mails that an invalid API key has paused for an hour, and then fixes the key. The pause is still in force,
 /// and the queue is empty.
 async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
-    let ids = world.notices(mails).await;
+    let ids = world.record_notices(mails).await;
     // A count of -1 fails every call until the faults are cleared.
     world.mailer.fault("invalid_key", -1);
     world.deliver_all_due().await;
@@ -216,12 +216,12 @@ async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
 }
 
 /// Whether the causes, the alarms or `/health` mention the API key or report `sending_paused`.
-async fn blames_the_key(world: &TestWorld) -> bool {
+async fn reports_api_key_problem(world: &TestWorld) -> bool {
     let causes = operator_get(world, "/v1/causes").await.body;
     let alarms = operator_get(world, "/v1/alarms").await.body;
     let health = operator_get(world, "/health").await.body;
-    let shown = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
-    shown.contains("api_key") || shown.contains("sending_paused")
+    let text = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
+    text.contains("api_key") || text.contains("sending_paused")
 }
 
 #[tokio::test]
@@ -239,18 +239,18 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
     ] {
         let world = TestWorld::new().await;
         pause_by_wrong_key(&world, mails).await;
-        assert!(blames_the_key(&world).await);
+        assert!(reports_api_key_problem(&world).await);
         if let Some(fault) = fault {
             world.mailer.fault(fault, 1);
         }
         let began = world.clock.now();
-        world.lift("*").await;
-        assert!(!blames_the_key(&world).await, "lifted");
+        world.lift_pause("*").await;
+        assert!(!reports_api_key_problem(&world).await, "lifted");
         world.deliver_due().await;
-        assert!(!blames_the_key(&world).await, "{fault:?}");
+        assert!(!reports_api_key_problem(&world).await, "{fault:?}");
         let remaining = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
         world.run_without_ticks(remaining).await;
-        assert_eq!(world.count("sent").await, sent, "{fault:?} with {mails}");
+        assert_eq!(world.count_in_state("sent").await, sent, "{fault:?} with {mails}");
         assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault:?}");
     }
 }
@@ -264,27 +264,27 @@ async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     pause_by_wrong_key(&world, 5).await;
     world.mailer.fault("service_unavailable", 1);
-    world.lift("*").await;
+    world.lift_pause("*").await;
     world.run_without_ticks(8 * SECOND).await;
-    assert_eq!((world.count("sent").await, world.count("unknown").await), (4, 1));
+    assert_eq!((world.count_in_state("sent").await, world.count_in_state("unknown").await), (4, 1));
 }
 
 #[tokio::test]
-async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_is() {
+async fn an_outage_after_a_lift_is_probed_with_backoff_and_updates_the_pause_reason() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 30).await;
     let before = world.mailer.calls();
     world.mailer.fault("service_unavailable", -1);
-    world.lift("*").await;
+    world.lift_pause("*").await;
     world.run_without_ticks(MINUTE).await;
     assert_eq!(world.mailer.calls() - before, 5, "after 0, 2, 6, 14 and 30 seconds");
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
     world.mailer.clear_faults();
-    world.lift("*").await;
+    world.lift_pause("*").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(pauses(&world).await, Vec::<String>::new());
     assert!(
-        world.count("sent").await >= 25,
+        world.count_in_state("sent").await >= 25,
         "all but the five failed probes, which wait for their own retry"
     );
 }
@@ -295,17 +295,17 @@ async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
     pause_by_wrong_key(&world, 3).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", -1);
-    world.lift("*").await;
+    world.lift_pause("*").await;
     world.run_without_ticks(30 * SECOND).await;
     assert_eq!(world.mailer.calls() - before, 1);
-    assert!(blames_the_key(&world).await);
+    assert!(reports_api_key_problem(&world).await);
 }
 
 #[tokio::test]
 async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
     let world = TestWorld::new().await;
     let ids = pause_by_wrong_key(&world, 3).await;
-    world.lift("*").await;
+    world.lift_pause("*").await;
     assert_eq!(world.cancel(&ids[0]).await.status, 200);
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
@@ -314,29 +314,29 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 /// The probe's own mail waits until its claim expires, as after any crash, so only three of the four are sent.
 #[tokio::test]
 async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_operator_lifts() {
-    for lifts in [false, true] {
+    for operator_lifts in [false, true] {
         let world = TestWorld::new().await;
         pause_by_wrong_key(&world, 4).await;
         let before = world.mailer.calls();
-        world.lift("*").await;
-        world.mailer.hold_next.set(true);
-        let redelivery_delay = if lifts { HOUR } else { SECOND };
+        world.lift_pause("*").await;
+        world.mailer.hold_next_response.set(true);
+        let redelivery_delay = if operator_lifts { HOUR } else { SECOND };
         assert!(
             world
                 .crash_in_batch_when(|| world.mailer.calls() > before, redelivery_delay)
                 .await
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
-        if lifts {
+        if operator_lifts {
             // The lift wakes the three other mails, and leaves none waiting.
-            assert_eq!(world.lift("*").await, (3, 0));
+            assert_eq!(world.lift_pause("*").await, (3, 0));
         } else {
             world.run_without_ticks(10 * SECOND).await;
             assert_eq!(world.mailer.calls(), before + 1, "the probe's response may still come");
         }
-        let remaining = if lifts { 2 } else { 6 };
+        let remaining = if operator_lifts { 2 } else { 6 };
         world.run_without_ticks(remaining * SECOND).await;
-        assert_eq!(world.count("sent").await, 3, "lifted: {lifts}");
+        assert_eq!(world.count_in_state("sent").await, 3, "lifted: {operator_lifts}");
     }
 }
 
@@ -346,30 +346,30 @@ async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     pause_by_wrong_key(&world, 4).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", 1);
-    world.lift("*").await;
+    world.lift_pause("*").await;
     // The operator lifts again while the failing probe's response is held back.
-    world.mailer.hold_next.set(true);
+    world.mailer.hold_next_response.set(true);
     let operator = async {
         while world.mailer.calls() == before {
             tokio::task::yield_now().await;
         }
-        world.lift("*").await;
-        world.mailer.release_held.set(true);
+        world.lift_pause("*").await;
+        world.mailer.release_held_response.set(true);
     };
     tokio::join!(world.deliver_due(), operator);
     world.run_without_ticks(2 * SECOND).await;
-    assert_eq!(world.count("sent").await, 4);
+    assert_eq!(world.count_in_state("sent").await, 4);
 }
 
 #[tokio::test]
 async fn a_lift_queues_bulk_mails_but_its_dry_run_does_not() {
     let world = TestWorld::new().await;
     world.pause("*", HOUR).await;
-    bulk(&world, "announcement", "a", 3).await;
+    record_bulk_mails(&world, "announcement", "a", 3).await;
     world.tick().await;
     let preview = operator_post(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
     assert_eq!((preview.status, world.broker.len()), (200, 0));
-    world.lift("*").await;
+    world.lift_pause("*").await;
     assert_eq!(world.broker.len(), 3);
 }
 

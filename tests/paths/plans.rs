@@ -17,10 +17,10 @@ use sealpost::mail::family::Mode;
 use sealpost::ports::file_store::FileStore as _;
 use serde_json::{Value as Json, json};
 
-use crate::flows::PAGE;
-use crate::json_reads::{STORED, has, reads};
+use crate::flows::FORM_ORIGIN;
+use crate::json_reads::{JSON_COLUMNS, has_path, json_paths_read};
 use sealpost_testkit::{
-    APP, Request, TestWorld, bulk, click, config_with, envelope, event, file,
+    APP, Request, TestWorld, record_bulk_mails, click_unsubscribe_link, config_with, queue_message_for, event, file,
     internals::{once, prune_early, samples, statements},
     message_ids, notice_with_key, operator_get, operator_post, policy_with, post_event, queue_provider_event, report,
     text,
@@ -50,7 +50,7 @@ const COMPRESSED: &str = r#"'?"bytes":*'"#;
 
 /// Enables public forms with Turnstile, look-ups at the provider and posted alarms, so that their statements run too.
 const SETTINGS: &[(&str, &str)] = &[
-    ("FORM_ORIGINS", PAGE),
+    ("FORM_ORIGINS", FORM_ORIGIN),
     ("TURNSTILE_SECRET", "a secret"),
     ("RESEND_READ_KEY", "re_full"),
     ("ALARM_URL", "https://pager.example/hook"),
@@ -62,9 +62,9 @@ struct Tour {
     /// Each statement that was sent, with its number of parameters.
     seen_statements: BTreeMap<String, usize>,
     /// For each statement, the text values that each of its named parameters has had.
-    sent: BTreeMap<String, Texts>,
-    /// The texts that the columns of [`STORED`] have held.
-    stored: Texts,
+    arguments_by_statement: BTreeMap<String, Texts>,
+    /// The texts that the columns of [`JSON_COLUMNS`] have held.
+    stored_json: Texts,
 }
 
 /// Texts by their parameter or column.
@@ -85,18 +85,18 @@ impl Tour {
                     let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
                     let parameter_count = args.map_or(0, Vec::len);
                     self.seen_statements.insert(sql.to_owned(), parameter_count);
-                    let sent = self.sent.entry(sql.trim_end().to_owned()).or_default();
+                    let arguments = self.arguments_by_statement.entry(sql.trim_end().to_owned()).or_default();
                     for arg in stmt["named_args"].as_array().into_iter().flatten() {
-                        let texts = sent.entry(format!(":{}", arg["name"].as_str().unwrap())).or_default();
+                        let texts = arguments.entry(format!(":{}", arg["name"].as_str().unwrap())).or_default();
                         texts.extend(arg["value"]["value"].as_str().map(str::to_owned));
                     }
                 }
             }
         }
-        for (table, column) in STORED {
+        for (table, column) in JSON_COLUMNS {
             let all = format!("SELECT {column} FROM {table} WHERE json_valid({column})");
             let rows = self.world.sql(all.leak(), vec![]).await;
-            let texts = self.stored.entry(format!("{table}.{column}")).or_default();
+            let texts = self.stored_json.entry(format!("{table}.{column}")).or_default();
             texts.extend(rows.iter().map(|row| text(&row[0])));
         }
         self.world.transport.take_requests();
@@ -105,7 +105,7 @@ impl Tour {
     /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
     async fn unmatched_reads(&self) -> BTreeSet<String> {
         // A statement that Rust builds has no file, so its text serves as its name.
-        let mut names = BTreeMap::from_iter(self.sent.keys().map(|sql| (sql.clone(), sql.clone())));
+        let mut names = BTreeMap::from_iter(self.arguments_by_statement.keys().map(|sql| (sql.clone(), sql.clone())));
         for (file, sql) in statements() {
             names.insert(sql.trim_end().into(), file.rsplit("queries/").next().unwrap().into());
         }
@@ -122,13 +122,13 @@ impl Tour {
 
         let (mut unmatched, mut count) = (BTreeSet::new(), 0);
         for (sql, name) in &names {
-            let paths = reads(&sql.replace(COMPRESSED, "''"));
+            let paths = json_paths_read(&sql.replace(COMPRESSED, "''"));
             for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads.rs cannot trace `{read}`")) {
                 // The first step is a stored column or one of this statement's parameters.
                 let steps = Vec::from_iter(path.split('/'));
-                let texts = self.stored.get(steps[0]).or_else(|| self.sent.get(sql)?.get(steps[0]));
+                let texts = self.stored_json.get(steps[0]).or_else(|| self.arguments_by_statement.get(sql)?.get(steps[0]));
                 let mut values = texts.into_iter().flatten().filter_map(|text| text.parse().ok());
-                if !values.any(|json| has(&json, &steps[1..])) {
+                if !values.any(|json| has_path(&json, &steps[1..])) {
                     unmatched.insert(format!("{name} {path}"));
                 }
                 count += 1;
@@ -155,10 +155,10 @@ impl Tour {
         response.body
     }
 
-    /// Posts a request as an app, and asserts that its status is `wanted`.
-    async fn post_as_app(&mut self, path: &str, body: Json, wanted: u16) -> Json {
+    /// Posts a request as an app, and asserts that its status is `expected`.
+    async fn post_as_app(&mut self, path: &str, body: Json, expected: u16) -> Json {
         let response = self.world.post(path, APP, &body).await;
-        assert_eq!(response.status, wanted, "{path}: {}", response.body);
+        assert_eq!(response.status, expected, "{path}: {}", response.body);
         self.collect_statements().await;
         response.body
     }
@@ -170,7 +170,7 @@ impl Tour {
     }
 
     /// Lets time pass until it is this hour, by UTC.
-    fn advance_to(&self, hour: i64) {
+    fn advance_to_hour(&self, hour: i64) {
         let until = (hour * 3_600_000 - self.world.clock.now().get()).rem_euclid(86_400_000);
         self.world.clock.advance(Duration::from_millis(until.unsigned_abs()));
     }
@@ -222,9 +222,9 @@ impl Tour {
             assert_eq!(response.status, status);
         }
         let proxy_config = crate::resend_proxy::config(&[("PACE_PER_SECOND", "8")]);
-        let usual = std::mem::replace(&mut self.world.config, proxy_config);
+        let original_config = std::mem::replace(&mut self.world.config, proxy_config);
         assert_eq!(self.world.get("/contacts", "Bearer shop").await.status, 200);
-        self.world.config = usual;
+        self.world.config = original_config;
     }
 
     /// The JSON members that only some mails and settings have.
@@ -238,7 +238,7 @@ impl Tour {
         mail["cc"] = json!("sales@example.com");
         mail["timeZone"] = json!("Asia/Tokyo");
         let id = self.world.record(&[mail]).await.remove(0);
-        self.world.mailer.throws("E_RECIPIENT_SUPPRESSED");
+        self.world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
         for _ in 0..2 {
             self.world.deliver_ids(&[&id]).await;
             self.world.clock.advance(Duration::from_secs(60));
@@ -288,7 +288,7 @@ impl Tour {
     }
 
     /// Sends the statement that a restore puts together. The database refuses it, because no restore has begun.
-    async fn restore(&mut self) {
+    async fn cover_restore(&mut self) {
         let contents = TABLES.iter().find(|table| table.name == "letters").unwrap();
         let (columns, row) = (["outbox_id", "body"].map(String::from), vec![json!("id"), json!("{}")]);
         let loaded = load::insert(self.world.database(), "bkp_1", contents, &columns, vec![row], false).await;
@@ -298,8 +298,8 @@ impl Tour {
 
     /// A mail server that refuses recipients, and a provider that is paused and returns.
     async fn cover_providers(&mut self) {
-        let usual = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
-        crate::smtp::refuses(&self.world, 1);
+        let original_config = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
+        crate::smtp::script_unexplained_refusals(&self.world, 1);
         let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
         self.world.deliver_ids(&[&id]).await;
         crate::smtp::send_partly_refused_mail(&self.world).await;
@@ -307,10 +307,10 @@ impl Tour {
         self.world.mailer.fault("invalid_key", 1);
         self.world.clock.advance(Duration::from_secs(120));
         self.world.deliver_ids(&[&id]).await;
-        self.world.lift("provider%3Aresend").await;
+        self.world.lift_pause("provider%3Aresend").await;
         self.world.tick().await;
         self.world.deliver_ids(&[&id]).await;
-        self.world.config = usual;
+        self.world.config = original_config;
         self.collect_statements().await;
     }
 
@@ -334,7 +334,7 @@ impl Tour {
 
     /// Covers mails that are sent, paused, batched, held by quiet hours or canceled, and unreadable queue messages.
     async fn cover_sending(&mut self) {
-        let ids = self.world.notices(3).await;
+        let ids = self.world.record_notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
         self.collect_statements().await;
         self.world.mailer.fault("invalid_key", 1);
@@ -349,55 +349,55 @@ impl Tour {
         other["content"]["text"] = json!("Bad news.");
         self.post_as_app("/v1/intents", json!({ "intents": [other] }), 409)
             .await;
-        let strange = [envelope(&ids[0]), envelope("ntc_nobody123"), "what?".to_owned()];
-        self.world.deliver_dead(&strange).await;
-        self.world.deliver_bodies(&strange).await;
+        let unusual_input = [queue_message_for(&ids[0]), queue_message_for("ntc_nobody123"), "what?".to_owned()];
+        self.world.deliver_from_dead_letter_queue(&unusual_input).await;
+        self.world.deliver_bodies(&unusual_input).await;
         self.collect_statements().await;
         self.world.get(&format!("/v1/intents/{}", ids[0]), APP).await;
         // The recipient unsubscribes, and is subscribed again.
-        click(&self.world, &ids[0]).await;
+        click_unsubscribe_link(&self.world, &ids[0]).await;
         self.post_as_app(
             "/v1/resubscribe",
             json!({ "to": "n0@example.com", "family": "notice" }),
             200,
         )
         .await;
-        self.advance_to(10);
-        bulk(&self.world, "campaign", "c", 2).await;
+        self.advance_to_hour(10);
+        record_bulk_mails(&self.world, "campaign", "c", 2).await;
         // A refused batch is split, and its mails are sent singly.
         self.world.mailer.fault("refuse", 1);
         self.tick_and_deliver().await;
-        self.advance_to(11);
+        self.advance_to_hour(11);
         self.tick_and_deliver().await;
         // A refusal of the retry shows that the ambiguous first call was not accepted either.
         self.world.record(&[notice_with_key("bad")]).await;
         self.world.mailer.fault("internal_error", 1);
         self.world.mailer.fault("refuse", 1);
         self.world.deliver().await;
-        self.advance_to(12);
+        self.advance_to_hour(12);
         self.tick_and_deliver().await;
         // Make a campaign mail due at night, so that the consumer has to defer it.
-        self.advance_to(22);
-        let night_mail = bulk(&self.world, "campaign", "night", 1).await.remove(0);
+        self.advance_to_hour(22);
+        let night_mail = record_bulk_mails(&self.world, "campaign", "night", 1).await.remove(0);
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
         self.world.sql(due, vec![night_mail.as_str().into()]).await;
         self.world.deliver_ids(&[&night_mail]).await;
         self.collect_statements().await;
         assert_eq!(self.world.state(&night_mail).await.1, "outside_hours");
-        self.advance_to(8);
-        let waits = self.world.record(&[notice_with_key("waits")]).await.remove(0);
-        self.post_as_app(&format!("/v1/intents/{waits}/cancel"), json!({}), 200)
+        self.advance_to_hour(8);
+        let waiting_id = self.world.record(&[notice_with_key("waits")]).await.remove(0);
+        self.post_as_app(&format!("/v1/intents/{waiting_id}/cancel"), json!({}), 200)
             .await;
     }
 
     /// Covers the letterbox, and the ready-made endpoints for forms, applications, renewal notices and invitations.
-    async fn flows(&mut self) {
+    async fn cover_flows(&mut self) {
         for id in ["letter-a", "letter-b"] {
             self.world.put_in_letterbox(id, &notice_with_key(id).to_string()).await;
         }
         self.world.put_in_letterbox("letter-bad", "{}").await;
         let person = |id: &str| json!({ "id": id, "name": "Ada", "email": "ada@example.com" });
-        let with = |id: &str, more: Json| {
+        let form_with = |id: &str, more: Json| {
             let mut form = person(id);
             form.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
             form
@@ -405,21 +405,21 @@ impl Tour {
         self.post_as_app("/v1/flows/demo-requests", person("form-0001"), 202)
             .await;
         // Repeat the form with a Turnstile token that has expired meanwhile.
-        let again = with("form-0001", json!({ "turnstileToken": "expired" })).to_string();
+        let again = form_with("form-0001", json!({ "turnstileToken": "expired" })).to_string();
         let request = Request {
             method: "POST",
             path: "/v1/flows/demo-requests",
-            origin: Some(PAGE),
+            origin: Some(FORM_ORIGIN),
             content_type: Some("application/json"),
             body: Some(again.as_bytes()),
             ..Request::default()
         };
-        assert_eq!(self.world.ask(&request).await.body["duplicate"], true);
+        assert_eq!(self.world.handle(&request).await.body["duplicate"], true);
         self.collect_statements().await;
         let pledge = json!({ "amount": "5", "currency": "EUR", "beneficiary": "School" });
-        self.post_as_app("/v1/flows/pledges", with("form-0002", pledge), 202)
+        self.post_as_app("/v1/flows/pledges", form_with("form-0002", pledge), 202)
             .await;
-        let application = with("app-0001", json!({ "programme": "Mentoring" }));
+        let application = form_with("app-0001", json!({ "programme": "Mentoring" }));
         self.post_as_app("/v1/flows/applications", application, 202).await;
         let decide = "/v1/flows/applications/app-0001/decision";
         let accepted = self.post_as_app(decide, json!({ "decision": "accepted" }), 202).await;
@@ -433,12 +433,12 @@ impl Tour {
             "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": ["ada@example.com"],
         });
         let invited = self.post_as_app("/v1/flows/invitations", invited, 202).await;
-        let one = invited["colleagues"][0]["invitationId"].as_str().unwrap().to_owned();
+        let invitation_id = invited["colleagues"][0]["invitationId"].as_str().unwrap().to_owned();
         for path in [
             "applications?state=open",
             "applications?state=all",
             "invitations?programmeId=mentoring-2027",
-            &format!("invitations/{one}"),
+            &format!("invitations/{invitation_id}"),
         ] {
             self.world.get(&format!("/v1/flows/{path}"), APP).await;
             self.collect_statements().await;
@@ -495,8 +495,8 @@ impl Tour {
         queue_provider_event(&self.world, &message_id, "email.delivered").await;
         self.collect_statements().await;
         let known = event(&self.world, &message_id, "email.bounced", &json!({}));
-        let strange = known.replace("email.bounced", "email.teleported");
-        for (event_id, body) in [("evt_1", known), ("evt_2", strange)] {
+        let unusual_input = known.replace("email.bounced", "email.teleported");
+        for (event_id, body) in [("evt_1", known), ("evt_2", unusual_input)] {
             post_event(&self.world, event_id, &body).await;
             self.collect_statements().await;
         }
@@ -508,9 +508,9 @@ impl Tour {
 
     /// Covers the operators' lists and operations.
     async fn cover_operations(&mut self) {
-        let who = json!({ "address": "ada@example.com" });
+        let recipient = json!({ "address": "ada@example.com" });
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-            self.operator_post(path, who.clone()).await;
+            self.operator_post(path, recipient.clone()).await;
         }
         for undo in [false, true] {
             let list =
@@ -554,7 +554,7 @@ impl Tour {
         }
         self.operator_post("/v1/parking/discard", json!({ "source": "queue" }))
             .await;
-        let waits = self.world.record(&["w0", "w1"].map(notice_with_key)).await.remove(0);
+        let waiting_id = self.world.record(&["w0", "w1"].map(notice_with_key)).await.remove(0);
         self.collect_statements().await;
         let day = self.operator_get("/v1/reconciliation").await["items"][0]["day"].clone();
         let day = format!("/v1/reconciliation/{}", day.as_str().unwrap());
@@ -580,19 +580,19 @@ impl Tour {
             "/v1/undelivered",
             "/v1/unknown",
             &day,
-            &format!("/v1/explain/{waits}"),
+            &format!("/v1/explain/{waiting_id}"),
         ] {
             self.operator_get(path).await;
         }
-        self.operator_post(&format!("/v1/intents/{waits}/reveal"), json!({}))
+        self.operator_post(&format!("/v1/intents/{waiting_id}/reveal"), json!({}))
             .await;
-        self.operator_post(&format!("/v1/intents/{waits}/cancel"), json!({}))
+        self.operator_post(&format!("/v1/intents/{waiting_id}/cancel"), json!({}))
             .await;
-        self.operator_post(&format!("/v1/intents/{waits}/message"), json!({}))
+        self.operator_post(&format!("/v1/intents/{waiting_id}/message"), json!({}))
             .await;
-        self.operator_post(&format!("/v1/intents/{waits}/send-again"), json!({}))
+        self.operator_post(&format!("/v1/intents/{waiting_id}/send-again"), json!({}))
             .await;
-        self.operator_post("/v1/mails/reveal", json!({ "ids": [waits] })).await;
+        self.operator_post("/v1/mails/reveal", json!({ "ids": [waiting_id] })).await;
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
             assert_eq!(
                 operator_post(&self.world, "/v1/mails/search", &search).await.status,
@@ -606,12 +606,12 @@ impl Tour {
         self.operator_post("/v1/mails/find", json!({ "q": "w0" })).await;
         let no_file = operator_post(
             &self.world,
-            &format!("/v1/intents/{waits}/file"),
+            &format!("/v1/intents/{waiting_id}/file"),
             &json!({ "position": 0 }),
         )
         .await;
         assert_eq!(no_file.status, 404);
-        let person = &self.operator_get(&format!("/v1/explain/{waits}")).await["recipientHash"];
+        let person = &self.operator_get(&format!("/v1/explain/{waiting_id}")).await["recipientHash"];
         self.operator_post(
             "/v1/recipients/forget",
             json!({ "recipientHash": person, "cancelWaiting": true }),
@@ -694,17 +694,17 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     let mut tour = Tour {
         world,
         seen_statements: BTreeMap::new(),
-        sent: BTreeMap::new(),
-        stored: Texts::new(),
+        arguments_by_statement: BTreeMap::new(),
+        stored_json: Texts::new(),
     };
     // `ALARM_URL` refuses the first alarms.
-    tour.world.logs.refuses.set(true);
+    tour.world.logs.refuses_alarm_posts.set(true);
     tour.cover_providers().await;
     tour.cover_sending().await;
-    tour.flows().await;
+    tour.cover_flows().await;
     tour.cover_replays().await;
     tour.cover_unknown_mails().await;
-    tour.world.logs.refuses.set(false);
+    tour.world.logs.refuses_alarm_posts.set(false);
     tour.cover_operations().await;
     tour.cover_resend_api().await;
     // Between the remaining steps, turn on pausing on bounces, a daily limit and deletion, which have their own SQL.
@@ -738,7 +738,7 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     ] {
         assert_eq!(growing_table_scans(&tour.world, sql, 1).await.len(), 1, "{sql}");
     }
-    tour.restore().await;
+    tour.cover_restore().await;
     let unmatched = tour.unmatched_reads().await;
     assert!(
         unmatched.is_empty(),
@@ -753,7 +753,7 @@ async fn cost(others: i64) -> [u64; 4] {
     // The sent mails are large and due for pruning. The small budget makes a tick prune the same number for any
     // `others`.
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.deliver().await;
     // Odd rows are the sent mails. 9e12 is a time far in the future.
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
@@ -791,15 +791,15 @@ async fn cost(others: i64) -> [u64; 4] {
     take_rows_read();
     assert_eq!(world.tick().await.published, 1);
     let tick = take_rows_read();
-    click(&world, &id).await;
+    click_unsubscribe_link(&world, &id).await;
     [intake, batch, tick, take_rows_read()]
 }
 
 #[tokio::test]
 async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
     let (few, many) = (cost(2_000).await, cost(20_000).await);
-    for ((few, many), what) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
+    for ((few, many), label) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
         // Ten times the mails may cost at most 10% more.
-        assert!(few > 0 && many * 10 <= few * 11, "{what}: {few} became {many}");
+        assert!(few > 0 && many * 10 <= few * 11, "{label}: {few} became {many}");
     }
 }

@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, MINUTE, TestWorld, copy_rows, event, message_ids, notice_with_key, operator_get,
-    operator_post, post_event, post_provider_event, refusal, text,
+    operator_post, post_event, post_provider_event, status_and_code, text,
 };
 
 /// The marker in each test mail's address, international domain, name, subject, text and one-time link.
@@ -123,7 +123,7 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let mut intents = vec![with_link(), marked_mail("good")];
     for (number, kind) in SINGLE_MAIL_FAULTS.iter().enumerate() {
         let rule = json!({ "kind": kind, "count": -1, "match": { "to": format!("f{number}.") } });
-        world.mailer.rule(&rule);
+        world.mailer.add_fault_rule(&rule);
         intents.push(marked_mail(&format!("f{number}")));
     }
     outputs.push(world.submit(APP, &intents).await.body.to_string());
@@ -152,12 +152,12 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
         for step in 0..4 {
             let intents = json!({ "intents": [marked_mail(&format!("d{number}-{step}"))] });
             if step == 3 {
-                world.transport.next(fault.clone());
+                world.transport.fault_next(fault.clone());
             }
             outputs.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
             if step < 3 {
-                (0..step).for_each(|_| world.transport.next(DatabaseFault::Pass));
-                world.transport.next(fault.clone());
+                (0..step).for_each(|_| world.transport.fault_next(DatabaseFault::Pass));
+                world.transport.fault_next(fault.clone());
             }
             deliver(&mut outputs).await;
         }
@@ -171,16 +171,16 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
         world.tick().await;
     }
     // Unreadable queue messages, and corrupt stored content.
-    let strange = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
-    world.deliver_bodies(&strange).await;
-    world.deliver_dead(&strange).await;
+    let unreadable = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
+    world.deliver_bodies(&unreadable).await;
+    world.deliver_from_dead_letter_queue(&unreadable).await;
     let corrupt_id = world.record(&[marked_mail("spoilt")]).await.remove(0);
     world.corrupt_content(&corrupt_id, Some(r#"{"v":1,"to":"needle"#)).await;
     deliver(&mut outputs).await;
     // Operators' requests that contain an address.
-    let who = json!({ "address": "Ada Needle <needle@example.com>" });
+    let recipient = json!({ "address": "Ada Needle <needle@example.com>" });
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-        outputs.push(operator_post(&world, path, &who).await.body.to_string());
+        outputs.push(operator_post(&world, path, &recipient).await.body.to_string());
     }
     for q in ["", "needle@example.com"] {
         let found = operator_post(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
@@ -190,7 +190,7 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
 
     for mail in world.sql("SELECT id FROM outbox", vec![]).await {
         let id = text(&mail[0]);
-        outputs.push(world.intent(&id).await.to_string());
+        outputs.push(world.mail_details(&id).await.to_string());
         outputs.push(
             operator_get(&world, &format!("/v1/explain/{id}"))
                 .await
@@ -249,13 +249,13 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
 /// row.
 #[tokio::test]
 async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() {
-    let world = crate::flows::world().await;
+    let world = crate::flows::world_with_forms().await;
     let ada = "Ada.Needle@example.com";
     let mail = json!({ "family": "report", "idempotencyKey": "r1", "to": ada,
         "content": { "subject": "A needle", "text": "Found." },
         "attachments": [{ "filename": "b.txt", "content": NEEDLE_IN_BASE64 }] });
     let sent = world.record(std::slice::from_ref(&mail)).await;
-    for (path, more) in [
+    for (path, extra_fields) in [
         ("demo-requests", json!({ "message": "I lost a needle" })),
         (
             "applications",
@@ -267,7 +267,7 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         ),
     ] {
         let mut form = json!({ "id": format!("form-{path}"), "name": "Ada Needle", "email": ada });
-        for (name, value) in more.as_object().expect("an object") {
+        for (name, value) in extra_fields.as_object().expect("an object") {
             form[name] = value.clone();
         }
         let response = world.post(&format!("/v1/flows/{path}"), APP, &form).await;
@@ -281,28 +281,28 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         .put_in_letterbox("letter-0001", &format!(r#"{{"family":"none","to":"{ada}"}}"#))
         .await;
     world.deliver_bodies(&[format!(r#"{{"to":"{ada}"}}"#)]).await;
-    let forget = async |more: Json| {
+    let forget = async |extra_fields: Json| {
         let mut arguments = json!({ "address": "ada.needle@example.com" });
-        for (name, value) in more.as_object().expect("an object") {
+        for (name, value) in extra_fields.as_object().expect("an object") {
             arguments[name] = value.clone();
         }
         operator_post(&world, "/v1/recipients/forget", &arguments).await.body
     };
     // The four mails to Ada are still waiting (`open`), so their content cannot be removed yet.
-    let early = forget(json!({ "dryRun": true })).await;
+    let preview = forget(json!({ "dryRun": true })).await;
     assert_eq!(
-        (&early["removed"]["letters"], early["open"].as_i64()),
+        (&preview["removed"]["letters"], preview["open"].as_i64()),
         (&json!(0), Some(4)),
-        "{early}"
+        "{preview}"
     );
-    assert_eq!(early["mentions"], 2, "the team's mail, and the letterbox row");
+    assert_eq!(preview["mentions"], 2, "the team's mail, and the letterbox row");
     world.run_for(10 * MINUTE, MINUTE).await;
 
     // Once everything is sent, five contents go: Ada's four, and the team's mail about her.
-    let kept = forget(json!({ "keepPledges": true })).await;
+    let first_erasure = forget(json!({ "keepPledges": true })).await;
     let expected = json!({ "letters": 5, "attachments": 1, "parked": 1, "letterbox": 1, "leads": 1, "applications": 1,
         "invitations": 1, "pledges": 0, "formSubmissions": 2 });
-    assert_eq!((&kept["removed"], &kept["open"]), (&expected, &json!(0)), "{kept}");
+    assert_eq!((&first_erasure["removed"], &first_erasure["open"]), (&expected, &json!(0)), "{first_erasure}");
     let all = forget(json!({})).await;
     assert_eq!(
         (&all["removed"]["pledges"], &all["removed"]["formSubmissions"]),
@@ -320,14 +320,14 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
 #[tokio::test]
 async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prevented() {
     let world = TestWorld::new().await;
-    let [sent, waits] = [notice_with_key("sent"), notice_with_key("waits")];
-    let ids = world.record(&[sent.clone(), waits]).await;
+    let [sent, waiting] = [notice_with_key("sent"), notice_with_key("waits")];
+    let ids = world.record(&[sent.clone(), waiting]).await;
     world.deliver_ids(&[&ids[0]]).await;
     world.broker.take();
     let message_id = message_ids(&world).remove(0);
     // An event of an unknown type is quarantined. The retention, seven days, removes its body too.
-    let strange = event(&world, &message_id, "email.delivered", &json!({})).replace("delivered", "teleported");
-    assert_eq!(post_event(&world, "evt_1", &strange).await.body["result"], "parked");
+    let unreadable = event(&world, &message_id, "email.delivered", &json!({})).replace("delivered", "teleported");
+    assert_eq!(post_event(&world, "evt_1", &unreadable).await.body["result"], "parked");
     world.clock.advance(8 * DAY);
     world.tick().await;
     let reveal = async |id: &str| {
@@ -340,10 +340,10 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
     assert_eq!(entry["bodyGone"], true);
     let replay = format!("/v1/parking/{}/replay", entry["hash"].as_str().expect("a hash"));
     assert_eq!(
-        refusal(&operator_post(&world, &replay, &json!({})).await),
+        status_and_code(&operator_post(&world, &replay, &json!({})).await),
         (409, "body_gone")
     );
-    post_event(&world, "evt_1", &strange).await;
+    post_event(&world, "evt_1", &unreadable).await;
     assert_eq!(
         operator_get(&world, "/v1/parking").await.body["items"][0]["bodyGone"],
         false,
@@ -358,13 +358,13 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
         post_provider_event(&world, "evt_2", &message_id, "email.complained", json!({})).await,
         "heard"
     );
-    assert_eq!(world.intent(&ids[0]).await["delivery"], "complained");
+    assert_eq!(world.mail_details(&ids[0]).await["delivery"], "complained");
 }
 
 #[tokio::test]
 async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     let mut world = TestWorld::new().await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     world.deliver().await;
     // Copy the sent mail and its content, to make 1,050. The quoted columns get a unique value in each copy.
     copy_rows(
@@ -394,22 +394,22 @@ async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
 
 #[tokio::test]
 async fn only_texts_with_the_whole_address_are_forgotten() {
-    let mut world = crate::flows::world().await;
-    let own_spellings = [
+    let mut world = crate::flows::world_with_forms().await;
+    let ann_spellings = [
         "ann@b\u{fc}cher.example",
         "Ann <ANN@XN--BCHER-KVA.example>",
         r"\u0061nn\u0040B\u00dccher.example",
         "\u{ff41}nn@b\u{fc}cher.example",
     ];
     let others = ["joann@xn--bcher-kva.example", "ann@xn--bcher-kva.example.uk"];
-    for (number, to) in own_spellings.iter().chain(&others).enumerate() {
+    for (number, to) in ann_spellings.iter().chain(&others).enumerate() {
         // The first letterbox row is large enough to fill a page of the search.
         let filling = "x".repeat(if number == 0 { 2_100_000 } else { 0 });
         let content = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
         world.put_in_letterbox(&format!("letter-000{number}"), &content).await;
         world.deliver_bodies(&[format!(r#"{{"to":"{to}"#)]).await;
     }
-    for (number, email) in [own_spellings[0], others[0]].into_iter().enumerate() {
+    for (number, email) in [ann_spellings[0], others[0]].into_iter().enumerate() {
         let form = json!({ "id": format!("form-000{number}"), "name": "Ann", "email": email });
         assert_eq!(world.post("/v1/flows/demo-requests", APP, &form).await.status, 202);
     }
@@ -417,16 +417,16 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     // The team's mail about Ann must be found although the team's address has changed.
     world.config.forms.team = "new-team@example.com".to_owned();
 
-    let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": own_spellings[0] }))
+    let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": ann_spellings[0] }))
         .await
         .body;
     let expected = json!({ "letters": 2, "attachments": 0, "parked": 4, "letterbox": 4, "leads": 1, "applications": 0,
         "invitations": 0, "pledges": 0, "formSubmissions": 1 });
     assert_eq!((&result["removed"], &result["warning"]), (&expected, &Json::Null));
-    let left = "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
+    let remaining = "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
       UNION ALL SELECT body FROM letters";
-    let left = world.sql(left, vec![]).await;
-    let with = |address: &str| left.iter().filter(|row| text(&row[0]).contains(address)).count();
+    let remaining = world.sql(remaining, vec![]).await;
+    let count_containing = |address: &str| remaining.iter().filter(|row| text(&row[0]).contains(address)).count();
     // Each similar address keeps its letterbox row and quarantine entry, and the first also its form's two mails.
-    assert_eq!((others.map(with), left.len()), ([4, 2], 6));
+    assert_eq!((others.map(count_containing), remaining.len()), ([4, 2], 6));
 }

@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     HOUR, MINUTE, TestWorld, crash_when, event, message_ids, notice_to, notice_with_key, operator_get, operator_post,
-    post_event, post_provider_event, refusal, resolve, state, unknown_mail, unknown_mails, world_with_sent_mail,
+    post_event, post_provider_event, status_and_code, resolve, state, unknown_mail, unknown_mails, world_with_sent_mail,
 };
 
 /// Returns event data without the tags and headers that carry Sealpost's id, so only the provider's id identifies the
@@ -19,9 +19,9 @@ fn untagged() -> Json {
 }
 
 /// Gives an operator's verdict on an unknown mail. Returns the response's status and error code.
-async fn judge(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
+async fn give_verdict(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
     let response = resolve(world, id, &verdict).await;
-    let (status, code) = refusal(&response);
+    let (status, code) = status_and_code(&response);
     (status, code.to_owned())
 }
 
@@ -38,7 +38,7 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
     for case in ["about to be repeated", "unknown", "judged not to have gone out"] {
         let world = TestWorld::new().await;
         let id = if case == "about to be repeated" {
-            let id = world.notices(1).await.remove(0);
+            let id = world.record_notices(1).await.remove(0);
             world.mailer.fault("accept_then_drop", 1);
             world.deliver().await;
             id
@@ -47,7 +47,7 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
         };
         if case == "judged not to have gone out" {
             let verdict = json!({ "verdict": "not_sent", "note": "it is not in their list" });
-            assert_eq!(judge(&world, &id, verdict).await.0, 200);
+            assert_eq!(give_verdict(&world, &id, verdict).await.0, 200);
         }
         assert_ne!(world.status(&id).await, "sent");
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
@@ -61,18 +61,18 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
 #[tokio::test]
 async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
-    world.mailer.hold_next.set(true);
-    let early = async {
+    let id = world.record_notices(1).await.remove(0);
+    world.mailer.hold_next_response.set(true);
+    let early_event = async {
         while world.mailer.accepted() == 0 {
             tokio::task::yield_now().await;
         }
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
         assert_eq!(world.status(&id).await, "sent");
-        world.mailer.release_held.set(true);
+        world.mailer.release_held_response.set(true);
     };
-    tokio::join!(world.deliver(), early);
-    let intent = world.intent(&id).await;
+    tokio::join!(world.deliver(), early_event);
+    let intent = world.mail_details(&id).await;
     assert_eq!(
         (&intent["cause"], &intent["attemptCount"]),
         (&json!("accepted"), &json!(1))
@@ -85,10 +85,10 @@ async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance()
 }
 
 #[tokio::test]
-async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_lost() {
+async fn an_event_marks_a_crashed_consumers_mail_as_sent() {
     for is_a_repetition in [false, true] {
         let world = TestWorld::new().await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         if is_a_repetition {
             world.mailer.fault("accept_then_drop", 1);
             world.deliver().await;
@@ -96,7 +96,7 @@ async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_
         }
         // The consumer crashes during its call. Either its claim (lease) then expires, or the call was a retry.
         let calls = world.mailer.calls();
-        world.mailer.hold_next.set(true);
+        world.mailer.hold_next_response.set(true);
         crash_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
         if !is_a_repetition {
             world.clock.advance(HOUR);
@@ -113,7 +113,7 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
     // Each row has three events in the order in which they happened, and the final delivery status. A capitalised name
     // is a kind of bounce. A plain `Transient` one may be an auto-reply, and yields to a delivery. `Undetermined`,
     // `MailboxFull` and `Smtp` yield only to an open or a click.
-    for (kinds, wanted) in [
+    for (kinds, expected) in [
         (["delivered", "Transient", "opened"], "delivered"),
         (["sent", "delivered", "Transient"], "delivered"),
         (["sent", "Transient", "clicked"], "delivered"),
@@ -128,10 +128,10 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
     ] {
         let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
         let world = TestWorld::new().await;
-        let ids = world.notices(orders.len()).await;
+        let ids = world.record_notices(orders.len()).await;
         world.deliver().await;
         for (arrival, id) in orders.into_iter().zip(&ids) {
-            let intent = world.intent(id).await;
+            let intent = world.mail_details(id).await;
             let message_id = intent["providerMessageId"].as_str().expect("an id");
             let events = kinds.map(|kind| {
                 world.clock.advance(MINUTE);
@@ -149,9 +149,9 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
             for at in arrival {
                 post_event(&world, &format!("evt_{id}_{at}"), &events[at]).await;
             }
-            assert_eq!(world.intent(id).await["delivery"], wanted, "{kinds:?} as {arrival:?}");
+            assert_eq!(world.mail_details(id).await["delivery"], expected, "{kinds:?} as {arrival:?}");
         }
-        let (why, unreached) = if wanted == "delivered" {
+        let (why, unreached) = if expected == "delivered" {
             ("delivered", 0)
         } else {
             ("not_delivered", ids.len())
@@ -182,7 +182,7 @@ async fn an_event_without_our_id_finds_the_mail_of_a_former_account() {
 }
 
 #[tokio::test]
-async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_one() {
+async fn an_unmatched_event_is_matched_later_although_the_provider_account_changed() {
     let mut world = TestWorld::new().await;
     let id = unknown_mail(&world).await;
     let message_id = message_ids(&world).remove(0);
@@ -192,7 +192,7 @@ async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_on
         "waits"
     );
     let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
-    assert_eq!(judge(&world, &id, verdict).await.0, 200);
+    assert_eq!(give_verdict(&world, &id, verdict).await.0, 200);
     assert_eq!(send_another(&world, "after it").await, "suppressed");
 }
 
@@ -211,10 +211,10 @@ async fn the_latest_event_wins_but_a_bounce_or_complaint_stays_in_any_arrival_or
     ];
     for backwards in [false, true] {
         let world = TestWorld::new().await;
-        let ids = world.notices(cases.len()).await;
+        let ids = world.record_notices(cases.len()).await;
         world.deliver().await;
-        for (number, ((kinds, wanted), id)) in cases.iter().zip(&ids).enumerate() {
-            let message_id = world.intent(id).await["providerMessageId"]
+        for (number, ((kinds, expected), id)) in cases.iter().zip(&ids).enumerate() {
+            let message_id = world.mail_details(id).await["providerMessageId"]
                 .as_str()
                 .expect("an id")
                 .to_owned();
@@ -230,8 +230,8 @@ async fn the_latest_event_wins_but_a_bounce_or_complaint_stays_in_any_arrival_or
                 post_event(&world, &format!("evt_{number}_{part}"), body).await;
             }
             assert_eq!(
-                world.intent(id).await["delivery"],
-                *wanted,
+                world.mail_details(id).await["delivery"],
+                *expected,
                 "{kinds:?}, backwards: {backwards}"
             );
         }
@@ -291,8 +291,8 @@ async fn an_unmatched_complaint_is_kept_beyond_the_retention_until_its_mail_is_i
     world.clock.advance(8 * 24 * HOUR);
     world.tick().await;
     let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
-    assert_eq!(judge(&world, &id, verdict).await.0, 200);
-    assert_eq!(world.intent(&id).await["delivery"], "complained");
+    assert_eq!(give_verdict(&world, &id, verdict).await.0, 200);
+    assert_eq!(world.mail_details(&id).await["delivery"], "complained");
     assert_eq!(send_another(&world, "again").await, "suppressed");
 }
 
@@ -308,12 +308,12 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
     };
     let (first, second) = (message_id("n0@"), message_id("n1@"));
     let verdict = json!({ "verdict": "sent", "messageId": second, "note": "pasted from the wrong line" });
-    assert_eq!(judge(&world, &ids[0], verdict).await.0, 200);
+    assert_eq!(give_verdict(&world, &ids[0], verdict).await.0, 200);
     post_provider_event(&world, "evt_1", &second, "email.bounced", json!({})).await;
     assert_eq!(world.state(&ids[0]).await, state("unknown", "verdict_disproved"));
-    assert_eq!(world.intent(&ids[1]).await["delivery"], "bounced");
+    assert_eq!(world.mail_details(&ids[1]).await["delivery"], "bounced");
     post_provider_event(&world, "evt_2", &first, "email.delivered", json!({})).await;
-    assert_eq!((world.count("sent").await, world.mailer.accepted()), (2, 2));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.accepted()), (2, 2));
 }
 
 /// The provider accepts a mail, but responds with a message id that another mail already has.
@@ -328,7 +328,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     assert!(world.logs.alarms().contains(&"message_id_conflict"));
     assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
     let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });
-    assert_eq!(judge(&world, &id, verdict).await, (409, "proof_exists".to_owned()));
+    assert_eq!(give_verdict(&world, &id, verdict).await, (409, "proof_exists".to_owned()));
 }
 
 #[tokio::test]
@@ -350,7 +350,7 @@ async fn an_event_with_another_message_id_reports_a_duplicate_and_leaves_the_mai
         ("sent", 1)
     );
     assert_eq!(
-        world.intent(&id).await["delivery"],
+        world.mail_details(&id).await["delivery"],
         Json::Null,
         "the event is about the duplicate"
     );

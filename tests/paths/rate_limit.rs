@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{ONE_BY_ONE, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
+use sealpost_testkit::{ONE_CALL_AT_A_TIME, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
 
 /// Returns a world with these limits, whose provider calls are made one at a time and take no time.
 async fn rate_limited(settings: &[(&'static str, &'static str)]) -> TestWorld {
-    let world = TestWorld::with(config_with(&[settings, ONE_BY_ONE].concat())).await;
+    let world = TestWorld::with(config_with(&[settings, ONE_CALL_AT_A_TIME].concat())).await;
     world.mailer.latency.set(Duration::ZERO);
     world
 }
@@ -44,7 +44,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     let expected: Vec<i64> = (1..=9).chain([11]).map(|n| n * 204).collect();
     assert_eq!(fast, expected);
     world.run_queue_for(400 * SECOND, 10 * SECOND).await;
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (100, 100));
     let slow = &calls_by_domain(&world)["slow.example"];
     assert!(slow.windows(2).all(|pair| pair[1] - pair[0] >= 2_000), "{slow:?}");
 }
@@ -84,5 +84,5 @@ async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait()
         delivered = world.deliver_due() => assert_eq!(delivered, 1),
         () = slow_database => {}
     }
-    assert_eq!(world.count("sent").await, 1);
+    assert_eq!(world.count_in_state("sent").await, 1);
 }

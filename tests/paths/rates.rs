@@ -10,11 +10,11 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     DAY, DatabaseFault, TestWorld, message_ids, notice_with_key, ok, operator_get, operator_post, post_provider_event,
-    refusal, report, unknown_mails, world_with_sent_mail,
+    status_and_code, report, unknown_mails, world_with_sent_mail,
 };
 
-fn counts(of: &Json) -> [i64; 4] {
-    ["sent", "delivered", "bounced", "complained"].map(|name| of[name].as_i64().unwrap())
+fn counts(totals: &Json) -> [i64; 4] {
+    ["sent", "delivered", "bounced", "complained"].map(|name| totals[name].as_i64().unwrap())
 }
 
 async fn rates(world: &TestWorld, query: &str) -> Json {
@@ -37,7 +37,7 @@ fn bounce(kind: &str) -> Json {
 #[tokio::test]
 async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_retention() {
     let world = TestWorld::new().await;
-    world.notices(4).await;
+    world.record_notices(4).await;
     world.deliver().await;
     world.clock.advance(DAY);
     world.record(&[report("w1", json!(null))]).await;
@@ -81,20 +81,20 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
         ("family=notices", "family_unknown"),
     ] {
         assert_eq!(
-            refusal(&operator_get(&world, &format!("/v1/rates?{query}")).await),
+            status_and_code(&operator_get(&world, &format!("/v1/rates?{query}")).await),
             (422, code)
         );
     }
 }
 
 #[tokio::test]
-async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
+async fn a_later_event_corrects_the_counts_and_a_repeated_tick_adds_nothing() {
     let (world, _, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
     // Lose the response to the transaction that adds up the counts, so that it runs twice.
     world
         .transport
-        .next_with("outbox_rates_position", DatabaseFault::LoseResponse);
+        .fault_next_containing("outbox_rates_position", DatabaseFault::LoseResponse);
     world.tick().await;
     assert_eq!(total(&world).await, [1, 0, 1, 0]);
     post_provider_event(&world, "e2", &message_id, "email.delivered", json!({})).await;
@@ -153,7 +153,7 @@ async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
 }
 
 #[tokio::test]
-async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
+async fn sending_writes_no_statistics_and_reading_them_has_a_constant_cost() {
     let world = TestWorld::new().await;
     let rows_read_by_rates = async || {
         world.tick().await;
@@ -165,23 +165,23 @@ async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(world.sql("SELECT 1 FROM outbox_rates", vec![]).await.len(), 0);
-    let few = rows_read_by_rates().await;
-    world.notices(100).await;
+    let rows_with_one_mail = rows_read_by_rates().await;
+    world.record_notices(100).await;
     world.deliver().await;
-    assert_eq!(rows_read_by_rates().await, few);
+    assert_eq!(rows_read_by_rates().await, rows_with_one_mail);
 }
 
 #[tokio::test]
 async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week() {
     let world = TestWorld::new().await;
-    world.notices(100).await;
+    world.record_notices(100).await;
     world.deliver().await;
     let ids = message_ids(&world);
     let alarms = async || {
         world.tick().await;
         let raised = operator_get(&world, "/v1/alarms").await.body["items"].clone();
         let raised = raised.as_array().unwrap().iter();
-        let mut names: Vec<_> = raised.map(|one| one["alarm"].as_str().unwrap().to_owned()).collect();
+        let mut names: Vec<_> = raised.map(|alarm| alarm["alarm"].as_str().unwrap().to_owned()).collect();
         names.sort();
         names
     };

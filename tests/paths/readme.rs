@@ -39,5 +39,5 @@ async fn the_documented_requests_are_accepted_and_their_mails_are_sent() {
         .run_for(std::time::Duration::from_secs(120), std::time::Duration::from_secs(60))
         .await;
     let all = i64::try_from(requests.len()).expect("a few");
-    assert_eq!(world.count("sent").await, all, "{}", world.logs.text());
+    assert_eq!(world.count_in_state("sent").await, all, "{}", world.logs.text());
 }

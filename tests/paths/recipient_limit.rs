@@ -14,7 +14,7 @@ use crate::emails::email;
 use crate::flows::renewals::{notice, run_and_list_subjects, submit_notices};
 use crate::send_again::{send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
-    APP, DAY, DatabaseFault, HOUR, MINUTE, TestWorld, config_with, config_without_family, items, notice_to, ok,
+    APP, DAY, DatabaseFault, HOUR, MINUTE, TestWorld, config_with, config_without_family, list_items, notice_to, ok,
     operator_get, policy_with, state,
 };
 
@@ -58,10 +58,10 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
         notice_to("other", "bo@example.com"),
     ]);
     // The transaction is retried after a lost response, and must not count the mails twice.
-    world.transport.next(DatabaseFault::LoseResponse);
-    let stopped = world.submit(APP, &intents).await.body["intents"][2].clone();
+    world.transport.fault_next(DatabaseFault::LoseResponse);
+    let over_limit = world.submit(APP, &intents).await.body["intents"][2].clone();
     assert_eq!(
-        [&stopped["status"], &stopped["cause"]],
+        [&over_limit["status"], &over_limit["cause"]],
         ["suppressed", "recipient_limit"]
     );
     assert_eq!(world.broker.len(), 3);
@@ -70,7 +70,7 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
         [true, true, false, true]
     );
 
-    let id = stopped["id"].as_str().unwrap();
+    let id = over_limit["id"].as_str().unwrap();
     let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
     // `may` lists the actions that the explanation offers to an operator.
     assert_eq!(
@@ -112,7 +112,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
         world.logs.text()
     );
     let is_raised = async || {
-        items(&world, "/v1/alarms")
+        list_items(&world, "/v1/alarms")
             .await
             .iter()
             .any(|alarm| alarm["alarm"] == "recipient_limit")
@@ -130,7 +130,7 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
     let world = TestWorld::with(config_with_hourly_limit(3)).await;
     let (start, mut accepted_minutes) = (world.clock.now(), Vec::new());
     for mut intents in [to_ada(0..50), to_ada(50..100)] {
-        let mut wanted = Vec::new();
+        let mut expected = Vec::new();
         for intent in &mut intents {
             let minute = 60 + 10 * u32::try_from(world.random().number() % 150).unwrap();
             intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
@@ -144,29 +144,29 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
             };
             let fits = (minute - 59..=minute).all(is_below_limit);
             accepted_minutes.extend(fits.then_some(minute));
-            wanted.push(fits);
+            expected.push(fits);
         }
-        assert_eq!(record_and_check_limit(&world, &intents).await, wanted);
+        assert_eq!(record_and_check_limit(&world, &intents).await, expected);
     }
     // Make sure that the random times have produced plenty of both outcomes.
     assert!((30..80).contains(&accepted_minutes.len()));
 }
 
 #[tokio::test]
-async fn a_backlog_in_the_letterbox_or_behind_quiet_hours_is_no_flood() {
+async fn delayed_letterbox_rows_count_at_the_time_when_they_were_written() {
     // The app writes a row into the letterbox table every 30 minutes. All leave together at 20:00, but count by when
     // they were written, so every second one is within the limit.
     let world = TestWorld::with(limited_with(1, |family| family.quiet_hours = Some((0, 20 * 60)))).await;
     for (number, intent) in to_ada(0..5).iter().enumerate() {
-        let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3)";
+        let insert = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3)";
         let (id, now) = (format!("letter-{number}"), world.clock.now().get());
         world
-            .sql(put, vec![id.into(), intent.to_string().into(), now.into()])
+            .sql(insert, vec![id.into(), intent.to_string().into(), now.into()])
             .await;
         world.clock.advance(30 * MINUTE);
     }
     world.run_for(DAY, HOUR).await;
-    assert_eq!((world.mailer.accepted(), world.count("suppressed").await), (3, 2));
+    assert_eq!((world.mailer.accepted(), world.count_in_state("suppressed").await), (3, 2));
 }
 
 #[tokio::test]
@@ -208,9 +208,9 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
     let mails_per_person =
-        ["team@", "archive@", "eve@"].map(|who| sent_mails_contain(&world, who).iter().filter(|has| **has).count());
+        ["team@", "archive@", "eve@"].map(|address| sent_mails_contain(&world, address).iter().filter(|has| **has).count());
     assert_eq!(mails_per_person, [1, 2, 3]);
-    assert_eq!(world.intent(&ids[1]).await["recipientsLeftOut"], 1);
+    assert_eq!(world.mail_details(&ids[1]).await["recipientsLeftOut"], 1);
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert!(explained["advice"].as_str().unwrap().contains("max_per_recipient"));
     let message = crate::message::message(&world, &ids[1]).await.to_string();
@@ -240,8 +240,8 @@ async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
         ]
     };
     let first = send(&world).await;
-    let stopped = |at: usize| json!({ "id": first[at]["id"], "cause": "recipient_limit" });
-    assert_eq!(first, [json!({ "id": first[0]["id"] }), stopped(1), stopped(2)]);
+    let over_limit = |at: usize| json!({ "id": first[at]["id"], "cause": "recipient_limit" });
+    assert_eq!(first, [json!({ "id": first[0]["id"] }), over_limit(1), over_limit(2)]);
     assert_eq!(send(&world).await, first);
     // These settings would refuse a new request.
     world.config = config_without_family("notice", &world.config);
@@ -302,5 +302,5 @@ async fn a_replay_is_limited_as_its_dry_run_says() {
     assert_eq!(world.dump_database().await, before);
     body["dryRun"] = false.into();
     world.post("/v1/replays", APP, &body).await;
-    assert_eq!((world.count("pending").await, world.count("suppressed").await), (2, 3));
+    assert_eq!((world.count_in_state("pending").await, world.count_in_state("suppressed").await), (2, 3));
 }

@@ -7,7 +7,7 @@ use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_testkit::{
     APP, MINUTE, TestWorld, config_with, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
-    refusal, state, with_provider,
+    status_and_code, state, with_provider,
 };
 use serde_json::{Value as Json, json};
 
@@ -26,7 +26,7 @@ pub fn recipient_initials(world: &TestWorld) -> Vec<String> {
         list.as_array()
             .unwrap()
             .iter()
-            .map(|one| &one.as_str().unwrap()[..1])
+            .map(|address| &address.as_str().unwrap()[..1])
             .collect()
     };
     let fields = |mail: &Json| ["to", "cc", "bcc"].map(|name| initials(&mail[name])).join("/");
@@ -80,7 +80,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         // Apart from `bcc` itself, no field may contain that recipient's domain.
         mail["bcc"].take();
         assert!(!mail.to_string().contains("three"));
-        let details = world.intent(&id).await;
+        let details = world.mail_details(&id).await;
         assert_eq!(
             (&details["recipients"], &details["recipientsLeftOut"]),
             (&json!(4), &json!(0))
@@ -109,14 +109,14 @@ async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject()
     }
     world.record(&[default_mail, overriding_mail]).await;
     world.deliver().await;
-    let heads: Vec<Json> = world
+    let header_fields: Vec<Json> = world
         .mailer
         .messages()
         .iter()
         .map(|mail| json!([mail["from"], mail["replyTo"], mail["subject"] == "Own"]))
         .collect();
     assert_eq!(
-        json!(heads),
+        json!(header_fields),
         json!([
             [
                 "\"Sales\" <sales@example.com>",
@@ -174,7 +174,7 @@ async fn an_unsendable_mail_is_refused_with_the_path_of_the_field() {
         let mut intent = notice_with_key("k");
         (intent["family"], intent[field]) = (json!(family), value);
         let response = world.submit(APP, &[intent]).await;
-        assert_eq!(refusal(&response), (422, "intents_invalid"));
+        assert_eq!(status_and_code(&response), (422, "intents_invalid"));
         let error = &response.body["errors"][0];
         assert_eq!(
             (&error["path"], &error["code"]),
@@ -201,7 +201,7 @@ async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppres
     world.suppress("d@three.example.com").await;
     let first = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
-    assert_eq!(world.intent(&first).await["recipientsLeftOut"], 2);
+    assert_eq!(world.mail_details(&first).await["recipientsLeftOut"], 2);
     world.suppress("b@one.example.com").await;
     let second = world.record(&[mail_to_four_recipients("2")]).await.remove(0);
     world.deliver().await;
@@ -237,7 +237,7 @@ async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flag
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
-    let details = world.intent(&id).await;
+    let details = world.mail_details(&id).await;
     assert_eq!(
         (&details["delivery"], &details["receipts"][0]["recipientUnclear"]),
         (&json!("bounced"), &json!(true))
@@ -281,7 +281,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
         &[ReceivedMessage { body, attempts: 1 }],
     )
     .await;
-    let details = world.intent(&id).await;
+    let details = world.mail_details(&id).await;
     assert_eq!(
         (&details["status"], &details["receipts"][0]["recipientUnclear"]),
         (&json!("sent"), &json!(false))

@@ -2,7 +2,7 @@
 //! contain personal data, so alarms give advice and link to the reply instead of quoting it.
 
 use sealpost::ports::CallResult;
-use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, notice_with_key, ok, operator_get};
+use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_with_key, ok, operator_get};
 use serde_json::json;
 
 use crate::browser::Browser;
@@ -57,8 +57,8 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
         let path = format!("/dashboard/mail/{id}");
         let link = format!("{}{path}", world.config.public_url.as_ref().unwrap());
         let (alarm, cause) = (
-            items(&world, "/v1/alarms").await.remove(0),
-            items(&world, "/v1/causes").await.remove(0),
+            list_items(&world, "/v1/alarms").await.remove(0),
+            list_items(&world, "/v1/causes").await.remove(0),
         );
         assert_eq!(alarm["alarm"], code);
         assert!(cause["text"].as_str().unwrap().contains("sending limit"), "{cause}");
@@ -77,7 +77,7 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
         }
         // Without a public URL, the alarm has a relative link and names a command.
         world.config.public_url = None;
-        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        let alarm = list_items(&world, "/v1/alarms").await.remove(0);
         assert_eq!(alarm["link"], path);
         assert!(
             alarm["text"]
@@ -93,7 +93,7 @@ async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = send_refused_mail(&world, "a").await;
     world.clock.advance(3 * MINUTE);
-    let cause = items(&world, "/v1/causes").await.remove(0);
+    let cause = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!(cause["title"], "The provider refuses these mails");
     assert_eq!(
         ok(operator_get(&world, &format!("/v1/explain/{id}")).await)["advice"],
@@ -104,7 +104,7 @@ async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
 #[tokio::test]
 async fn health_shows_an_outage_that_has_held_all_mail_for_ten_minutes() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     for troubles in [json!([]), json!(["sending_paused"])] {
         world.tick().await;
         // The server sends no greeting (0 means no reply).
@@ -123,7 +123,7 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
         SETTINGS[1],
     ]))
     .await;
-    world.notices(1).await;
+    world.record_notices(1).await;
     // A missing greeting pauses the provider for a few seconds. No mail has tested it since.
     script_dialogue(&world, "Greeting", 0, &[]);
     world.deliver().await;
@@ -136,19 +136,19 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
 #[tokio::test]
 async fn a_mail_that_uses_up_its_attempts_on_refusals_raises_an_alarm() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // The provider declines every attempt (`-1`), until the mail is given up as a dead letter.
     world.mailer.fault("security_error", -1);
     world.run_for(2 * DAY, HOUR).await;
-    assert_eq!(world.intent(&id).await["deadLetterClass"], "recipient");
-    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "dead_letters");
+    assert_eq!(world.mail_details(&id).await["deadLetterClass"], "recipient");
+    assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "dead_letters");
 }
 
 /// An SMTP server accepts a mail only after the dot that ends its content, so this mail cannot have gone out.
 #[tokio::test]
 async fn an_smtp_attempt_that_crashed_before_the_final_dot_is_not_in_doubt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     let before = world.transport.executed();
     // Crash after two transactions: claiming the mail and opening its attempt.
     sealpost_testkit::crash_when(|| world.transport.executed() == before + 2, world.deliver()).await;

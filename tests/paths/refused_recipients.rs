@@ -3,14 +3,14 @@
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    APP, DAY, MINUTE, TestWorld, config_with, id_of, items, ok, operator_get, operator_post, resolve,
+    APP, DAY, MINUTE, TestWorld, config_with, id_of, list_items, ok, operator_get, operator_post, resolve,
 };
 use serde_json::{Value as Json, json};
 
 use crate::smtp::SETTINGS;
 
-const UNKNOWN: &str = "550 5.1.1 User unknown";
-const FULL: &str = "552 5.2.2 Mailbox full";
+const USER_UNKNOWN: &str = "550 5.1.1 User unknown";
+const MAILBOX_FULL: &str = "552 5.2.2 Mailbox full";
 
 /// Sends a mail to Ada with an archive in `bcc`, and returns the world and the mail's id.
 ///
@@ -37,7 +37,7 @@ pub async fn feed_events(world: &TestWorld) -> Json {
     let feed = ok(world.get("/v1/events", APP).await);
     let events = feed["items"].as_array().unwrap().iter();
     events
-        .map(|one| json!([one["type"], one["data"]["to"], one["data"]["bounce"]]))
+        .map(|entry| json!([entry["type"], entry["data"]["to"], entry["data"]["bounce"]]))
         .collect()
 }
 
@@ -48,7 +48,7 @@ async fn states(world: &TestWorld, id: &str) -> Json {
         .as_array()
         .unwrap()
         .iter()
-        .map(|one| one["state"].clone())
+        .map(|entry| entry["state"].clone())
         .collect()
 }
 
@@ -58,8 +58,8 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
     // Columns: the refused and the accepted address, the server's reply, the bounce's type, and the suppressions it
     // causes.
     for (refused, accepted, reply, kind, suppressions) in [
-        (ada, archive, UNKNOWN, "Permanent", 1),
-        (ada, archive, FULL, "Transient", 0),
+        (ada, archive, USER_UNKNOWN, "Permanent", 1),
+        (ada, archive, MAILBOX_FULL, "Transient", 0),
         (archive, ada, "450 4.1.2 Domain not found", "Transient", 0),
     ] {
         let (world, id) = send_with_refusal((refused, reply), 250).await;
@@ -68,8 +68,8 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
             feed_events(&world).await,
             json!([["email.sent", [accepted], null], ["email.bounced", [refused], bounce]])
         );
-        assert_eq!(items(&world, "/v1/suppressions").await.len(), suppressions);
-        assert_eq!(world.intent(&id).await["delivery"], "bounced");
+        assert_eq!(list_items(&world, "/v1/suppressions").await.len(), suppressions);
+        assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
         let email = ok(world.get(&format!("/emails/{id}"), APP).await);
         assert_eq!(
             json!([email["to"], email["bcc"], email["last_event"]]),
@@ -84,7 +84,7 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
 
 #[tokio::test]
 async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
-    let (world, _) = send_with_refusal(("ada@example.com", UNKNOWN), 250).await;
+    let (world, _) = send_with_refusal(("ada@example.com", USER_UNKNOWN), 250).await;
     // Capture the database request that stored the bounce, to run it again with a later time.
     let outcome_write = world
         .transport
@@ -100,20 +100,20 @@ async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
         &json!({ "address": "ada@example.com" }),
     )
     .await);
-    let lifted = items(&world, "/v1/suppressions").await;
+    let lifted = list_items(&world, "/v1/suppressions").await;
     assert!(outcome_write.contains(&written_at));
     world
         .transport
-        .arrives_late(&outcome_write.replace(&written_at, &world.clock.now().get().to_string()));
+        .execute_delayed(&outcome_write.replace(&written_at, &world.clock.now().get().to_string()));
     assert_eq!(
-        (feed_events(&world).await, items(&world, "/v1/suppressions").await),
+        (feed_events(&world).await, list_items(&world, "/v1/suppressions").await),
         (events, lifted)
     );
 }
 
 #[tokio::test]
 async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient() {
-    let (world, id) = send_with_refusal(("ada@example.com", FULL), 250).await;
+    let (world, id) = send_with_refusal(("ada@example.com", MAILBOX_FULL), 250).await;
     world.clock.advance(400 * DAY);
     world.tick().await;
     // After the retention period, Ada is shown only as not sent to. The archive must not inherit her bounce.
@@ -124,7 +124,7 @@ async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient()
 async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() {
     // The final reply is lost, so an operator must decide whether the mail was sent. Each row has that verdict, and the
     // recipients' states afterwards.
-    for (verdict, wanted) in [
+    for (verdict, expected) in [
         (
             json!({ "verdict": "sent", "messageId": "q1", "note": "the log" }),
             ["bounced", "sent"],
@@ -134,11 +134,11 @@ async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() 
             ["suppressed", "failed"],
         ),
     ] {
-        let (world, id) = send_with_refusal(("ada@example.com", FULL), 0).await;
+        let (world, id) = send_with_refusal(("ada@example.com", MAILBOX_FULL), 0).await;
         world.tick().await;
         assert_eq!(feed_events(&world).await[1][0], "email.bounced");
         ok(resolve(&world, &id, &verdict).await);
-        assert_eq!(states(&world, &id).await, json!(wanted));
-        assert_eq!(world.intent(&id).await["delivery"] == "bounced", wanted[0] == "bounced");
+        assert_eq!(states(&world, &id).await, json!(expected));
+        assert_eq!(world.mail_details(&id).await["delivery"] == "bounced", expected[0] == "bounced");
     }
 }

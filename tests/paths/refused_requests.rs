@@ -3,7 +3,7 @@
 //!
 //! An intent is an app's request for one mail, and its family is the kind of mail. `forget` erases a person's data.
 
-use sealpost_testkit::{APP, DAY, HOUR, TestWorld, items, notice_to, operator_post};
+use sealpost_testkit::{APP, DAY, HOUR, TestWorld, list_items, notice_to, operator_post};
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
@@ -30,7 +30,7 @@ async fn refusals_for(world: &TestWorld, name: &str) -> Json {
         .await
         .body;
     let all = response["refused"].as_array().unwrap().iter();
-    all.map(|one| json!([one["family"], one["code"], one["times"]]))
+    all.map(|entry| json!([entry["family"], entry["code"], entry["times"]]))
         .collect()
 }
 
@@ -40,7 +40,7 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
     for _ in 0..10 {
         submit_and_expect_422(&world, &["Ada", "bo"].map(incomplete)).await;
     }
-    assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 20);
+    assert_eq!(list_items(&world, "/v1/causes").await[0]["mails"], 20);
     let mut browser = Browser::sign_in(&world).await;
     assert!(!browser.page.contains("Mail is going out"));
     let page = browser.submit("Search", &[("q", "ada@example.com")]).await;
@@ -68,12 +68,12 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
 #[tokio::test]
 async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text() {
     let world = TestWorld::new().await;
-    let mut wrong = email("bo");
-    wrong["cc"] = json!(["nobody", "Cy <cy@example.com>; BO@example.com"]);
+    let mut invalid = email("bo");
+    invalid["cc"] = json!(["nobody", "Cy <cy@example.com>; BO@example.com"]);
     // A permissive batch accepts Ada's valid mail, and refuses only the other.
     let permissive = [("x-batch-validation", "permissive")];
     world
-        .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), wrong]))
+        .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), invalid]))
         .await;
     assert_eq!(refusals_for(&world, "ada").await, json!([]));
     for name in ["bo", "cy"] {
@@ -99,7 +99,7 @@ async fn only_the_newest_10000_notes_are_kept() {
         assert_ne!(refusals_for(&world, "ada").await, json!([]));
         submit_and_expect_422(
             &world,
-            &Vec::from_iter((0..people).map(|one| incomplete(&format!("p{batch}-{one}")))),
+            &Vec::from_iter((0..people).map(|entry| incomplete(&format!("p{batch}-{entry}")))),
         )
         .await;
     }
@@ -111,7 +111,7 @@ async fn only_the_newest_10000_notes_are_kept() {
 }
 
 #[tokio::test]
-async fn wrong_addresses_are_listed_and_are_a_trouble_only_while_they_are_many() {
+async fn invalid_addresses_are_listed_but_only_many_recent_ones_mark_the_overview_unhealthy() {
     let world = TestWorld::new().await;
     // Successive steps: further refused mails, hours that pass, and whether the overview then looks healthy.
     for (mails, hours, looks_healthy) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
@@ -128,7 +128,7 @@ async fn wrong_addresses_are_listed_and_are_a_trouble_only_while_they_are_many()
 }
 
 #[tokio::test]
-async fn a_nul_in_html_is_dropped_and_makes_no_other_mail() {
+async fn a_nul_in_html_is_removed_and_ignored_for_deduplication() {
     let world = TestWorld::new().await;
     for html in ["<p>5 \0€</p>", "<p>5 €</p>"] {
         let mut intent = notice_to("k", "ada@example.com");

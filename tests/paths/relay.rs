@@ -23,7 +23,7 @@ async fn record_without_queueing(world: &TestWorld, prefix: &str, count: usize) 
 #[tokio::test]
 async fn mails_that_cannot_go_out_keep_no_other_waiting() {
     // A good mail waits behind 101 that cannot go out. Each row has the reason, and the state in which those end.
-    for (case, end) in [
+    for (case, final_status) in [
         ("suppressed", "suppressed"),
         ("too late", "expired"),
         ("paused", "retry"),
@@ -60,7 +60,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         world.tick().await;
         world.deliver_all_due().await;
         assert_eq!(world.status(&good).await, "sent", "{case}");
-        assert_eq!((world.count(end).await, world.mailer.calls()), (101, 1), "{case}");
+        assert_eq!((world.count_in_state(final_status).await, world.mailer.calls()), (101, 1), "{case}");
         assert_eq!(
             world.tick().await.published,
             0,
@@ -91,35 +91,35 @@ async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
 
 /// Each minute, more mails arrive than one tick can queue.
 #[tokio::test]
-async fn a_mail_gets_its_turn_however_many_others_come() {
+async fn older_mails_are_not_starved_by_a_flood_of_new_ones() {
     let settings = [("SUBREQUEST_BUDGET", "13"), ("ENQUEUED_PATIENCE_MS", "60000")];
     let world = TestWorld::with(config_with(&settings)).await;
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     world.mailer.fault("service_unavailable", 1);
     world.deliver_ids(&[&ids[1]]).await;
     // The message of the first one is lost, and the second one has to be tried again.
     world.broker.take();
-    let mut missing = ids;
+    let mut not_yet_queued = ids;
     for tick in 0..20 {
         record_without_queueing(&world, &format!("t{tick}n"), 300).await;
         world.clock.advance(MINUTE);
         let queued = world.tick().await.published;
         assert!(queued < 300, "a tick must queue fewer mails than arrive");
         for message in world.broker.take() {
-            missing.retain(|id| !message.body.contains(id));
+            not_yet_queued.retain(|id| !message.body.contains(id));
         }
-        if missing.is_empty() {
+        if not_yet_queued.is_empty() {
             return;
         }
     }
-    panic!("{missing:?} never left");
+    panic!("{not_yet_queued:?} never left");
 }
 
 #[tokio::test]
 async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
     let world = TestWorld::new().await;
     world.broker.refuse(true);
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     assert_eq!(world.logs.count("publish_refused"), 1);
     world.broker.batches.set(0);
     for _ in 0..24 {
@@ -129,11 +129,11 @@ async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
     // The relay keeps trying, with a backoff, and at most once a tick.
     let batches = world.broker.batches.get();
     assert!((8..=24).contains(&batches), "{batches} attempts in two hours");
-    let mail = world.intent(&id).await;
+    let mail = world.mail_details(&id).await;
     let counts = ["attemptCount", "claimCount"].map(|name| mail[name].as_i64());
     assert_eq!((mail["status"].as_str(), counts), (Some("pending"), [Some(0); 2]));
     assert_eq!(
-        world.notices(1).await,
+        world.record_notices(1).await,
         std::slice::from_ref(&id),
         "a repeated request finds the same mail"
     );

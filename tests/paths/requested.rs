@@ -71,9 +71,9 @@ impl Person {
         post_provider_event(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
     }
 
-    /// Suppresses the person as an operator, for `lasts` or permanently.
-    async fn suppress_by_operator(&self, lasts: Option<Duration>) {
-        let until = lasts.map(|lasts| self.world.clock.now().plus(lasts).to_string());
+    /// Suppresses the person as an operator, for `duration` or permanently.
+    async fn suppress_by_operator(&self, duration: Option<Duration>) {
+        let until = duration.map(|duration| self.world.clock.now().plus(duration).to_string());
         let body = json!({ "address": "ada@example.com", "until": until, "note": "asked" });
         assert!(operator_post(&self.world, "/v1/suppressions", &body).await.status < 300);
     }
@@ -148,21 +148,21 @@ async fn a_permanent_bounce_stops_all_before_and_after_a_complaint() {
 
 #[tokio::test]
 async fn an_operators_suppression_stops_all_families_for_its_duration_before_and_after_a_complaint() {
-    for (is_first, lasts) in [(true, Some(HOUR)), (false, Some(HOUR)), (true, None), (false, None)] {
+    for (operator_acts_first, duration) in [(true, Some(HOUR)), (false, Some(HOUR)), (true, None), (false, None)] {
         let person = Person::new().await;
-        if is_first {
-            person.suppress_by_operator(lasts).await;
+        if operator_acts_first {
+            person.suppress_by_operator(duration).await;
         }
         person.report_event("email.complained", 0).await;
-        if !is_first {
-            person.suppress_by_operator(lasts).await;
+        if !operator_acts_first {
+            person.suppress_by_operator(duration).await;
         }
         assert_eq!(person.receives().await, [false; 3]);
         person.world.clock.advance(HOUR);
         assert_eq!(
             person.receives().await,
-            [false, lasts.is_some(), lasts.is_some()],
-            "{is_first}"
+            [false, duration.is_some(), duration.is_some()],
+            "{operator_acts_first}"
         );
     }
 }
@@ -184,7 +184,7 @@ async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
 }
 
 #[tokio::test]
-async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something() {
+async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_something() {
     let person = Person::new().await;
     let world = &person.world;
     assert_eq!(person.import("complained").await, 1);

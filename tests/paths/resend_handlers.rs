@@ -9,7 +9,7 @@ use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
 use sealpost_testkit::{
     APP, MINUTE, Posted, TestWorld, config_with, event, id_of, message_ids, ok, operator_get, operator_post,
-    post_event, post_provider_event, refusal, resolve,
+    post_event, post_provider_event, status_and_code, resolve,
 };
 use serde_json::{Value as Json, json};
 
@@ -19,12 +19,12 @@ const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
 const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
 const FORWARD: (&str, &str) = ("APP_WEBHOOK_FORWARD", "on");
 
-fn config(more: &[(&str, &str)]) -> Config {
+fn config(extra: &[(&str, &str)]) -> Config {
     let webhook = [
         ("APP_WEBHOOK_URL", "https://app.example/hook"),
         ("APP_WEBHOOK_SECRETS", SECRET),
     ];
-    config_with(&[more, &webhook].concat())
+    config_with(&[extra, &webhook].concat())
 }
 
 async fn send(world: &TestWorld, key: &str, mail: &Json) -> String {
@@ -45,7 +45,7 @@ async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     let earlier = send(&world, "1", &email("ada")).await;
     world.config = config(&[UUIDS]);
     let later = send(&world, "2", &email("eve")).await;
-    let intent = world.notices(1).await.remove(0);
+    let intent = world.record_notices(1).await.remove(0);
     assert_eq!([&earlier, &later, &intent].map(|id| is_uuid(id)), [false, true, false]);
     assert_eq!(send(&world, "1", &email("ada")).await, earlier);
     world.config = config(&[]);
@@ -75,8 +75,8 @@ async fn a_uuid_works_wherever_an_id_does() {
     let id = send(&world, "1", &mail).await;
     world.run_for(2 * MINUTE, MINUTE).await;
     post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
-    let shown = ok(world.get(&format!("/emails/{}", id.to_uppercase()), APP).await);
-    assert_eq!((&shown["id"], &shown["last_event"]), (&json!(id), &json!("delivered")));
+    let details = ok(world.get(&format!("/emails/{}", id.to_uppercase()), APP).await);
+    assert_eq!((&details["id"], &details["last_event"]), (&json!(id), &json!("delivered")));
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": id })).await);
     assert_eq!(found["items"][0]["id"], id);
     let link = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, &id));
@@ -103,14 +103,14 @@ async fn a_uuid_works_wherever_an_id_does() {
 
     // Lose the provider's response until the mail is `unknown`, and have an operator send it again.
     world.mailer.fault("accept_then_drop", -1);
-    let undecided = send(&world, "2", &email("bob")).await;
+    let unknown_id = send(&world, "2", &email("bob")).await;
     world.deliver().await;
     world.clock.advance(25 * 60 * MINUTE);
     world.run_for(MINUTE, MINUTE).await;
-    assert_eq!(world.status(&undecided).await, "unknown");
+    assert_eq!(world.status(&unknown_id).await, "unknown");
     let verdict = resolve(
         &world,
-        &undecided,
+        &unknown_id,
         &json!({ "verdict": "send_again", "note": "it matters" }),
     )
     .await;
@@ -158,7 +158,7 @@ async fn an_event_has_the_message_id_the_headers_and_the_opening() {
 #[tokio::test]
 async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
     let mut world = TestWorld::with(config(&[])).await;
-    let ids = world.notices(70).await;
+    let ids = world.record_notices(70).await;
     world.cancel(&ids[0]).await;
     world.app.responds(|_| Ok(400));
     assert_eq!(types(&world.run_webhook().await), ["sealpost.canceled"]);
@@ -182,9 +182,9 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
 #[tokio::test]
 async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are_not_stored() {
     let mut world = TestWorld::with(config(&[])).await;
-    let event_body = |kind: &str, more: Json| {
+    let event_body = |kind: &str, extra: Json| {
         let mut data = json!({ "email_id": "other-1", "to": ["zoe@example.org"], "subject": "A broadcast" });
-        data.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+        data.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         format!(
             "{:#}",
             json!({ "type": kind, "created_at": "2026-01-01T00:00:00Z", "data": data })
@@ -200,7 +200,7 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
     world.config = config(&[FORWARD, ("APP_WEBHOOK_EVENTS", "email.*, contact.updated")]);
     world.app.responds(|_| Err(PostError::Unreachable));
     assert_eq!(
-        refusal(&post_event(&world, "a", &broadcast).await),
+        status_and_code(&post_event(&world, "a", &broadcast).await),
         (503, "event_not_forwarded")
     );
     world.app.responds(|_| Ok(204));
@@ -221,9 +221,9 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
         ok(post_event(&world, id, body).await);
     }
     let posted = world.app.take_posted();
-    let got = Vec::from_iter(posted.iter().map(|post| (post.headers[0].1.as_str(), &post.body)));
+    let forwarded = Vec::from_iter(posted.iter().map(|post| (post.headers[0].1.as_str(), &post.body)));
     // The first event appears twice, because its first post failed.
-    assert_eq!(got, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
+    assert_eq!(forwarded, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
     let now_s = world.clock.now().get() / 1_000;
     // The third header is the signature, made with the app's secret.
     assert_eq!(posted[2].headers[2].1, sign(SECRET, "b", now_s, &contact).unwrap());
@@ -236,11 +236,11 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     world.mailer.fault("accept_then_drop", 1);
     let id = send(&world, "1", &email("ada")).await;
     world.deliver().await;
-    let bare = json!({ "tags": {}, "headers": [] });
-    let body = event(&world, &message_ids(&world)[0], "email.delivered", &bare);
+    let without_labels = json!({ "tags": {}, "headers": [] });
+    let body = event(&world, &message_ids(&world)[0], "email.delivered", &without_labels);
     // The mail's message id is not stored yet, so the event may be about it. The 503 makes Resend post it again later.
     assert_eq!(
-        refusal(&post_event(&world, "e", &body).await),
+        status_and_code(&post_event(&world, "e", &body).await),
         (503, "event_not_forwarded")
     );
     // An event about a mail from three days earlier is forwarded, unless its `Message-ID` has Sealpost's format.

@@ -5,7 +5,7 @@ use futures_util::future::{join, join_all};
 use sealpost::config::Config;
 use sealpost::ports::proxy::ProxyResponse;
 use sealpost_testkit::{
-    DAY, Response, SECOND, TestWorld, config_with, items, most_within, notice_with_key, refusal, tokens_of,
+    DAY, Response, SECOND, TestWorld, config_with, list_items, most_within, notice_with_key, status_and_code, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -13,14 +13,14 @@ use crate::emails::email;
 
 const SHOP: &str = "Bearer shop";
 
-pub fn config(more: &[(&str, &str)]) -> Config {
+pub fn config(overrides: &[(&str, &str)]) -> Config {
     let tokens = tokens_of(&["shop", "blog"]);
-    let usual = [
+    let defaults = [
         ("PRODUCER_TOKENS", tokens.as_str()),
         ("PRODUCER_RULES", "shop: resend=contacts,broadcasts"),
         ("RESEND_ACCOUNT_KEY", "re_account"),
     ];
-    config_with(&[more, &usual].concat())
+    config_with(&[overrides, &defaults].concat())
 }
 
 /// Sends a request such as `GET /contacts`. Its method override header must not reach Resend.
@@ -32,7 +32,7 @@ async fn call(world: &TestWorld, token: &str, line: &str) -> Response {
 
 /// Returns the refusals in `/v1/causes` as sorted rows of app, code, number of mails and number of requests.
 async fn causes(world: &TestWorld) -> Json {
-    let all = items(world, "/v1/causes").await.into_iter();
+    let all = list_items(world, "/v1/causes").await.into_iter();
     let refused = all.filter(|cause| cause["class"] == "refused");
     let mut lines =
         Vec::from_iter(refused.map(|cause| json!(["app", "cause", "mails", "requests"].map(|name| &cause[name]))));
@@ -72,7 +72,7 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
     // From here on, Resend does not respond.
     world.account.response.take();
     assert_eq!(
-        refusal(&world.get("/contacts?limit=2", SHOP).await),
+        status_and_code(&world.get("/contacts?limit=2", SHOP).await),
         (503, "resend_unreachable")
     );
 
@@ -98,7 +98,7 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
 async fn a_refused_request_gets_a_reason_and_is_listed_in_the_causes() {
     let mut world = TestWorld::with(config(&[("ALLOWED_RECIPIENTS", "@example.com")])).await;
     // `resend_closed` is a path that no rule can allow. `resend_would_send` could bypass `ALLOWED_RECIPIENTS`.
-    for (token, line, wanted) in [
+    for (token, line, expected) in [
         ("Bearer blog", "GET /contacts", (401, "resend_rule_missing")),
         (SHOP, "GET /domains", (401, "resend_rule_missing")),
         (SHOP, "POST /api-keys", (401, "resend_closed")),
@@ -106,7 +106,7 @@ async fn a_refused_request_gets_a_reason_and_is_listed_in_the_causes() {
         (SHOP, "POST /broadcasts/1/send", (401, "resend_would_send")),
         ("Bearer re_account", "GET /contacts", (403, "token_required")),
     ] {
-        assert_eq!(refusal(&call(&world, token, line).await), wanted, "{line}");
+        assert_eq!(status_and_code(&call(&world, token, line).await), expected, "{line}");
     }
     let error_body = call(&world, SHOP, "GET /domains").await.body;
     assert_eq!(error_body["name"], "restricted_api_key");
@@ -119,18 +119,18 @@ async fn a_refused_request_gets_a_reason_and_is_listed_in_the_causes() {
     );
     world.config = config(&[("RESEND_ACCOUNT_KEY", "")]);
     assert_eq!(
-        refusal(&call(&world, SHOP, "GET /contacts").await),
+        status_and_code(&call(&world, SHOP, "GET /contacts").await),
         (401, "resend_key_missing")
     );
     assert!(world.account.calls.take().is_empty());
-    let wanted = json!([
+    let expected = json!([
         ["blog", "resend_rule_missing", 0, 1],
         ["shop", "resend_closed", 0, 2],
         ["shop", "resend_key_missing", 0, 1],
         ["shop", "resend_rule_missing", 0, 2],
         ["shop", "resend_would_send", 0, 1],
     ]);
-    assert_eq!(causes(&world).await, wanted);
+    assert_eq!(causes(&world).await, expected);
 }
 
 #[tokio::test]
@@ -150,7 +150,7 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
         (passed, last.status, &last.body["name"]),
         (24, 429, &json!("rate_limit_exceeded"))
     );
-    assert_eq!(world.count("sent").await, 40);
+    assert_eq!(world.count_in_state("sent").await, 40);
     let mut times = Vec::from_iter(world.account.calls.take().iter().map(|call| call.at.get()));
     times.extend(world.mailer.sends().iter().map(|call| call.at.get()));
     assert_eq!(most_within(&mut times, 1_000), 4, "{times:?}");
@@ -168,18 +168,18 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
 
     // Behind a backlog, a request waits and is not refused.
     world.exhaust_rate_limit_for(30 * SECOND).await;
-    let asked = world.clock.now();
+    let requested_at = world.clock.now();
     assert_eq!(call(&world, SHOP, "GET /contacts").await.status, 200);
-    assert_eq!(world.clock.now().since(asked), 30 * SECOND);
+    assert_eq!(world.clock.now().since(requested_at), 30 * SECOND);
 }
 
 #[tokio::test]
 async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
     let world = TestWorld::with(config(&[])).await;
-    let wrong = json!({ "to": "nobody", "subject": "Very secret", "text": "t" });
-    let batch = json!([email("ada"), wrong, email("eve")]);
+    let invalid_mail = json!({ "to": "nobody", "subject": "Very secret", "text": "t" });
+    let batch = json!([email("ada"), invalid_mail, email("eve")]);
     let permissive = [("x-batch-validation", "permissive")];
-    world.post("/emails", "Bearer blog", &wrong).await;
+    world.post("/emails", "Bearer blog", &invalid_mail).await;
     world.post("/emails/batch", SHOP, &batch).await;
     world.call("POST", "/emails/batch", SHOP, &permissive, &batch).await;
     for to in ["ada", "ada", "eve"] {
@@ -187,14 +187,14 @@ async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
             .call("POST", "/emails", SHOP, &[("idempotency-key", "k")], &email(to))
             .await;
     }
-    world.post("/emails", "Bearer stranger", &wrong).await;
+    world.post("/emails", "Bearer stranger", &invalid_mail).await;
     // The shop's four are the whole first batch, and the one invalid mail of the permissive batch.
-    let wanted = json!([
+    let expected = json!([
         ["blog", "address_at_missing", 1, null],
         ["shop", "address_at_missing", 4, null],
         ["shop", "key_known_with_other_meaning", 1, null],
     ]);
-    assert_eq!(causes(&world).await, wanted);
+    assert_eq!(causes(&world).await, expected);
     let written = format!("{:?}{}", world.dump_database().await, world.logs.text());
     assert!(!written.contains("nobody") && !written.contains("Very secret"));
 
@@ -202,7 +202,7 @@ async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
     assert_eq!(causes(&world).await, json!([]));
     // The count starts again. An error for Resend's PHP SDK has no `code`.
     let php = [("user-agent", "resend-php/1.0")];
-    let error_body = world.call("POST", "/emails", SHOP, &php, &wrong).await.body;
+    let error_body = world.call("POST", "/emails", SHOP, &php, &invalid_mail).await.body;
     assert_eq!((&error_body["statusCode"], error_body.get("code")), (&json!(422), None));
     assert_eq!(causes(&world).await, json!([["shop", "address_at_missing", 1, null]]));
 }

@@ -35,12 +35,12 @@ const AMBIGUOUS_RESPONSES: &[(&str, Option<bool>, &str, i64)] = &[
 #[tokio::test]
 async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail() {
     let world = TestWorld::new().await;
-    let ids = world.notices(AMBIGUOUS_RESPONSES.len()).await;
+    let ids = world.record_notices(AMBIGUOUS_RESPONSES.len()).await;
     // The mails go to `n0@…`, `n1@…` and so on, so each fault hits the first call of one mail.
     for (number, (kind, accepts, ..)) in AMBIGUOUS_RESPONSES.iter().enumerate() {
         let to = format!("n{number}@");
         let rule = json!({ "kind": kind, "accepts": accepts, "match": { "to": to } });
-        world.mailer.rule(&rule);
+        world.mailer.add_fault_rule(&rule);
     }
     world.deliver_due().await;
     for (id, (kind, accepts, outcome, status)) in ids.iter().zip(AMBIGUOUS_RESPONSES) {
@@ -53,7 +53,7 @@ async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail
         assert_eq!(world.status(id).await, "sent", "{kind} {accepts:?}");
     }
     assert_eq!(world.mailer.accepted(), ids.len(), "one mail each");
-    let body_hashes = world.mailer.hashes_by_key();
+    let body_hashes = world.mailer.body_hashes_by_key();
     assert_eq!(body_hashes.len(), ids.len(), "one key each");
     assert!(
         body_hashes
@@ -65,10 +65,10 @@ async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail
 #[tokio::test]
 async fn a_refusal_ends_its_own_mail_and_no_other() {
     let world = TestWorld::new().await;
-    let ids = world.notices(5).await;
+    let ids = world.record_notices(5).await;
     // `conflict` means that the provider knows the key with another body, so that mail may have gone out.
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
-        world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
+        world.mailer.add_fault_rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 5]);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
@@ -80,7 +80,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
     assert_eq!(world.mailer.calls(), 5, "no mail is retried under a new key");
     assert_eq!(world.logs.count("payload_conflict"), 1);
     assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
-    let refused = world.intent(&ids[0]).await;
+    let refused = world.mail_details(&ids[0]).await;
     assert!(
         !refused.to_string().contains("example"),
         "a code, not the provider's text: {refused}"
@@ -99,14 +99,14 @@ async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
         ("invalid_key", "sending_paused", 11),
     ] {
         let world = TestWorld::new().await;
-        let ids = world.notices(20).await;
+        let ids = world.record_notices(20).await;
         world.mailer.fault(kind, -1);
         world.deliver_all_due().await;
         world.run_queue_for(HOUR / 2, 3 * MINUTE).await;
         let calls = world.mailer.calls();
         assert!(calls <= calls_max, "{kind}: {calls} calls");
         for id in &ids {
-            assert_eq!(world.intent(id).await["attemptCount"], 0, "{kind}");
+            assert_eq!(world.mail_details(id).await["attemptCount"], 0, "{kind}");
         }
         world.mailer.clear_faults();
         world.run_queue_for(HOUR, 3 * MINUTE).await;
@@ -124,10 +124,10 @@ async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
 #[tokio::test]
 async fn a_rate_limit_in_a_batch_holds_back_its_other_calls() {
     let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "28")])).await;
-    let ids = world.notices(20).await;
+    let ids = world.record_notices(20).await;
     // The fourth call gets a 429.
     let rule = json!({ "kind": "rate_limit", "skip": 3, "retryAfter": 30 });
-    world.mailer.rule(&rule);
+    world.mailer.add_fault_rule(&rule);
     world.deliver_due().await;
     world.run_queue_for(25 * SECOND, 5 * SECOND).await;
     assert_eq!(world.mailer.calls(), 4, "nobody calls within half a minute");

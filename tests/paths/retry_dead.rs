@@ -8,7 +8,7 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, TestWorld, config_without_family, notice_with_key, operator_get, operator_post, refusal,
+    AckOrRetry, HOUR, MINUTE, TestWorld, config_without_family, notice_with_key, operator_get, operator_post, status_and_code,
     state,
 };
 
@@ -42,20 +42,20 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         .await;
     world.config = config_without_family("report", &full_config);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
-    let stopped = state("dead_letter", "outbox_id_unclaimed");
+    let dead_letter_state = state("dead_letter", "outbox_id_unclaimed");
     assert_eq!(
-        (world.state(&ids[1]).await, world.count("sent").await),
-        (stopped.clone(), 2)
+        (world.state(&ids[1]).await, world.count_in_state("sent").await),
+        (dead_letter_state.clone(), 2)
     );
     assert_eq!(world.logs.alarms(), ["dead_lettered"]);
     // The quarantine (`/v1/parking`) lists this dead letter too. Replaying it from there fails without the family.
     let entry = format!("/v1/parking/row-{}/replay", ids[1]);
     let replayed = operator_post(&world, &entry, &json!({})).await;
-    assert_eq!(refusal(&replayed), (409, "still_not_understood"));
+    assert_eq!(status_and_code(&replayed), (409, "still_not_understood"));
     world.run_for(HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.state(&ids[1]).await,
-        stopped,
+        dead_letter_state,
         "this deployment still lacks the family"
     );
     // Once the family is back, the mail is retried automatically.
@@ -104,23 +104,23 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
         )
     );
     // A retry by class skips the two mails that would certainly fail again. A retry by id is attempted anyway.
-    let group = retry(&world, &json!({ "class": "pipeline" })).await;
-    assert_eq!(group, ["still_unreadable", "retried", "still_unreadable"]);
+    let results = retry(&world, &json!({ "class": "pipeline" })).await;
+    assert_eq!(results, ["still_unreadable", "retried", "still_unreadable"]);
     assert_eq!(retry(&world, &json!({ "ids": [ids[2]] })).await, ["retried"]);
 }
 
 #[tokio::test]
 async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
     let world = TestWorld::new().await;
-    let ids = world.notices(3).await;
+    let ids = world.record_notices(3).await;
     // The provider declines the second mail for two full rounds of attempts, and then accepts it.
     let declined = json!({ "kind": "security_error", "count": 2 * ATTEMPTS_MAX, "match": { "to": "n1@" } });
-    world.mailer.rule(&declined);
+    world.mailer.add_fault_rule(&declined);
     world.deliver_due().await;
-    assert_eq!(world.count("sent").await, 2, "nobody else is stopped");
+    assert_eq!(world.count_in_state("sent").await, 2, "nobody else is stopped");
     for round in 1..=2 {
         world.run_queue_for(10 * HOUR, 20 * MINUTE).await;
-        let mail = world.intent(&ids[1]).await;
+        let mail = world.mail_details(&ids[1]).await;
         let fields = ["status", "cause", "deadLetterClass"].map(|name| mail[name].as_str().unwrap_or_default());
         assert_eq!(fields, ["dead_letter", "security_error", "recipient"]);
         assert_eq!(world.mailer.calls(), 2 + round * ATTEMPTS_MAX);
@@ -131,7 +131,7 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
         (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
         ("sent", 3)
     );
-    let body_hashes = world.mailer.hashes_by_key();
+    let body_hashes = world.mailer.body_hashes_by_key();
     assert_eq!(body_hashes.len(), 3, "one key for each mail");
     assert!(
         body_hashes
@@ -145,7 +145,7 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
 #[tokio::test]
 async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_end() {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // The first call is accepted but its response is lost. All later calls (`-1`) are declined.
     world.mailer.fault("accept_then_drop", 1);
     world.mailer.fault("security_error", -1);
@@ -173,14 +173,14 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
     ids.extend(world.record(&[report("unread")]).await);
     world.config = config_without_family("report", &full_config);
     world.deliver().await;
-    assert_eq!(world.count("dead_letter").await, 4);
+    assert_eq!(world.count_in_state("dead_letter").await, 4);
     world.suppress("GONE@example.com").await;
     world.clock.advance(2 * MINUTE);
     ids.extend(world.record(&[notice_with_key("waits")]).await);
     ids.push("ntc_nobody1234".to_owned());
     let results = retry(&world, &json!({ "ids": ids })).await;
     // In the order of `ids`: good, gone, late, the report, the waiting mail, and the invented id.
-    let wanted = [
+    let expected = [
         "retried",
         "suppressed",
         "expired",
@@ -188,7 +188,7 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
         "not_dead",
         "not_found",
     ];
-    assert_eq!(results, wanted);
+    assert_eq!(results, expected);
     assert_eq!(
         world.mailer.calls(),
         0,
@@ -196,7 +196,7 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
     );
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(
-        (world.count("sent").await, world.mailer.calls()),
+        (world.count_in_state("sent").await, world.mailer.calls()),
         (2, 2),
         "the good one, and the one that waited"
     );
@@ -210,7 +210,7 @@ async fn unreadable_dead_letters_do_not_block_the_retry_of_others() {
     world.record(&unreadable).await;
     world.config = config_without_family("report", &full_config);
     world.deliver().await;
-    let ids = world.notices(3).await;
+    let ids = world.record_notices(3).await;
     world.config = config_without_family("notice", &full_config);
     world.deliver().await;
     // The three older reports stay unreadable. Two retries of two mails each must still reach all three notices.

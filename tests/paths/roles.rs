@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::{Need, OPERATIONS, Operation};
 use sealpost_testkit::{
-    TestWorld, config_with, notice_with_key, operator_get, refusal, tokens_of, try_config, world_with_sent_mail,
+    TestWorld, config_with, notice_with_key, operator_get, status_and_code, tokens_of, try_config, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -23,8 +23,8 @@ const SUPPORT_OPERATIONS: &str = "file find lift_suppression look_up message par
 const ROLES: [&str; 4] = ["viewer", "support", "admin", "operator"];
 
 fn is_allowed(role: &str, operation: &str) -> bool {
-    let has = |list: &str| list.split_whitespace().any(|name| name == operation);
-    has(VIEWER_OPERATIONS) || (has(SUPPORT_OPERATIONS) && role != "viewer") || matches!(role, "admin" | "operator")
+    let contains_operation = |list: &str| list.split_whitespace().any(|name| name == operation);
+    contains_operation(VIEWER_OPERATIONS) || (contains_operation(SUPPORT_OPERATIONS) && role != "viewer") || matches!(role, "admin" | "operator")
 }
 
 /// Configures one token for each of `ROLES`.
@@ -125,9 +125,9 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
     for role in ["viewer", "support"] {
         let mut browser = Browser::with_token(&world, role).await;
         // Crawl every page that this role can reach by links.
-        let (mut seen, mut waiting, mut saw_an_address) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
-        while let Some(url) = waiting.pop() {
-            if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
+        let (mut visited, mut to_visit, mut saw_an_address) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
+        while let Some(url) = to_visit.pop() {
+            if !url.starts_with("/dashboard") || url.ends_with(".css") || !visited.insert(url.clone()) {
                 continue;
             }
             let page = browser.open(&url).await.to_owned();
@@ -144,9 +144,9 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
                     "{role} {url} has a form for {name}"
                 );
             }
-            waiting.extend(attributes(&page, " href"));
+            to_visit.extend(attributes(&page, " href"));
         }
-        assert!(seen.len() > 30, "{seen:?}");
+        assert!(visited.len() > 30, "{visited:?}");
         assert_eq!(saw_an_address, role == "support");
     }
 }
@@ -180,7 +180,7 @@ async fn lowering_a_role_affects_open_sessions_at_once() {
 }
 
 #[tokio::test]
-async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_nothing() {
+async fn a_token_secret_carries_its_rules_and_an_invalid_one_disables_only_that_token() {
     // A Worker secret named `OPERATOR_TOKEN_…` or `PRODUCER_TOKEN_…` (for an app) holds one token, as `name:hash` and
     // then its rules. If `OPERATOR_RULES` names the token too, the lower role wins. The typos `suport` and `mail=`
     // break two of these secrets.
@@ -216,11 +216,11 @@ async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_
     assert_eq!(world.get("/v1/alarms", "Bearer misspelt").await.status, 401);
     let mail = [notice_with_key("a")];
     assert_eq!(world.submit("Bearer blog", &mail).await.status, 401);
-    assert_eq!(refusal(&world.submit("Bearer shop", &mail).await), (403, "not_allowed"));
+    assert_eq!(status_and_code(&world.submit("Bearer shop", &mail).await), (403, "not_allowed"));
 }
 
 #[tokio::test]
-async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
+async fn a_misspelt_name_in_a_rule_grants_no_admin_role_and_stops_no_mail() {
     // The rule misspells "helpdesk". Without a rule that token would be an admin, so it is refused instead.
     let settings = [
         ("OPERATOR_TOKENS", &*tokens_of(&["helpdesk"])),
@@ -232,7 +232,7 @@ async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
         ("PRODUCER_RULES", "nobody: mails=own"),
     ];
     let world = TestWorld::with(config_with(&settings)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     assert_eq!(
         world
             .submit(sealpost_testkit::APP, &[notice_with_key("a")])
@@ -242,7 +242,7 @@ async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
     );
     for path in ["/v1/audit", "/metrics", &format!("/v1/intents/{id}")] {
         assert_eq!(
-            refusal(&world.get(path, "Bearer helpdesk").await),
+            status_and_code(&world.get(path, "Bearer helpdesk").await),
             (503, "setting_invalid"),
             "{path}"
         );
@@ -259,7 +259,7 @@ async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
 }
 
 #[test]
-fn a_rule_that_could_leave_somebody_an_admin_is_a_wrong_setting() {
+fn malformed_operator_settings_are_rejected() {
     let tokens = tokens_of(&["helpdesk"]);
     for (name, value) in [
         ("OPERATOR_RULES", "helpdesk: role=suport"),

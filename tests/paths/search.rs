@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get, operator_post,
-    post_provider_event, refusal, report, tokens_of, world_with_sent_mail,
+    post_provider_event, status_and_code, report, tokens_of, world_with_sent_mail,
 };
 
 const SEARCH: &str = "/v1/mails/search";
@@ -39,7 +39,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
     let email = email.body["id"].as_str().unwrap().to_owned();
     let hash = search(&world, json!({ "q": "ada@example.com" })).await["recipientHash"].clone();
     // Each query, with the mails that it finds, newest first. `n0` is the sent mail's key. Part of a key finds nothing.
-    for (q, wanted) in [
+    for (query, expected) in [
         (sent.as_str(), vec![&sent]),
         (&message_id, vec![&sent]),
         (" N0@Example.com ", vec![&sent]),
@@ -53,7 +53,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
         ("weekly", vec![]),
         ("%' OR 1 --", vec![]),
     ] {
-        assert_eq!(ids_of(&search(&world, json!({ "q": q })).await), wanted, "{q}");
+        assert_eq!(ids_of(&search(&world, json!({ "q": query })).await), expected, "{query}");
     }
 }
 
@@ -74,7 +74,7 @@ async fn the_key_of_an_isolated_app_is_found_too() {
 }
 
 #[tokio::test]
-async fn filters_and_pages_hold_with_and_without_a_text() {
+async fn filters_and_paging_work_with_and_without_a_query() {
     let world = TestWorld::new().await;
     let mut ids = world.record(&["a", "b"].map(|run| report(run, json!(null)))).await;
     world.deliver_ids(&[&ids[0]]).await;
@@ -84,8 +84,8 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
     let notice = notice_to("c", "ada@example.com");
     ids.extend(world.record(&[notice]).await);
     let now = world.clock.now();
-    for q in [json!(null), json!("ada@example.com")] {
-        for (name, value, wanted) in [
+    for query in [json!(null), json!("ada@example.com")] {
+        for (name, value, expected) in [
             ("state", "delivered", vec![&ids[0]]),
             ("state", "sent", vec![&ids[1]]),
             ("state", "waiting", vec![&ids[2]]),
@@ -97,10 +97,10 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
                 vec![&ids[1], &ids[0]],
             ),
         ] {
-            assert_eq!(ids_of(&search(&world, json!({ "q": q, name: value })).await), wanted);
+            assert_eq!(ids_of(&search(&world, json!({ "q": query, name: value })).await), expected);
         }
-        let first = search(&world, json!({ "q": q, "limit": 2 })).await;
-        let second = search(&world, json!({ "q": q, "limit": 2, "after": first["next"] })).await;
+        let first = search(&world, json!({ "q": query, "limit": 2 })).await;
+        let second = search(&world, json!({ "q": query, "limit": 2, "after": first["next"] })).await;
         assert_eq!([ids_of(&first), ids_of(&second)].concat(), [&ids[2], &ids[1], &ids[0]]);
         assert_eq!(second["next"], Json::Null);
     }
@@ -112,7 +112,7 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
         json!({ "q": "x".repeat(2_049) }),
     ] {
         assert_eq!(
-            refusal(&operator_post(&world, SEARCH, &wrong).await),
+            status_and_code(&operator_post(&world, SEARCH, &wrong).await),
             (422, "query_invalid")
         );
     }
@@ -122,7 +122,7 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
 async fn a_filtered_search_continues_on_the_next_page_after_its_scan_limit() {
     let (world, sent, _) = world_with_sent_mail().await;
     // Leave a gap in the sequence numbers that is wider than one page searches.
-    world.lose_mails(150_000).await;
+    world.skip_sequence_numbers(150_000).await;
     world.record(&[notice_with_key("later")]).await;
     let first = search(&world, json!({ "state": "sent" })).await;
     let second = search(&world, json!({ "state": "sent", "after": first["next"] })).await;
@@ -143,8 +143,8 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
         )
         .await;
         let before = world.transport.rows_read();
-        for q in ["", "n0@example.com", "n0", &sent, &message_id] {
-            assert!(!ids_of(&search(&world, json!({ "q": q })).await).is_empty());
+        for query in ["", "n0@example.com", "n0", &sent, &message_id] {
+            assert!(!ids_of(&search(&world, json!({ "q": query })).await).is_empty());
         }
         costs.push(world.transport.rows_read() - before);
     }
@@ -155,26 +155,26 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
 #[tokio::test]
 async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_the_log() {
     let world = TestWorld::new().await;
-    let ids = world.notices(3).await;
+    let ids = world.record_notices(3).await;
     // Delete the second mail's content.
     world.corrupt_content(&ids[1], None).await;
-    let asked = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
+    let selection = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
     world.transport.take_requests();
-    let shown = operator_post(&world, "/v1/mails/reveal", &asked).await.body;
+    let revealed = operator_post(&world, "/v1/mails/reveal", &selection).await.body;
     assert_eq!(world.transport.take_requests(), 1);
-    let wanted = json!([
+    let expected = json!([
         { "id": ids[2], "to": ["Ada <n2@example.com>"], "subject": "Subject of n2" },
         { "id": ids[1], "to": [], "subject": null },
         { "id": ids[0], "to": ["Ada <n0@example.com>"], "subject": "Subject of n0" },
     ]);
-    assert_eq!(shown["items"], wanted);
+    assert_eq!(revealed["items"], expected);
     let log = operator_get(&world, "/v1/audit").await.body["items"].clone();
-    let line = ["action", "selection", "note"].map(|name| log[0][name].as_str().unwrap());
+    let log_entry = ["action", "selection", "note"].map(|name| log[0][name].as_str().unwrap());
     // The log has the sequence numbers of the two mails whose data was shown.
-    assert_eq!(line, ["mails_revealed", r#"{"seqs":[3,1]}"#, "ticket 7"]);
+    assert_eq!(log_entry, ["mails_revealed", r#"{"seqs":[3,1]}"#, "ticket 7"]);
     assert_eq!(log.as_array().unwrap().len(), 1);
     for wrong in [json!([]), json!(["ada@example.com"]), json!(vec![&ids[0]; 101])] {
         let response = operator_post(&world, "/v1/mails/reveal", &json!({ "ids": wrong })).await;
-        assert_eq!(refusal(&response), (422, "ids_invalid"));
+        assert_eq!(status_and_code(&response), (422, "ids_invalid"));
     }
 }

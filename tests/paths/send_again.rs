@@ -14,7 +14,7 @@ use serde_json::{Value as Json, json};
 use crate::message::{mail_with_secret_link, message, send};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, TestWorld, config_with, file, notice_with_key, operator_get, operator_post,
-    pipeline_dead_letters, refusal, report, state, tokens_of, unknown_mail, world_with_sent_mail,
+    pipeline_dead_letters, status_and_code, report, state, tokens_of, unknown_mail, world_with_sent_mail,
 };
 
 /// Calls `send-again` for a mail, without running the consumer.
@@ -41,34 +41,34 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     let (world, id, _) = world_with_sent_mail().await;
     let path = format!("/v1/intents/{id}/send-again");
     assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
-    let once = json!({ "orderId": "ticket-0001" });
+    let with_order_id = json!({ "orderId": "ticket-0001" });
     // The operation reads and then writes. Lose the response to the write.
-    world.transport.next(DatabaseFault::Pass);
-    world.transport.next(DatabaseFault::LoseResponse);
+    world.transport.fault_next(DatabaseFault::Pass);
+    world.transport.fault_next(DatabaseFault::LoseResponse);
     assert_eq!(
-        refusal(&request_copy(&world, &id, once.clone()).await),
+        status_and_code(&request_copy(&world, &id, with_order_id.clone()).await),
         (503, "database_ambiguous")
     );
     world.run_for(Duration::from_secs(120), Duration::from_secs(60)).await;
     // The ids of other operations are forgotten within three days, but this one must be kept.
     world.clock.advance(3 * DAY);
     world.tick().await;
-    let repeated = request_copy(&world, &id, once).await;
+    let repeated = request_copy(&world, &id, with_order_id).await;
     assert_eq!((repeated.status, &repeated.body["duplicate"]), (200, &json!(true)));
     let second = repeated.body["id"].as_str().unwrap();
     // The same id cannot be reused for another address or another mail.
     let elsewhere = json!({ "orderId": "ticket-0001", "to": "eve@example.com" });
     assert_eq!(
-        refusal(&request_copy(&world, &id, elsewhere).await),
+        status_and_code(&request_copy(&world, &id, elsewhere).await),
         (409, "order_known")
     );
     let third = send_copy_and_deliver(&world, &id, json!({ "orderId": "ticket-0002" })).await;
-    let of_another = request_copy(&world, second, json!({ "orderId": "ticket-0002" })).await;
-    assert_eq!(refusal(&of_another), (409, "order_known"));
+    let for_another_mail = request_copy(&world, second, json!({ "orderId": "ticket-0002" })).await;
+    assert_eq!(status_and_code(&for_another_mail), (409, "order_known"));
 
     let mails = world.mailer.mails();
     assert_eq!(mails, [mails[0].as_str(); 3]);
-    assert_eq!(world.intent(second).await["resendOf"], id);
+    assert_eq!(world.mail_details(second).await["resendOf"], id);
     // `message` shows a mail to an operator, which the audit log records as `message_revealed`.
     assert_eq!(message(&world, &id).await["sentAgainAs"], json!([second, third]));
     let log = operator_get(&world, "/v1/audit?first=oldest").await.body["items"].clone();
@@ -95,7 +95,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
     world.clock.advance(8 * DAY);
     world.tick().await;
-    world.lift("report").await;
+    world.lift_pause("report").await;
     world.deliver().await;
     assert_eq!(world.status(&new).await, "sent");
     let mails = world.mailer.messages();
@@ -115,7 +115,7 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
     }
     for arguments in [json!({}), json!({ "to": "Eve@example.com" }), json!({ "dryRun": true })] {
         assert_eq!(
-            refusal(&request_copy(&world, &id, arguments).await),
+            status_and_code(&request_copy(&world, &id, arguments).await),
             (409, "recipient_suppressed")
         );
     }
@@ -129,10 +129,10 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
 async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window() {
     let world = TestWorld::new().await;
     let id = send(&world, mail_with_secret_link()).await;
-    let may = message(&world, &id).await["sendAgain"].clone();
-    assert_eq!(may, json!({ "possible": true, "toAnotherAddress": false, "why": null }));
+    let options = message(&world, &id).await["sendAgain"].clone();
+    assert_eq!(options, json!({ "possible": true, "toAnotherAddress": false, "why": null }));
     let elsewhere = request_copy(&world, &id, json!({ "to": "eve@example.com" })).await;
-    assert_eq!(refusal(&elsewhere), (409, "secret_for_other_recipient"));
+    assert_eq!(status_and_code(&elsewhere), (409, "secret_for_other_recipient"));
     send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.com" })).await;
     world.tick().await;
     world.deliver().await;
@@ -140,7 +140,7 @@ async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window()
     assert_eq!(mails, [mails[0].as_str(); 2]);
     world.clock.advance(2 * DAY);
     assert_eq!(
-        refusal(&request_copy(&world, &id, json!({})).await),
+        status_and_code(&request_copy(&world, &id, json!({})).await),
         (409, "window_closed")
     );
 }
@@ -158,7 +158,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
     )
     .await;
     let wrong = request_copy(&world, &ids[2], json!({ "to": "a@example.com\r\nBcc: b@example.com" })).await;
-    assert_eq!(refusal(&wrong), (422, "address_invalid"));
+    assert_eq!(status_and_code(&wrong), (422, "address_invalid"));
     world.clock.advance(8 * DAY);
     world.tick().await;
     for (id, code) in [
@@ -168,7 +168,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
         (&ids[2], "letter_gone"),
     ] {
         let response = request_copy(&world, id, json!({})).await;
-        assert_eq!(refusal(&response), (409, code));
+        assert_eq!(status_and_code(&response), (409, code));
         assert_eq!(message(&world, id).await["sendAgain"]["why"], response.body["detail"]);
     }
 }
@@ -178,14 +178,14 @@ async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy()
     let (world, id, _) = world_with_sent_mail().await;
     world.transport.take_requests();
     // Intercept the operation's write, and let it reach the database only after the person's data is erased.
-    world.transport.next(DatabaseFault::Pass);
-    world.transport.next(DatabaseFault::Refuse);
+    world.transport.fault_next(DatabaseFault::Pass);
+    world.transport.fault_next(DatabaseFault::Refuse);
     request_copy(&world, &id, json!({})).await;
     let write = world.transport.bodies().pop().unwrap();
     operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
     let before = world.dump_database().await;
     assert!(write.contains("copy_of = "));
-    world.transport.arrives_late(&write);
+    world.transport.execute_delayed(&write);
     assert_eq!(world.dump_database().await, before);
     assert_eq!(world.sql("SELECT 1 FROM outbox", vec![]).await.len(), 1);
 }
@@ -193,8 +193,8 @@ async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy()
 #[tokio::test]
 async fn the_new_mail_belongs_to_the_app_of_the_first_and_keeps_to_its_rules() {
     let tokens = tokens_of(&["shop", "blog"]);
-    let with = |rules| config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", rules)]);
-    let mut world = TestWorld::with(with("shop: mails=own; blog: mails=own")).await;
+    let config_with_rules = |rules| config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", rules)]);
+    let mut world = TestWorld::with(config_with_rules("shop: mails=own; blog: mails=own")).await;
     let email = world
         .post("/emails", "Bearer shop", &crate::emails::email("ada"))
         .await
@@ -206,9 +206,9 @@ async fn the_new_mail_belongs_to_the_app_of_the_first_and_keeps_to_its_rules() {
     for (token, status) in [("Bearer shop", 200), ("Bearer blog", 404)] {
         assert_eq!(world.get(&format!("/v1/intents/{new}"), token).await.status, status);
     }
-    world.config = with("shop: families=notice");
+    world.config = config_with_rules("shop: families=notice");
     assert_eq!(
-        refusal(&request_copy(&world, id, json!({})).await),
+        status_and_code(&request_copy(&world, id, json!({})).await),
         (409, "not_sendable")
     );
 }
@@ -256,7 +256,7 @@ async fn the_copy_of_a_dead_letter_takes_its_place() {
     operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
     for _ in ["while the copy waits", "after it was sent"] {
         assert_eq!(
-            refusal(&request_copy(&world, &id, json!({})).await),
+            status_and_code(&request_copy(&world, &id, json!({})).await),
             (409, "already_sent_again")
         );
         run_half_an_hour(&world).await;
@@ -279,7 +279,7 @@ async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_an
 }
 
 #[tokio::test]
-async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
+async fn a_race_between_a_retry_and_a_copy_sends_one_mail() {
     for copy_is_late in [true, false] {
         let mut world = TestWorld::new().await;
         let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
@@ -289,14 +289,14 @@ async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
         };
         world.transport.take_requests();
         // Intercept one operation's write, and let it reach the database after the other has finished.
-        world.transport.next(DatabaseFault::Pass);
-        world.transport.next(DatabaseFault::Refuse);
+        world.transport.fault_next(DatabaseFault::Pass);
+        world.transport.fault_next(DatabaseFault::Refuse);
         run_operation(copy_is_late).await;
         let write = world.transport.bodies().pop().unwrap();
         assert!(write.contains("UPDATE outbox"));
         run_operation(!copy_is_late).await;
         run_half_an_hour(&world).await;
-        world.transport.arrives_late(&write);
+        world.transport.execute_delayed(&write);
         run_half_an_hour(&world).await;
         assert_eq!(world.mailer.accepted(), 1);
     }
@@ -420,7 +420,7 @@ async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
         let mut email = crate::emails::email("ada");
         email["to"] = json!(["ada@example.com", "bo@example.com"]);
         // Cloudflare refuses the mail without saying which recipient is suppressed.
-        world.mailer.throws("E_RECIPIENT_SUPPRESSED");
+        world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
         let email = world.post("/emails", APP, &email).await.body;
         let id = email["id"].as_str().unwrap();
         world.deliver().await;

@@ -7,7 +7,7 @@
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
     APP, TestWorld, config_with, event, file, message_ids, notice_with_key, ok, operator_get, operator_post,
-    policy_with, post_event, post_provider_event, refusal,
+    policy_with, post_event, post_provider_event, status_and_code,
 };
 use serde_json::{Value as Json, json};
 
@@ -17,20 +17,20 @@ use crate::send_again::request_copy;
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
     let response = world.post("/emails", APP, email).await;
-    world.finish(&response).await;
+    world.run_background_work(&response).await;
     world.deliver().await;
     ok(response)["id"].as_str().unwrap().to_owned()
 }
 
-async fn report_bounce(world: &TestWorld, words: &str) {
-    let report_bounce = json!({ "bounce": { "type": "Transient", "message": words } });
-    post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", report_bounce).await;
+async fn report_bounce(world: &TestWorld, reply: &str) {
+    let bounce = json!({ "bounce": { "type": "Transient", "message": reply } });
+    post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
 }
 
 /// Asserts that an operator cannot send the mail to another address.
 async fn assert_no_redirect(world: &TestWorld, id: &str) {
     let refused = request_copy(world, id, json!({ "to": "eve@example.com" })).await;
-    assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
+    assert_eq!(status_and_code(&refused), (409, "secret_for_other_recipient"));
 }
 
 /// Returns the responses of the endpoints that show parts of the mail or of quarantined input.
@@ -94,7 +94,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
     let unmasked_views = all_views(&world, &id).await;
     // So far, all six endpoints and both quarantine entries show the word.
     assert_eq!(
-        unmasked_views.iter().filter(|one| one.contains("otter")).count(),
+        unmasked_views.iter().filter(|view| view.contains("otter")).count(),
         8,
         "{unmasked_views:?}"
     );
@@ -111,9 +111,9 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         assert!(!all.to_lowercase().contains("otter"), "{all}");
         let reason = "554 5.7.1 <ada@example.com>: ****** looks suspicious";
         assert_eq!(all.matches(reason).count(), 2, "on the page and in the event: {all}");
-        let shown = message(&world, &id).await;
+        let operator_view = message(&world, &id).await;
         assert_eq!(
-            json!([shown["content"], shown["to"]]),
+            json!([operator_view["content"], operator_view["to"]]),
             json!(["sensitive", ["ada@example.com"]])
         );
     }
@@ -163,10 +163,10 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
     }
     for id in ids {
         assert_no_redirect(&world, &id).await;
-        let shown = message(&world, &id).await;
+        let operator_view = message(&world, &id).await;
         // In the HTML, tags split the code, so all of it is hidden.
         assert_eq!(
-            [&shown["subject"], &shown["text"], &shown["html"]],
+            [&operator_view["subject"], &operator_view["text"], &operator_view["html"]],
             ["Use ******", "It is ******.", "******"]
         );
     }

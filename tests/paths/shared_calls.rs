@@ -11,13 +11,13 @@ use std::time::Duration;
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    Config, TestWorld, click, config_with, crash_when, file, message_ids, notice_with_key, operator_post, policy_with,
-    post_provider_event, refusal, text,
+    Config, TestWorld, click_unsubscribe_link, config_with, crash_when, file, message_ids, notice_with_key, operator_post, policy_with,
+    post_provider_event, status_and_code, text,
 };
 use serde_json::json;
 
 /// Returns a world whose notices can share calls and have attachments.
-async fn world() -> TestWorld {
+async fn world_with_batched_notices() -> TestWorld {
     let policy = policy_with(|family| {
         family.batch |= family.name == "notice";
         family.attachments |= family.name == "notice";
@@ -35,13 +35,13 @@ fn calls_and_mails(world: &TestWorld) -> (usize, usize) {
     (model.ledger().requests().len(), model.ledger().sent().len())
 }
 
-async fn run_to_the_end(world: &TestWorld) {
+async fn run_twenty_minutes(world: &TestWorld) {
     world.run_for(Duration::from_secs(1_200), Duration::from_secs(60)).await;
 }
 
 #[tokio::test]
 async fn mails_that_wait_together_share_a_call_unless_they_have_files_or_expire_apart() {
-    let world = world().await;
+    let world = world_with_batched_notices().await;
     let mut intents = ["a", "b", "c", "file", "code"].map(notice_with_key);
     intents[3]["attachments"] = json!([file("a.pdf", 100)]);
     intents[4]["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(600)).to_string());
@@ -52,39 +52,39 @@ async fn mails_that_wait_together_share_a_call_unless_they_have_files_or_expire_
 
 #[tokio::test]
 async fn a_mail_of_a_call_that_was_not_accepted_is_canceled_alone() {
-    let world = world().await;
-    let ids = world.notices(3).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(3).await;
     world.mailer.fault("rate_limit", 1);
     world.deliver().await;
     assert_eq!(world.cancel(&ids[1]).await.body["canceled"], true);
-    run_to_the_end(&world).await;
+    run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "canceled", "sent"]);
     assert_eq!(calls_and_mails(&world), (2, 2));
 }
 
 #[tokio::test]
 async fn a_call_that_may_have_been_accepted_is_repeated_whatever_happens_to_one_of_its_mails() {
-    let world = world().await;
-    let ids = world.notices(4).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(4).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    assert_eq!(refusal(&world.cancel(&ids[0]).await), (409, "too_late"));
+    assert_eq!(status_and_code(&world.cancel(&ids[0]).await), (409, "too_late"));
     world.suppress("n1@example.com").await;
     // The third recipient unsubscribes.
-    click(&world, &ids[2]).await;
-    run_to_the_end(&world).await;
+    click_unsubscribe_link(&world, &ids[2]).await;
+    run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
     assert_eq!(calls_and_mails(&world), (2, 4));
 }
 
 #[tokio::test]
 async fn a_refused_mail_fails_alone() {
-    let world = world().await;
-    let ids = world.notices(3).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(3).await;
     // The provider refuses the batch, and then the first mail that is sent singly.
     world.mailer.fault("refuse", 2);
     world.deliver().await;
-    run_to_the_end(&world).await;
+    run_twenty_minutes(&world).await;
     let mut statuses = world.statuses(&ids).await;
     statuses.sort();
     assert_eq!(statuses, ["failed", "sent", "sent"]);
@@ -94,11 +94,11 @@ async fn a_refused_mail_fails_alone() {
 fn refuse_second(world: &TestWorld) {
     world
         .mailer
-        .rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
+        .add_fault_rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
 }
 
 /// Makes the provider refuse the next call with a 422 and this error.
-fn respond_next(world: &TestWorld, name: &str, message: &str) {
+fn refuse_next_call(world: &TestWorld, name: &str, message: &str) {
     world.mailer.fault("refuse", 1);
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 422,
@@ -111,7 +111,7 @@ fn respond_next(world: &TestWorld, name: &str, message: &str) {
 async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_refused_too() {
     // Columns: how the first call ends without a clear result, and the number of mails. The first has the bad address.
     for (first, mails) in [("internal_error", 3), ("stall", 3), ("death", 3), ("internal_error", 1)] {
-        let world = world().await;
+        let world = world_with_batched_notices().await;
         let keys = &["n1", "n0", "n2"][..mails];
         let ids = world
             .record(&keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>())
@@ -125,7 +125,7 @@ async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_re
             world.deliver().await;
             refuse_second(&world);
         }
-        run_to_the_end(&world).await;
+        run_twenty_minutes(&world).await;
         assert_eq!(
             world.statuses(&ids).await,
             ["failed", "sent", "sent"][..mails],
@@ -137,18 +137,18 @@ async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_re
 
 #[tokio::test]
 async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_mail() {
-    let world = world().await;
-    let ids = world.notices(2).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    respond_next(&world, "validation_error", "The domain is invalid");
-    run_to_the_end(&world).await;
+    refuse_next_call(&world, "validation_error", "The domain is invalid");
+    run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!((world.mailer.calls(), world.mailer.accepted()), (3, 2));
 }
 
 #[tokio::test]
-async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
+async fn a_refused_retry_leaves_mails_unknown_if_the_first_call_may_have_succeeded() {
     const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
     // Columns: the first call's fault, and the retry's refusal. No row proves that the first call was refused too: a
     // file may have been fetchable then, and `ok_without_id` and `in_progress` suggest that the call was accepted.
@@ -160,12 +160,12 @@ async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
         ("ok_without_id", BAD_ADDRESS),
         ("in_progress", BAD_ADDRESS),
     ] {
-        let world = world().await;
-        let ids = world.notices(2).await;
+        let world = world_with_batched_notices().await;
+        let ids = world.record_notices(2).await;
         world.mailer.fault(first, 1);
         world.deliver().await;
-        respond_next(&world, name, message);
-        run_to_the_end(&world).await;
+        refuse_next_call(&world, name, message);
+        run_twenty_minutes(&world).await;
         assert_eq!(world.statuses(&ids).await, ["unknown"; 2], "{first}");
         assert_eq!(world.mailer.calls(), 2);
     }
@@ -173,23 +173,23 @@ async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
 
 #[tokio::test]
 async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
-    let world = world().await;
-    let ids = world.notices(2).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.clock.advance(Duration::from_secs(600));
-    respond_next(&world, "validation_error", "Invalid `to` field.");
-    world.mailer.hold_next.set(true);
+    refuse_next_call(&world, "validation_error", "Invalid `to` field.");
+    world.mailer.hold_next_response.set(true);
     let event = async {
-        while world.mailer.hold_next.get() {
+        while world.mailer.hold_next_response.get() {
             tokio::task::yield_now().await;
         }
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-        world.mailer.release_held.set(true);
+        world.mailer.release_held_response.set(true);
     };
     let first = [ids[0].as_str()];
     tokio::join!(world.deliver_ids(&first), event);
-    run_to_the_end(&world).await;
+    run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!(world.mailer.accepted(), 2);
 }
@@ -201,8 +201,8 @@ async fn stored_requests(world: &TestWorld) -> String {
 
 #[tokio::test]
 async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_unknown() {
-    let world = world().await;
-    let ids = world.notices(2).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     // After a day the batch cannot be retried, so both mails are `unknown`. An event then proves the first one sent.
@@ -218,8 +218,8 @@ async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_un
 
 #[tokio::test]
 async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retried() {
-    let world = world().await;
-    let ids = world.notices(3).await;
+    let world = world_with_batched_notices().await;
+    let ids = world.record_notices(3).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     let messages = message_ids(&world);
@@ -263,8 +263,8 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
 
 /// A claim is the set of mails that a consumer leases at once. Each `&` grows fivefold in HTML.
 #[tokio::test]
-async fn a_claim_whose_templates_render_to_many_megabytes_leaves_the_rest_to_the_next() {
-    let world = world().await;
+async fn mails_that_render_to_many_megabytes_are_spread_over_several_claims() {
+    let world = world_with_batched_notices().await;
     let invitation = |number: usize| {
         json!({
             "family": "invitation", "key": { "invitationId": format!("long-{number}") }, "to": format!("{number}@example.org"),
@@ -274,7 +274,7 @@ async fn a_claim_whose_templates_render_to_many_megabytes_leaves_the_rest_to_the
     world.record(&Vec::from_iter((0..40).map(invitation))).await;
     world.deliver().await;
     assert!((1..40).contains(&calls_and_mails(&world).1));
-    assert_eq!(world.count("processing").await, 0);
-    run_to_the_end(&world).await;
+    assert_eq!(world.count_in_state("processing").await, 0);
+    run_twenty_minutes(&world).await;
     assert_eq!(calls_and_mails(&world), (40, 40));
 }

@@ -4,7 +4,7 @@
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    DAY, HOUR, SECOND, TestWorld, config_with, items, notice_to, notice_with_key, operator_get, state,
+    DAY, HOUR, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, operator_get, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -65,7 +65,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
             .as_array()
             .unwrap()
             .iter()
-            .map(|one| (&one["state"], &one["leftOut"])),
+            .map(|recipient| (&recipient["state"], &recipient["leftOut"])),
     );
     assert_eq!(
         json!(states),
@@ -79,11 +79,11 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
     world.deliver().await;
     assert_eq!(world.status(&ids[0]).await, "suppressed");
     assert_eq!(world.state(&ids[1]).await, state("failed", "recipient_unknown"));
-    assert_eq!(items(&world, "/v1/suppressions").await.len(), 2);
+    assert_eq!(list_items(&world, "/v1/suppressions").await.len(), 2);
 }
 
 /// Scripts the next `times` dialogues to end with a 554 that gives no reason.
-pub fn refuses(world: &TestWorld, times: usize) {
+pub fn script_unexplained_refusals(world: &TestWorld, times: usize) {
     (0..times).for_each(|_| script_dialogue(world, "End", 554, &[]));
 }
 
@@ -92,10 +92,10 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let mails = (0..8).map(|number| notice_to(&format!("k{number}"), format!("p{number}@example.com")));
     let ids = world.record(&Vec::from_iter(mails)).await;
-    refuses(&world, 100);
+    script_unexplained_refusals(&world, 100);
     world.run_without_ticks(30 * SECOND).await;
     assert_eq!(world.mailer.calls(), 8, "each gets its first attempt");
-    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
+    assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
     world.run_queue_for(HOUR / 3, 30 * SECOND).await;
     assert!(
         world.mailer.calls() <= 8 + 20,
@@ -107,27 +107,27 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
     // A refused mail waits five minutes at most, and then for the next tick.
     world.run_queue_for(310 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
-    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
 
 #[tokio::test]
 async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_accepted() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // Four refusals of one mail. Until the server accepts another mail, the fault may be the server's own.
-    for (is_overtaken, attempts_used) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
-        if is_overtaken {
+    for (another_is_accepted_first, attempts_used) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
+        if another_is_accepted_first {
             script_dialogue(&world, "End", 250, &[]);
             world
                 .deliver_ids(&[&world.record(&[notice_with_key("good")]).await[0]])
                 .await;
         }
-        refuses(&world, 1);
+        script_unexplained_refusals(&world, 1);
         world.deliver_ids(&[&id]).await;
-        assert_eq!(world.intent(&id).await["attemptCount"], attempts_used);
+        assert_eq!(world.mail_details(&id).await["attemptCount"], attempts_used);
         world.clock.advance(HOUR);
     }
-    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
 
 /// The Worker crashes during the second mail's call. The server may have accepted that mail, so it ends as `unknown`
@@ -135,7 +135,7 @@ async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_acce
 #[tokio::test]
 async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
-    let ids = world.notices(6).await;
+    let ids = world.record_notices(6).await;
     ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
     assert!(world.crash_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
@@ -149,10 +149,10 @@ async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
 #[tokio::test]
 async fn an_unreachable_server_pauses_sending_briefly_and_uses_no_attempt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     script_dialogue(&world, "Greeting", 0, &[]);
     world.deliver_all_due().await;
-    let mail = world.intent(&id).await;
+    let mail = world.mail_details(&id).await;
     assert_eq!(
         json!([mail["cause"], mail["lastError"], mail["attemptCount"]]),
         json!(["paused", "unreachable", 0])
@@ -160,7 +160,7 @@ async fn an_unreachable_server_pauses_sending_briefly_and_uses_no_attempt() {
     script_dialogue(&world, "End", 250, &[]);
     world.run_without_ticks(6 * SECOND).await;
     assert_eq!(world.status(&id).await, "sent");
-    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
 
 #[tokio::test]
@@ -181,24 +181,24 @@ async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
 #[tokio::test]
 async fn a_connection_lost_during_the_content_uses_no_attempt_and_moves_to_the_fallback() {
     // An empty setting means no fallback provider.
-    for (fallback, wanted) in [
+    for (fallback, expected) in [
         ("", state("retry", "unreachable")),
         ("resend", state("sent", "accepted")),
     ] {
         let world = TestWorld::with(config_with(&[&[("FALLBACK_PROVIDER", fallback)], SETTINGS].concat())).await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         script_dialogue(&world, "Content", 0, &[]);
         world.deliver_all_due().await;
-        assert_eq!(world.intent(&id).await["attemptCount"], 0);
+        assert_eq!(world.mail_details(&id).await["attemptCount"], 0);
         world.run_without_ticks(2 * SECOND).await;
-        assert_eq!(world.state(&id).await, wanted);
+        assert_eq!(world.state(&id).await, expected);
     }
 }
 
 #[tokio::test]
 async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     for _ in 0..3 {
         let reply = json!({ "code": 553, "text": "5.7.1 Sender address rejected: not owned by user" });
         let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [] });
@@ -215,10 +215,10 @@ async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
 }
 
 #[tokio::test]
-async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
+async fn a_connection_lost_during_the_content_does_not_pause_the_fallback() {
     let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SETTINGS[1]];
     let world = TestWorld::with(config_with(&settings)).await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     // Resend refuses the API key, so the mail moves to SMTP, where the connection breaks. Only Resend stays paused.
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 401,
@@ -230,7 +230,7 @@ async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
     world.clock.advance(2 * SECOND);
     world.deliver_ids(&[&id]).await;
     assert_eq!(world.state(&id).await, state("retry", "unreachable"));
-    let pauses = items(&world, "/v1/pauses").await;
+    let pauses = list_items(&world, "/v1/pauses").await;
     assert_eq!(
         Vec::from_iter(pauses.iter().map(|pause| &pause["scope"])),
         ["provider:resend"]
@@ -245,12 +245,12 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
         .await;
     script_dialogue(&world, "End", 0, &[("no@example.com", "5.1.1 User unknown")]);
     world.deliver().await;
-    let mail = world.intent(&ids[0]).await;
+    let mail = world.mail_details(&ids[0]).await;
     assert_eq!(
         json!([mail["status"], mail["recipientsLeftOut"]]),
         json!(["unknown", 1])
     );
-    assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
+    assert_eq!(list_items(&world, "/v1/suppressions").await.len(), 1);
 }
 
 #[tokio::test]
@@ -262,15 +262,15 @@ async fn missing_events_are_not_reported_for_a_provider_that_has_none() {
     world.clock.advance(DAY + 3 * HOUR);
     world.tick().await;
     assert_eq!(operator_get(&world, "/health").await.body["troubles"], json!([]));
-    assert_eq!(items(&world, "/v1/undelivered").await, [] as [Json; 0]);
+    assert_eq!(list_items(&world, "/v1/undelivered").await, [] as [Json; 0]);
     // `notHeardOf` counts sent mails that lack an expected event.
-    assert_eq!(items(&world, "/v1/reconciliation").await[0]["notHeardOf"], 0);
+    assert_eq!(list_items(&world, "/v1/reconciliation").await[0]["notHeardOf"], 0);
     assert_eq!(
         operator_get(&world, &format!("/v1/explain/{id}")).await.body["why"],
         "taken_without_reports"
     );
     assert_eq!(
-        items(&world, "/v1/rates?family=notice").await[0]["reportsDelivery"],
+        list_items(&world, "/v1/rates?family=notice").await[0]["reportsDelivery"],
         false
     );
 }

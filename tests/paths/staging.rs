@@ -53,7 +53,7 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     world.deliver().await;
     let original_recipients =
         |mail: &Json| json!(["To", "Cc", "Bcc"].map(|role| &mail["headers"][format!("X-Sealpost-Original-{role}")]));
-    let wanted = json!([
+    let expected = json!([
         ["x@example.com", null, null],
         // Allowed recipients get these two mails too, and must not see who was in `bcc`.
         ["a@one.example.com", null, null],
@@ -66,7 +66,7 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     ]);
     assert_eq!(
         Json::from_iter(world.mailer.messages().iter().map(original_recipients)),
-        wanted
+        expected
     );
     // The redirected mail bounces, which says nothing about the original recipient.
     post_provider_event(
@@ -129,7 +129,7 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
             world.config = staging("");
         }
         world.run_for(5 * MINUTE, MINUTE).await;
-        let has = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
-        assert_eq!((harmless.map(has), dangerous.map(has)), ([true; 4], [!is_staging; 5]));
+        let was_sent = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
+        assert_eq!((harmless.map(was_sent), dangerous.map(was_sent)), ([true; 4], [!is_staging; 5]));
     }
 }

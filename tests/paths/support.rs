@@ -2,8 +2,8 @@
 //! it to a corrected address, and erasing a person's data.
 
 use sealpost_testkit::{
-    DAY, Request, TestWorld, config_with, file, items, message_ids, notice_to, ok, operator_post, post_provider_event,
-    refusal, report, state,
+    DAY, Request, TestWorld, config_with, file, list_items, message_ids, notice_to, ok, operator_post, post_provider_event,
+    status_and_code, report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -70,7 +70,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
         .run_queue_for(sealpost_testkit::MINUTE, sealpost_testkit::MINUTE)
         .await;
     assert_eq!(world.mailer.messages()[1]["to"], json!(["ada@example.com"]));
-    let log = items(&world, "/v1/audit").await;
+    let log = list_items(&world, "/v1/audit").await;
     for action in ["mails_searched", "file_revealed", "mail_sent_again"] {
         assert!(
             log.iter()
@@ -100,7 +100,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
     assert_eq!(ok(fetch_file(&id, 1).await)["content"], file("", 100_000)["content"]);
     // The third file is too large to download, and there is no fourth.
     assert_eq!(ok(fetch_file(&id, 2).await)["content"], Json::Null);
-    assert_eq!(refusal(&fetch_file(&id, 3).await), (404, "no_such_letter"));
+    assert_eq!(status_and_code(&fetch_file(&id, 3).await), (404, "no_such_letter"));
 
     let mut world = world;
     world.config.operators.see_personal_data = true;
@@ -112,7 +112,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         .unwrap();
     let query = format!("id={id}&position=0");
     let download = world
-        .ask(&Request {
+        .handle(&Request {
             method: "GET",
             path: "/dashboard/file",
             query: Some(&query),
@@ -135,14 +135,14 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         )
         .await;
     let withheld = operator_post(&world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 })).await;
-    assert_eq!(refusal(&withheld), (403, "file_withheld"));
+    assert_eq!(status_and_code(&withheld), (403, "file_withheld"));
 }
 
 #[tokio::test]
 async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     let world = TestWorld::new().await;
     world.mailer.fault("refuse", 1);
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.deliver().await;
     let texts = reports(&world, &id).await;
     assert!(
@@ -183,7 +183,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
 #[tokio::test]
 async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unknown() {
     let world = TestWorld::new().await;
-    let doubtful = world
+    let in_doubt = world
         .record(&[notice_to("doubtful", "ada@example.com")])
         .await
         .remove(0);
@@ -198,18 +198,18 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
     let ids = world.record(&mails).await;
     let forget = async |arguments: Json| ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     // By default nothing is canceled, and Ada's three unfinished (`open`) mails keep their content.
-    let plain = forget(json!({ "address": "ada@example.com" })).await;
-    assert_eq!((&plain["canceled"], &plain["open"]), (&json!(0), &json!(3)));
-    let done = forget(json!({ "recipientHash": plain["recipientHash"], "cancelWaiting": true })).await;
+    let default_result = forget(json!({ "address": "ada@example.com" })).await;
+    assert_eq!((&default_result["canceled"], &default_result["open"]), (&json!(0), &json!(3)));
+    let canceling_result = forget(json!({ "recipientHash": default_result["recipientHash"], "cancelWaiting": true })).await;
     // The mail to Ada alone is canceled, and its content (`letters`) is erased. The shared mail and the one in doubt
     // keep theirs. The latter is not retried, so its outcome stays `unknown`.
     assert_eq!(
-        json!([done["canceled"], done["removed"]["letters"], done["open"]]),
+        json!([canceling_result["canceled"], canceling_result["removed"]["letters"], canceling_result["open"]]),
         json!([1, 1, 2])
     );
     world.run_queue_for(DAY, DAY / 4).await;
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
-    assert_eq!(world.state(&doubtful).await, state("unknown", "canceled_by_operator"));
+    assert_eq!(world.state(&in_doubt).await, state("unknown", "canceled_by_operator"));
     assert_eq!(world.mailer.accepted(), 3);
 }
 
@@ -223,7 +223,7 @@ async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
     ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     // The repetition is recognised by its `orderId`, the operation's idempotency key.
     assert_eq!(
-        refusal(&operator_post(&world, "/v1/recipients/forget", &arguments).await),
+        status_and_code(&operator_post(&world, "/v1/recipients/forget", &arguments).await),
         (409, "order_known")
     );
 }
@@ -268,7 +268,7 @@ async fn erasing_asks_about_pledges_where_there_are_some() {
     );
     browser.submit("Erase the person's data", &[]).await;
     assert_eq!(world.sql("SELECT 1 FROM pledges", vec![]).await.len(), 1);
-    assert_eq!(world.count("canceled").await, 1);
+    assert_eq!(world.count_in_state("canceled").await, 1);
 }
 
 #[tokio::test]
@@ -349,16 +349,16 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
 async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_reverse() {
     let world = TestWorld::new().await;
     let id = crate::message::send(&world, crate::recipients::mail_to_four_recipients("k")).await;
-    let alone = Some("a@one.example.com");
-    for (order_id, first, other) in [("ticket-0001", alone, None), ("ticket-0002", None, alone)] {
+    let one_recipient = Some("a@one.example.com");
+    for (order_id, first, other) in [("ticket-0001", one_recipient, None), ("ticket-0002", None, one_recipient)] {
         // The first request makes a copy, its repetition is a duplicate, and other recipients are a conflict.
-        for (to, wanted) in [
+        for (to, expected) in [
             (first, (202, None)),
             (first, (200, None)),
             (other, (409, Some("order_known"))),
         ] {
             let response = crate::send_again::request_copy(&world, &id, json!({ "orderId": order_id, "to": to })).await;
-            assert_eq!((response.status, response.body["code"].as_str()), wanted, "{order_id}");
+            assert_eq!((response.status, response.body["code"].as_str()), expected, "{order_id}");
         }
     }
 }

@@ -33,13 +33,13 @@ fn link(world: &TestWorld) -> String {
 }
 
 /// Confirms the unsubscribe link at `path`.
-async fn click(world: &TestWorld, path: &str) {
+async fn click_unsubscribe_link(world: &TestWorld, path: &str) {
     let request = Request {
         method: "POST",
         path,
         ..Request::default()
     };
-    assert_eq!(world.ask(&request).await.status, 200);
+    assert_eq!(world.handle(&request).await.status, 200);
 }
 
 #[tokio::test]
@@ -62,7 +62,7 @@ async fn every_spelling_of_a_suppressed_address_is_blocked_but_not_a_plus_alias(
     for id in &ids[..5] {
         assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
-    assert_eq!((world.count("sent").await, world.mailer.calls()), (2, 2));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (2, 2));
 }
 
 #[tokio::test]
@@ -98,7 +98,7 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
     let lift = json!({ "address": "N2@example.com" });
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     // Send notices to `n0` to `n3`. The first three suppressions are for another family, expired, and lifted.
-    let ids = world.notices(4).await;
+    let ids = world.record_notices(4).await;
     world.deliver().await;
     for (id, status) in ids.iter().zip(["sent", "sent", "sent", "suppressed"]) {
         assert_eq!(world.status(id).await, status);
@@ -125,9 +125,9 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     let ids = world.record(&others).await;
     let calls = world.mailer.calls();
     // Neither a retried transaction nor a second click changes the result.
-    world.transport.next(DatabaseFault::LoseResponse);
+    world.transport.fault_next(DatabaseFault::LoseResponse);
     for _ in 0..2 {
-        click(&world, &path).await;
+        click_unsubscribe_link(&world, &path).await;
     }
     let unknown = state("unknown", "unsubscribed");
     assert_eq!(world.state(&may_have_gone_out).await, unknown);
@@ -143,7 +143,7 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     let wanted = send("after the lift").await;
     assert_eq!(world.status(&wanted).await, "sent");
-    click(&world, &path).await;
+    click_unsubscribe_link(&world, &path).await;
     let unwanted = send("after another click").await;
     assert_eq!(world.state(&unwanted).await, suppressed_with("recipient_suppressed"));
 }
@@ -156,7 +156,7 @@ async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
         .await;
     // Build the link that an older mail would have had, when this family still had unsubscribe links.
     let token = sealpost::mail::message::unsubscribe::token(&world.config.recipient_secret, &ids[0]);
-    click(&world, &format!("/v1/unsubscribe/{token}")).await;
+    click_unsubscribe_link(&world, &format!("/v1/unsubscribe/{token}")).await;
     world.deliver().await;
     assert_eq!(world.status(&ids[0]).await, "sent");
     assert_eq!(world.mailer.messages()[0]["to"], json!(["b@example.com"]));
@@ -179,7 +179,7 @@ async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
             body: Some(body),
             ..Request::default()
         };
-        String::from_utf8(world.ask(&request).await.bytes()).expect("a page")
+        String::from_utf8(world.handle(&request).await.bytes()).expect("a page")
     };
     let button = r#"name="again" value="yes""#;
     assert!(post(b"").await.contains(button));
@@ -223,7 +223,7 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
         link(&world).starts_with("/v1/unsubscribe/"),
         "the link keeps the original PUBLIC_URL"
     );
-    let body_hashes: Vec<Vec<String>> = world.mailer.hashes_by_key().into_values().collect();
+    let body_hashes: Vec<Vec<String>> = world.mailer.body_hashes_by_key().into_values().collect();
     assert!(
         body_hashes.len() == 1 && body_hashes[0].len() == 2 && body_hashes[0][0] == body_hashes[0][1],
         "the same bytes"
@@ -237,14 +237,14 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
 }
 
 #[tokio::test]
-async fn a_click_after_an_import_outlasts_its_undo() {
+async fn undoing_an_import_keeps_a_later_unsubscribe() {
     let world = TestWorld::new().await;
     world.record(&[announcement("first", "a")]).await;
     world.run_queue_for(MINUTE, MINUTE).await;
     let mut list =
         json!({ "addresses": ["a@example.com", "b@example.com"], "reason": "unsubscribed", "importId": "the-list" });
     operator_post(&world, "/v1/suppressions/import", &list).await;
-    click(&world, &link(&world)).await;
+    click_unsubscribe_link(&world, &link(&world)).await;
     list["undo"] = json!(true);
     assert_eq!(
         operator_post(&world, "/v1/suppressions/import", &list).await.body["unchanged"],

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde_json::Value as Json;
 
-use sealpost_testkit::{Millis, ONE_BY_ONE, TestWorld, all_pages, config_with, most_within, notice_to};
+use sealpost_testkit::{Millis, ONE_CALL_AT_A_TIME, TestWorld, all_pages, config_with, most_within, notice_to};
 
 const MAILS: usize = 500;
 const PER_SECOND: usize = 5;
@@ -16,7 +16,7 @@ const OUTAGE: Duration = Duration::from_secs(600);
 #[tokio::test]
 async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     let rate_limited = [("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "30000")];
-    let settings = [&rate_limited[..], ONE_BY_ONE].concat();
+    let settings = [&rate_limited[..], ONE_CALL_AT_A_TIME].concat();
     let world = TestWorld::with(config_with(&settings)).await;
     let mails: Vec<Json> = (0..MAILS)
         .map(|number| notice_to(&format!("s{number}"), format!("s{number}@d{}.example", number % 50)))
@@ -50,7 +50,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
         );
     }
     assert_eq!(
-        (world.count("sent").await, world.mailer.accepted()),
+        (world.count_in_state("sent").await, world.mailer.accepted()),
         (MAILS as i64, MAILS)
     );
     let model = world.mailer.model.borrow();

@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, AckOrRetry, Config, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, config_without_family,
-    envelope, id_of, notice_with_key, operator_post, policy_with, refusal, state,
+    queue_message_for, id_of, notice_with_key, operator_post, policy_with, status_and_code, state,
 };
 
 /// Quiet hours from 21:00 to 07:00, in minutes after midnight.
@@ -31,7 +31,7 @@ fn with_notices(settings: &[(&str, &str)], change: impl Fn(&mut Family)) -> Conf
 }
 
 /// Returns a world whose clock shows `at`, and whose notices have quiet hours at night.
-async fn quiet_world(at: &str, settings: &[(&str, &str)]) -> TestWorld {
+async fn world_with_quiet_nights(at: &str, settings: &[(&str, &str)]) -> TestWorld {
     let world = TestWorld::with(with_notices(settings, |family| family.quiet_hours = Some(NIGHT))).await;
     advance_to(&world, at);
     world
@@ -45,7 +45,7 @@ fn advance_to(world: &TestWorld, text: &str) {
 }
 
 /// Returns `intent` with `members` added.
-fn with(mut intent: Json, members: &Json) -> Json {
+fn with_members(mut intent: Json, members: &Json) -> Json {
     for (name, value) in members.as_object().expect("members") {
         intent[name] = value.clone();
     }
@@ -54,7 +54,7 @@ fn with(mut intent: Json, members: &Json) -> Json {
 
 /// Records a notice with these extra members, and returns its id.
 async fn record(world: &TestWorld, key: &str, members: Json) -> String {
-    world.record(&[with(notice_with_key(key), &members)]).await.remove(0)
+    world.record(&[with_members(notice_with_key(key), &members)]).await.remove(0)
 }
 
 fn renewal(members: &Json) -> Json {
@@ -65,18 +65,18 @@ fn renewal(members: &Json) -> Json {
         "data": { "company": "Example", "customerName": "Ada", "plan": "Pro", "renewsOn": "1 March", "amount": "9 EUR",
             "manageUrl": "https://example.com/manage" },
     });
-    with(intent, members)
+    with_members(intent, members)
 }
 
 /// Returns the mail's `notBefore` and `notAfter`.
 async fn window(world: &TestWorld, id: &str) -> [Json; 2] {
-    let intent = world.intent(id).await;
+    let intent = world.mail_details(id).await;
     [intent["notBefore"].clone(), intent["notAfter"].clone()]
 }
 
 /// Returns how many attempts a mail has, how many of them count towards its limit, and how often a consumer claimed it.
 async fn attempt_and_claim_counts(world: &TestWorld, id: &str) -> [u64; 3] {
-    let intent = world.intent(id).await;
+    let intent = world.mail_details(id).await;
     let attempts = intent["attempts"].as_array().expect("a list").len() as u64;
     let number = |name: &str| intent[name].as_u64().expect("a number");
     [attempts, number("attemptCount"), number("claimCount")]
@@ -160,7 +160,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
     world.clock.advance(40 * SECOND);
     world
         .mailer
-        .rule(&json!({ "kind": "rate_limit", "retryAfter": "200000" }));
+        .add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": "200000" }));
     let decisions = world.deliver_ids(&[&id]).await;
     let is_short = |decision: &AckOrRetry| match decision {
         AckOrRetry::Acknowledge => true,
@@ -173,7 +173,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
 
 #[tokio::test]
 async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
-    let world = quiet_world("2026-01-05T22:00:00Z", &[]).await;
+    let world = world_with_quiet_nights("2026-01-05T22:00:00Z", &[]).await;
     let mut ids = Vec::new();
     // It is 22:00, so nothing can leave before 07:00. The delay of ten hours ends exactly at its mail's deadline.
     for (members, status) in [
@@ -203,7 +203,7 @@ async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
 async fn quiet_hours_follow_the_recipients_time_zone() {
     let vectors: Vec<Json> = serde_json::from_str(include_str!("../e2e/quiet-hours.json")).unwrap();
     assert!(vectors.len() > 20);
-    let world = quiet_world("2026-01-01T12:00:00Z", &[]).await;
+    let world = world_with_quiet_nights("2026-01-01T12:00:00Z", &[]).await;
     for (number, vector) in vectors.iter().enumerate() {
         let members = json!({ "timeZone": vector["zone"], "notBefore": vector["notBefore"] });
         let id = record(&world, &format!("n{number}"), members).await;
@@ -253,7 +253,7 @@ async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
 
 #[tokio::test]
 async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt() {
-    let world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
+    let world = world_with_quiet_nights("2026-01-05T20:50:00Z", &[]).await;
     let to_tokyo = json!({ "timeZone": "Asia/Tokyo", "notBefore": "2026-01-05T22:00:00Z" });
     let ids = [
         record(&world, "n1", json!({})).await,
@@ -303,9 +303,9 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
 async fn quiet_hours_are_checked_again_just_before_the_call() {
     // The rate limit spaces calls a second apart, so the third would start after 21:00.
     let settings = [("PACE_PER_SECOND", "1"), ("CALLS_AT_ONCE", "2"), ("LEASE_MS", "700000")];
-    let world = quiet_world("2026-01-05T20:59:58Z", &settings).await;
+    let world = world_with_quiet_nights("2026-01-05T20:59:58Z", &settings).await;
     world.mailer.latency.set(Duration::ZERO);
-    let ids = world.notices(4).await;
+    let ids = world.record_notices(4).await;
     world.deliver().await;
     assert_eq!(world.mailer.calls(), 2);
     for id in &ids[2..] {
@@ -322,23 +322,23 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
 }
 
 /// A mail whose response was lost is retried in the morning only if the provider still remembers its idempotency key.
-/// `short` reduces that time from a day to four hours.
+/// `short_window` reduces that time from a day to four hours.
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_after_quiet_hours_only_within_the_providers_window() {
-    let short = [
+    let short_window = [
         ("PROVIDER_WINDOW_MS", "18000000"),
         ("PROVIDER_WINDOW_MARGIN_MS", "3600000"),
     ];
     for (settings, after_five_hours, in_the_morning, calls) in [
         (&[][..], state("retry", "outside_hours"), state("sent", "accepted"), 2),
         (
-            &short[..],
+            &short_window[..],
             state("unknown", "provider_window_closed"),
             state("unknown", "provider_window_closed"),
             1,
         ),
     ] {
-        let world = quiet_world("2026-01-05T20:59:00Z", settings).await;
+        let world = world_with_quiet_nights("2026-01-05T20:59:00Z", settings).await;
         let id = record(&world, "n1", json!({})).await;
         world.mailer.fault("accept_then_drop", 1);
         world.deliver().await;
@@ -372,7 +372,7 @@ async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
     assert_eq!(retried.body["items"][0]["result"], "expired", "{}", retried.body);
     let replayed = operator_post(&world, &format!("/v1/parking/row-{}/replay", ids[1]), &json!({})).await;
     assert_eq!(replayed.body["row"]["result"], "expired", "{}", replayed.body);
-    world.deliver_dead(&[envelope(&ids[3])]).await;
+    world.deliver_from_dead_letter_queue(&[queue_message_for(&ids[3])]).await;
     world.run_for(HOUR, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
@@ -382,14 +382,14 @@ async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
 
 #[tokio::test]
 async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() {
-    let world = quiet_world("2026-01-01T12:00:00Z", &[]).await;
+    let world = world_with_quiet_nights("2026-01-01T12:00:00Z", &[]).await;
     let mut ids = Vec::new();
     for (key, zone) in [("bad", "Africa/Lagos"), ("doubtful", "Africa/Lagos"), ("good", "UTC")] {
         ids.push(record(&world, key, json!({ "timeZone": zone })).await);
     }
     world
         .mailer
-        .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "doubtful@" } }));
+        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "doubtful@" } }));
     world.deliver_ids(&[&ids[1]]).await;
     world.change_contents("Africa/Lagos", "Mars/Olympus").await;
     world.clock.advance(10 * MINUTE);
@@ -410,17 +410,17 @@ async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() 
 
 #[tokio::test]
 async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt() {
-    let mut world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
+    let mut world = world_with_quiet_nights("2026-01-05T20:50:00Z", &[]).await;
     let original_config = world.config.clone();
-    let ids = world.notices(2).await;
+    let ids = world.record_notices(2).await;
     // The first mail is declined, and a 503 leaves the second in doubt. Without the family, its quiet hours are
     // unknown.
     world
         .mailer
-        .rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
+        .add_fault_rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
     world
         .mailer
-        .rule(&json!({ "kind": "service_unavailable", "match": { "to": "n1@" } }));
+        .add_fault_rule(&json!({ "kind": "service_unavailable", "match": { "to": "n1@" } }));
     world.deliver().await;
     advance_to(&world, "2026-01-05T23:30:00Z");
     world.config = config_without_family("notice", &original_config);
@@ -471,7 +471,7 @@ async fn the_default_deadline_counts_from_when_a_mail_is_due_and_yields_to_its_o
 }
 
 #[tokio::test]
-async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
+async fn the_default_deadline_applies_to_every_endpoint_and_does_not_affect_deduplication() {
     let mut world = expiring_world().await;
     world.pause("*", HOUR).await;
     let replay = json!({ "batch": "old", "intents": [notice_with_key("replayed")] });
@@ -492,19 +492,19 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
     for lifetime in [Some(600), Some(86_400), None] {
         world.config.policy = policy_with(|family| family.expires_after_s = lifetime);
         for (path, body) in &requests {
-            responses.extend(crate::deployments::ask(&world, APP, path, body).await);
+            responses.extend(crate::deployments::submit_for_ids(&world, APP, path, body).await);
         }
         world.run_for(HOUR, 20 * MINUTE).await;
     }
     assert_eq!(
         (
             crate::deployments::mail_count(&world).await,
-            world.count("expired").await
+            world.count_in_state("expired").await
         ),
         (5, 5)
     );
     let again = operator_post(&world, &format!("/v1/intents/{}/send-again", responses[0]), &json!({})).await;
-    assert_eq!(refusal(&again).1, "window_closed");
+    assert_eq!(status_and_code(&again).1, "window_closed");
 }
 
 /// The letterbox is a table into which apps write mail requests directly.
@@ -536,7 +536,7 @@ async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_
 #[tokio::test]
 async fn the_default_deadline_moves_with_a_rescheduled_mail() {
     let world = expiring_world().await;
-    let mail = with(
+    let mail = with_members(
         crate::emails::email("ada"),
         &json!({ "scheduled_at": march_2030("01T15:00") }),
     );

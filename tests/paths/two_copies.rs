@@ -6,7 +6,7 @@
 //! such proof, the mail is `unknown`.
 
 use sealpost_testkit::{
-    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, message_ids, notice_with_key, ok, operator_get,
+    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, message_ids, notice_with_key, ok, operator_get,
     operator_post, policy_with, post_provider_event, queue_provider_event, resolve,
 };
 use serde_json::{Value as Json, json};
@@ -63,7 +63,7 @@ async fn send_event(world: &TestWorld, provider: &str, copy: usize, kind: &str) 
 
 /// Returns the mail's provider, message id and delivery status.
 async fn delivery_record(world: &TestWorld, id: &str) -> Json {
-    let mail = world.intent(id).await;
+    let mail = world.mail_details(id).await;
     json!([mail["provider"], mail["providerMessageId"], mail["delivery"]])
 }
 
@@ -71,7 +71,7 @@ async fn delivery_record(world: &TestWorld, id: &str) -> Json {
 async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
     let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     assert!(
-        world.intent(&id).await["secondCopy"]["text"]
+        world.mail_details(&id).await["secondCopy"]["text"]
             .as_str()
             .unwrap()
             .contains("will be sent a second time")
@@ -99,7 +99,7 @@ async fn an_event_about_the_first_copy_prevents_the_second() {
         json!(["resend", message_ids(&world)[0], "delivered"])
     );
     assert_eq!(
-        (world.mailer.accepted(), &world.intent(&id).await["secondCopy"]),
+        (world.mailer.accepted(), &world.mail_details(&id).await["secondCopy"]),
         (1, &Json::Null)
     );
 }
@@ -107,7 +107,7 @@ async fn an_event_about_the_first_copy_prevents_the_second() {
 /// Sends both copies. An event about the first arrives during the second call, so the mail keeps the first message id.
 async fn proved_during_the_second_call() -> (TestWorld, String) {
     let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
-    world.mailer.hold_next.set(true);
+    world.mailer.hold_next_response.set(true);
     tokio::join!(attempt_second_copy(&world, &id), async {
         // Let the consumer run until it waits for the response that is held back.
         for _ in 0..1_000 {
@@ -118,7 +118,7 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
             (2, "processing")
         );
         send_event(&world, "resend", 0, "email.sent").await;
-        world.mailer.release_held.set(true);
+        world.mailer.release_held_response.set(true);
     });
     (world, id)
 }
@@ -132,8 +132,8 @@ async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
         send_event(&world, "cloudflare", 1, "email.failed").await;
         send_event(&world, "resend", 0, first).await;
         world.tick().await;
-        assert_eq!(world.intent(&id).await["delivery"], delivery);
-        assert_eq!(items(&world, "/v1/alarms").await.len(), alarms);
+        assert_eq!(world.mail_details(&id).await["delivery"], delivery);
+        assert_eq!(list_items(&world, "/v1/alarms").await.len(), alarms);
     }
 }
 
@@ -147,7 +147,7 @@ async fn a_mail_proved_during_the_second_call_keeps_its_first_provider_and_gets_
         json!(["resend", message_ids(&world)[0], "delivered"])
     );
     assert!(!feed_events(&world).await.to_string().contains("email.failed"));
-    let mail = world.intent(&id).await;
+    let mail = world.mail_details(&id).await;
     assert_eq!(mail["secondCopy"]["provider"], "cloudflare");
     assert!(!mail.to_string().contains("duplicate_seen"));
     assert_eq!(world.logs.alarms(), [""; 0]);
@@ -163,7 +163,7 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
             delivery_record(&world, &id).await,
             json!([providers[1], message_ids(&world)[1], "bounced"])
         );
-        assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
+        assert_eq!(list_items(&world, "/v1/suppressions").await.len(), 1);
         assert_eq!(world.logs.alarms(), [""; 0]);
     }
 }
@@ -172,7 +172,7 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
 /// events are matched by those two fields, so the mails could be confused.
 async fn similar_unknown_mail(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
-    world.lift("provider:cloudflare").await;
+    world.lift_pause("provider:cloudflare").await;
     let mut similar = notice_with_key("a");
     similar["idempotencyKey"] = json!("b");
     let other = world.record(&[similar]).await.remove(0);
@@ -188,7 +188,7 @@ async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_
     send_event(&world, "cloudflare", 0, "email.delivered").await;
     let other = similar_unknown_mail(&mut world).await;
     send_event(&world, "cloudflare", 0, "email.bounced").await;
-    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
     assert_eq!(world.status(&other).await, "unknown");
     // The third accepted message is the similar mail.
     send_event(&world, "cloudflare", 2, "email.delivered").await;

@@ -9,8 +9,8 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, run_half_an_hour};
 use sealpost_testkit::{
-    APP, DAY, DatabaseFault, TestWorld, bulk, notice_with_key, ok, operator_post, refusal, resolve, unknown_mail,
-    without_quiet_hours,
+    APP, DAY, DatabaseFault, TestWorld, record_bulk_mails, notice_with_key, ok, operator_post, status_and_code, resolve, unknown_mail,
+    world_without_quiet_hours,
 };
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
@@ -61,10 +61,10 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     let mut dry_run = selection.clone();
     dry_run["dryRun"] = json!(true);
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
-    assert_eq!(world.count("canceled").await, 5);
+    assert_eq!(world.count_in_state("canceled").await, 5);
     // Lose the response to the undo's third database request, its write.
     for fault in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
-        world.transport.next(fault);
+        world.transport.fault_next(fault);
     }
     assert_eq!(operator_post(&world, RETRY, &selection).await.status, 503);
     run_half_an_hour(&world).await;
@@ -72,13 +72,13 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     assert!(undo(&world, selection).await.is_empty());
     world.clock.advance(DAY);
     run_half_an_hour(&world).await;
-    assert_eq!((world.mailer.accepted(), world.count("canceled").await), (3, 2));
+    assert_eq!((world.mailer.accepted(), world.count_in_state("canceled").await), (3, 2));
 }
 
 #[tokio::test]
 async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     let world = TestWorld::new().await;
-    let ids = world.notices(6).await;
+    let ids = world.record_notices(6).await;
     purge(&world, 6).await;
     // After the purge, the app cancels the first mail. The second one's recipient is suppressed, and the third one's is
     // erased. The fourth is copied, and the fifth is reported as sent by another system. Only the sixth is restored.
@@ -101,15 +101,15 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     );
     run_half_an_hour(&world).await;
     // The copy and the sixth mail went out.
-    assert_eq!((world.mailer.accepted(), world.count("canceled").await), (2, 5));
+    assert_eq!((world.mailer.accepted(), world.count_in_state("canceled").await), (2, 5));
 }
 
 #[tokio::test]
 async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     let world = TestWorld::new().await;
     // Nobody knows whether this mail went out. An operator's verdict `not_sent` then makes it `failed`.
-    let judged = unknown_mail(&world).await;
-    ok(resolve(&world, &judged, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
+    let resolved_id = unknown_mail(&world).await;
+    ok(resolve(&world, &resolved_id, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
     let ids = world.record(&["a", "b"].map(notice_with_key)).await;
     world.mailer.fault("refuse", 2);
     world.deliver().await;
@@ -120,22 +120,22 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     run_half_an_hour(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     // A scope cannot be combined with `ids`, and the filter `app` is refused without a scope.
-    for wrong in [
+    for invalid_selection in [
         json!({ "scope": "failed", "ids": ids }),
         json!({ "app": "shop", "limit": 1 }),
     ] {
         assert_eq!(
-            refusal(&operator_post(&world, RETRY, &wrong).await),
+            status_and_code(&operator_post(&world, RETRY, &invalid_selection).await),
             (422, "selection_invalid")
         );
     }
 }
 
 #[tokio::test]
-async fn a_bulk_batch_that_met_the_quota_is_purged_whole_or_in_part_and_comes_back() {
+async fn a_full_or_partial_purge_of_a_paused_batch_can_be_undone() {
     for (purged, is_undone_at_once) in [(4, false), (4, true), (1, false), (1, true)] {
-        let world = without_quiet_hours(&[]).await;
-        bulk(&world, "campaign", "a", 4).await;
+        let world = world_without_quiet_hours(&[]).await;
+        record_bulk_mails(&world, "campaign", "a", 4).await;
         world.mailer.fault("daily_quota", 1);
         world.tick().await;
         world.run_without_ticks(Duration::from_secs(30)).await;
@@ -154,7 +154,7 @@ async fn a_bulk_batch_that_met_the_quota_is_purged_whole_or_in_part_and_comes_ba
         }
         undo(&world, json!({ "scope": "purged" })).await;
         world.run_for(DAY, DAY / 8).await;
-        assert_eq!((world.mailer.accepted(), world.count("sent").await), (4, 4));
+        assert_eq!((world.mailer.accepted(), world.count_in_state("sent").await), (4, 4));
     }
 }
 

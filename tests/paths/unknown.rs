@@ -4,20 +4,20 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DatabaseFault, HOUR, MINUTE, TestWorld, notice_with_key, refusal, resolve, state, unknown_mail,
+    DatabaseFault, HOUR, MINUTE, TestWorld, notice_with_key, status_and_code, resolve, state, unknown_mail,
 };
 
-fn not_sent() -> Json {
+fn not_sent_verdict() -> Json {
     json!({ "verdict": "not_sent", "note": "the provider's support says so" })
 }
 
-fn send_again() -> Json {
+fn send_again_verdict() -> Json {
     json!({ "verdict": "send_again", "note": "the recipient has nothing" })
 }
 
 /// Has the mail sent again, and returns the id of the new one.
-async fn sent_again(world: &TestWorld, id: &str) -> String {
-    let response = resolve(world, id, &send_again()).await;
+async fn resend(world: &TestWorld, id: &str) -> String {
+    let response = resolve(world, id, &send_again_verdict()).await;
     assert_eq!(response.status, 202, "{}", response.body);
     response.body["id"].as_str().expect("a new mail").to_owned()
 }
@@ -28,16 +28,16 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
     // Columns: the verdict, the original's state afterwards, and how many mails the provider has in the end.
     let verdicts = [
         (sent, "sent", 1),
-        (not_sent(), "failed", 1),
-        (send_again(), "unknown", 2),
+        (not_sent_verdict(), "failed", 1),
+        (send_again_verdict(), "unknown", 2),
     ];
     for (verdict, status, mails) in &verdicts {
         let world = TestWorld::new().await;
         let id = unknown_mail(&world).await;
         // The verdict is stored, but the database's response is lost.
-        world.transport.next(DatabaseFault::LoseResponse);
+        world.transport.fault_next(DatabaseFault::LoseResponse);
         let lost = resolve(&world, &id, verdict).await;
-        assert_eq!(refusal(&lost), (503, "database_ambiguous"), "{verdict}");
+        assert_eq!(status_and_code(&lost), (503, "database_ambiguous"), "{verdict}");
         assert_eq!(world.status(&id).await, *status);
         for _ in 0..2 {
             let again = resolve(&world, &id, verdict).await;
@@ -49,15 +49,15 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
         }
         for (other, ..) in verdicts.iter().filter(|(other, ..)| other != verdict) {
             let refused = resolve(&world, &id, other).await;
-            assert_eq!(refusal(&refused), (409, "not_unknown"), "{verdict}, then {other}");
+            assert_eq!(status_and_code(&refused), (409, "not_unknown"), "{verdict}, then {other}");
         }
         world.run_for(48 * HOUR, 8 * HOUR).await;
-        assert_eq!(world.notices(1).await, [id], "a repeated request finds the first mail");
-        let seen = world.mailer.mails();
-        assert_eq!(seen.len(), *mails, "{verdict}");
-        assert!(seen.iter().all(|mail| *mail == seen[0]), "the same content");
+        assert_eq!(world.record_notices(1).await, [id], "a repeated request finds the first mail");
+        let sent_mails = world.mailer.mails();
+        assert_eq!(sent_mails.len(), *mails, "{verdict}");
+        assert!(sent_mails.iter().all(|mail| *mail == sent_mails[0]), "the same content");
         assert_eq!(
-            world.mailer.hashes_by_key().len(),
+            world.mailer.body_hashes_by_key().len(),
             *mails,
             "each under a key of its own"
         );
@@ -66,11 +66,11 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
 
 #[tokio::test]
 async fn a_response_that_comes_after_a_verdict_is_still_proof() {
-    for verdict in [not_sent(), send_again()] {
+    for verdict in [not_sent_verdict(), send_again_verdict()] {
         let world = TestWorld::new().await;
-        let id = world.notices(1).await.remove(0);
+        let id = world.record_notices(1).await.remove(0);
         // Hold back the provider's response until the mail has become unknown and has a verdict.
-        world.mailer.hold_next.set(true);
+        world.mailer.hold_next_response.set(true);
         let meanwhile = async {
             while world.mailer.calls() == 0 {
                 tokio::task::yield_now().await;
@@ -79,15 +79,15 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
             world.deliver_ids(&[&id]).await;
             assert_eq!(world.status(&id).await, "unknown");
             assert!(resolve(&world, &id, &verdict).await.status < 300);
-            world.mailer.release_held.set(true);
+            world.mailer.release_held_response.set(true);
         };
         tokio::join!(world.deliver(), meanwhile);
         assert_eq!(world.state(&id).await, state("sent", "accepted"), "{verdict}");
         // The first mail is proved sent, so a waiting resend is canceled.
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
-        let canceled = i64::from(verdict == send_again());
+        let canceled = i64::from(verdict == send_again_verdict());
         assert_eq!(
-            (world.count("canceled").await, world.mailer.accepted()),
+            (world.count_in_state("canceled").await, world.mailer.accepted()),
             (canceled, 1),
             "{verdict}"
         );
@@ -112,7 +112,7 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
             "suppressed" => world.suppress("n0@example.com").await,
             _ => world.clock.advance(HOUR),
         }
-        let again = sent_again(&world, &id).await;
+        let again = resend(&world, &id).await;
         world.run_for(5 * MINUTE, 5 * MINUTE).await;
         assert_eq!(
             (world.status(&again).await.as_str(), world.mailer.accepted()),
@@ -127,7 +127,7 @@ async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
     let mut id = unknown_mail(&world).await;
     // Each resend becomes unknown in turn.
     for times in 1..=11 {
-        id = sent_again(&world, &id).await;
+        id = resend(&world, &id).await;
         world.mailer.fault("accept_then_drop", 1);
         world.deliver().await;
         world.clock.advance(25 * HOUR);
@@ -137,5 +137,5 @@ async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
             ("unknown", times + 1)
         );
     }
-    assert_eq!(world.mailer.hashes_by_key().len(), 12);
+    assert_eq!(world.mailer.body_hashes_by_key().len(), 12);
 }

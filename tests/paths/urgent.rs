@@ -11,7 +11,7 @@ use crate::emails::email;
 const RATE_LIMITED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")];
 
 /// Returns a world in which notices are urgent, and part of the rate limit is reserved for them.
-async fn world() -> TestWorld {
+async fn world_with_urgent_notices() -> TestWorld {
     let (config, policy) = (
         config_with(RATE_LIMITED),
         policy_with(|family| family.urgent = family.name == "notice"),
@@ -32,13 +32,13 @@ fn call_times(world: &TestWorld, start: i64) -> Vec<i64> {
         .ledger()
         .requests()
         .iter()
-        .map(|seen| seen.at.get() - start)
+        .map(|request| request.at.get() - start)
         .collect()
 }
 
 async fn send(world: &TestWorld, mail: &Json) -> String {
     let response = world.post("/emails", APP, mail).await;
-    world.finish(&response).await;
+    world.run_background_work(&response).await;
     response.body["id"].as_str().unwrap().to_owned()
 }
 
@@ -50,7 +50,7 @@ async fn fill_the_rate_limit(world: &TestWorld) {
 
 #[tokio::test]
 async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_scheduled() {
-    let world = world().await;
+    let world = world_with_urgent_notices().await;
     let mut later = notice_with_key("later");
     later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(10)).to_string());
     let ids = world.record(&[notice_with_key("code"), later]).await;
@@ -62,7 +62,7 @@ async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_sched
 
 #[tokio::test]
 async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
-    let world = world().await;
+    let world = world_with_urgent_notices().await;
     world.record(&[notice_with_key("first")]).await;
     world.clock.advance(Duration::from_secs(1));
     fill_the_rate_limit(&world).await;
@@ -83,7 +83,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
 
 #[tokio::test]
 async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
-    let world = world().await;
+    let world = world_with_urgent_notices().await;
     world.mailer.fault("rate_limit", 1);
     let id = world.record(&[notice_with_key("refused")]).await.remove(0);
     assert_eq!(world.status(&id).await, "retry");
@@ -105,11 +105,11 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
             .await
             .is_none()
     );
-    assert_eq!((world.count("processing").await, world.broker.len()), (1, 1));
+    assert_eq!((world.count_in_state("processing").await, world.broker.len()), (1, 1));
     // Wait until the crashed invocation's lease on the mail has expired.
     world.clock.advance(Duration::from_secs(28));
     world.deliver().await;
-    assert_eq!(world.count("sent").await, 2);
+    assert_eq!(world.count_in_state("sent").await, 2);
     assert_eq!(world.mailer.model.borrow().ledger().sent().len(), 2);
 }
 
@@ -126,5 +126,5 @@ async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
     world.clock.advance(Duration::from_secs(30));
     world.deliver().await;
     // One call for the first mail, and one for the other five.
-    assert_eq!((world.count("sent").await, call_times(&world, 0).len()), (6, 2));
+    assert_eq!((world.count_in_state("sent").await, call_times(&world, 0).len()), (6, 2));
 }

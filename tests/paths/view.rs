@@ -138,7 +138,7 @@ async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_templ
 }
 
 /// Returns a revision of the mail whose subject and secret link contain `code`.
-fn with_code(revision: u32, code: &str) -> Json {
+fn revision_with_code(revision: u32, code: &str) -> Json {
     let mut intent = mail_with_secret_link();
     intent["revision"] = json!(revision);
     intent["subject"] = json!(format!("Use {code} by 2027"));
@@ -150,8 +150,8 @@ fn with_code(revision: u32, code: &str) -> Json {
 #[tokio::test]
 async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
     let world = TestWorld::new().await;
-    send(&world, with_code(0, "first11")).await;
-    let id = send(&world, with_code(1, "other22")).await;
+    send(&world, revision_with_code(0, "first11")).await;
+    let id = send(&world, revision_with_code(1, "other22")).await;
     operator_post(&world, &format!("/v1/intents/{id}/send-again"), &json!({})).await;
     world.tick().await;
     world.deliver().await;
@@ -161,8 +161,8 @@ async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
 #[tokio::test]
 async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
     let world = TestWorld::new().await;
-    send(&world, with_code(0, "first11")).await;
-    let (mut intent, link) = (with_code(1, "other22"), "https://example.com/c/other22");
+    send(&world, revision_with_code(0, "first11")).await;
+    let (mut intent, link) = (revision_with_code(1, "other22"), "https://example.com/c/other22");
     intent["tags"] = json!({ "link": link, "order": "7" });
     intent["data"]["manageUrl"] = json!(link);
     let id = send(&world, intent).await;
@@ -178,7 +178,7 @@ async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
 #[tokio::test]
 async fn a_revision_keeps_the_names_of_its_tags() {
     let world = TestWorld::new().await;
-    let mut intent = with_code(1, "other22");
+    let mut intent = revision_with_code(1, "other22");
     intent["tags"] = json!({ "order": "1042330", "order11": "a", "order22": "b", "other22": "c" });
     send(&world, intent).await;
     // A value that looks like a code is masked, but a name only if it is the secret itself.
@@ -189,8 +189,8 @@ async fn a_revision_keeps_the_names_of_its_tags() {
 #[tokio::test]
 async fn text_that_may_be_a_secret_is_hidden_when_the_secret_is_not_known() {
     let world = TestWorld::new().await;
-    send(&world, with_code(0, "first11")).await;
-    let id = send(&world, with_code(1, "other22")).await;
+    send(&world, revision_with_code(0, "first11")).await;
+    let id = send(&world, revision_with_code(1, "other22")).await;
     // The revision reuses the first mail's secret. Its own code is not stored as a secret, but must be hidden too.
     assert_eq!(feed(&world).await[1]["subject"], "Use *** by 2027");
     assert_eq!(report_click(&world, "https://example.com/c/first11").await, HIDDEN);
@@ -216,7 +216,7 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
         email[field] = mail_to_four_recipients("1")[field].clone();
     }
     let response = world.post("/emails", APP, &email).await;
-    world.finish(&response).await;
+    world.run_background_work(&response).await;
     world.deliver().await;
     let id = response.body["id"].as_str().unwrap();
     post_event_for(&world, "b@one", "email.delivered", json!({})).await;
@@ -230,9 +230,9 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
         json!(["a@one.example.com", "d@three.example.com"]),
     );
     assert_eq!(feed(&world).await[0]["to"], to);
-    let got = world.get(&format!("/emails/{id}"), APP).await.body;
+    let details = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
-        json!([got["to"], got["cc"], got["bcc"]]),
+        json!([details["to"], details["cc"], details["bcc"]]),
         json!([to, email["cc"].as_str().map(|cc| [cc]), null])
     );
     let listed = operator_post(&world, "/v1/mails/reveal", &json!({ "ids": [id] }))
@@ -312,10 +312,10 @@ async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipi
     let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     post_event_for(&world, "b@one", "email.bounced", bounce("General")).await;
-    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
     assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
     post_event_for(&world, "b@one", "email.delivered", json!({})).await;
-    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+    assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
     post_event_for(&world, "a@one", "email.bounced", bounce("MailboxFull")).await;
     assert_eq!(recipient_states(&world).await, "bounced delivered sent sent");
     let rates = operator_get(&world, "/v1/rates").await.body;
@@ -333,7 +333,7 @@ async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
     post_event_for(&world, "a@one", "email.opened", json!({})).await;
     let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
     post_event_for(&world, "b@one", "email.bounced", bounce).await;
-    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
     assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
 }
 
@@ -351,7 +351,7 @@ async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_aut
         json!({ "bounce": { "type": "Transient", "subType": "General" } }),
     )
     .await;
-    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+    assert_eq!(world.mail_details(&id).await["delivery"], "delivered");
     assert_eq!(
         recipient_states(&world).await,
         "delivered delivered delivered delivered"
@@ -375,5 +375,5 @@ async fn cloudflares_soft_bounce_never_counts_as_an_auto_reply() {
     let soft = [sealpost::pipeline::consume::ReceivedMessage { body, attempts: 1 }];
     let provider = sealpost::provider::cloudflare::Cloudflare;
     sealpost::pipeline::provider_events::consume_events(&world, &world.config, &provider, &soft).await;
-    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(world.mail_details(&id).await["delivery"], "bounced");
 }

@@ -4,22 +4,22 @@
 use sealpost::config::Config;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
-use sealpost_testkit::{APP, MINUTE, Posted, TestWorld, config_with, items, operator_post, refusal, tokens_of};
+use sealpost_testkit::{APP, MINUTE, Posted, TestWorld, config_with, list_items, operator_post, status_and_code, tokens_of};
 use serde_json::{Value as Json, json};
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
-const OTHER: &str = "whsec_YW5vdGhlciBzZWNyZXQgb2YgdGhlIHRlc3Rz";
+const SECOND_SECRET: &str = "whsec_YW5vdGhlciBzZWNyZXQgb2YgdGhlIHRlc3Rz";
 
 pub fn config() -> Config {
     config_with(&[
         ("APP_WEBHOOK_URL", "https://app.example/hook/"),
-        ("APP_WEBHOOK_SECRETS", &format!("{SECRET}, {OTHER}")),
+        ("APP_WEBHOOK_SECRETS", &format!("{SECRET}, {SECOND_SECRET}")),
     ])
 }
 
 async fn world_with_sent_mails(count: usize) -> (TestWorld, Vec<String>) {
     let world = TestWorld::with(config()).await;
-    let ids = world.notices(count).await;
+    let ids = world.record_notices(count).await;
     world.deliver().await;
     (world, ids)
 }
@@ -42,7 +42,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
     for (post, event) in posted.iter().zip(feed["items"].as_array().unwrap()) {
         assert_eq!((post.url.as_str(), &post.event), ("https://app.example/hook/", event));
         let id = event["id"].as_str().unwrap();
-        let signatures = [SECRET, OTHER].map(|secret| sign(secret, id, now_s, &post.body).unwrap());
+        let signatures = [SECRET, SECOND_SECRET].map(|secret| sign(secret, id, now_s, &post.body).unwrap());
         let headers = [
             ("svix-id", id.to_owned()),
             ("svix-timestamp", now_s.to_string()),
@@ -69,43 +69,43 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
         })
     });
     assert_eq!(world.run_webhook().await.len(), 3);
-    let (began, mut tried_at) = (world.clock.now(), Vec::new());
+    let (began, mut attempt_hours) = (world.clock.now(), Vec::new());
     // Run for 28 hours, and note the hour of each attempt.
     for _ in 0..28 * 6 {
         world.clock.advance(10 * MINUTE);
         let posted = world.run_webhook().await;
         assert!(mail_ids(&posted).iter().all(|id| *id == ids[0]));
-        tried_at.extend(posted.first().map(|_| world.clock.now().since(began).as_secs() / 3_600));
+        attempt_hours.extend(posted.first().map(|_| world.clock.now().since(began).as_secs() / 3_600));
     }
     // The retries back off to roughly one an hour, and go on for at least 26 hours.
     assert!(
-        (26..=60).contains(&tried_at.len()) && tried_at.last() >= Some(&26),
-        "{tried_at:?}"
+        (26..=60).contains(&attempt_hours.len()) && attempt_hours.last() >= Some(&26),
+        "{attempt_hours:?}"
     );
     world.tick().await;
-    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "webhook_fails");
-    let cause = items(&world, "/v1/causes").await.remove(0);
+    assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "webhook_fails");
+    let cause = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!(
         json!([cause["cause"], cause["example"], cause["may"]]),
         json!(["webhook_fails", ids[0], ["retry_events"]])
     );
-    let listed = items(&world, "/v1/webhook/undelivered").await;
-    let shown = ["id", "type", "lastError", "nextTryAt"].map(|member| &listed[0][member]);
+    let listed = list_items(&world, "/v1/webhook/undelivered").await;
+    let fields = ["id", "type", "lastError", "nextTryAt"].map(|member| &listed[0][member]);
     assert_eq!(
-        json!([listed.len(), shown]),
+        json!([listed.len(), fields]),
         json!([1, [ids[0], "email.sent", "http_500", null]])
     );
 
     world.app.responds(|_| Ok(200));
     let retry = async |event: &Json| operator_post(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
     // A retry needs the event's id, not the mail's.
-    assert_eq!(refusal(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
+    assert_eq!(status_and_code(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
     assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
     assert_eq!(world.run_webhook().await[0].event["id"], listed[0]["event"]);
     world.clock.advance(MINUTE);
     world.tick().await;
     for path in ["/v1/alarms", "/v1/causes", "/v1/webhook/undelivered"] {
-        assert!(items(&world, path).await.is_empty(), "{path}");
+        assert!(list_items(&world, path).await.is_empty(), "{path}");
     }
 }
 
@@ -124,13 +124,12 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
         // These two stand for service bindings. The common one has no URL, so it gets `https://app.internal/`.
         ("APP_WEBHOOK", "a binding"),
         ("APP_WEBHOOK_BLOG", "a binding"),
-        ("APP_WEBHOOK_SECRETS", &format!("{SECRET},shop:{OTHER},blog:{OTHER}")),
+        ("APP_WEBHOOK_SECRETS", &format!("{SECRET},shop:{SECOND_SECRET},blog:{SECOND_SECRET}")),
     ]))
     .await;
     for (app, count) in apps.into_iter().zip([40, 1, 1, 1]) {
         let batch = json!(vec![crate::emails::email(app); count]);
-        world
-            .finish(
+        world.run_background_work(
                 &world
                     .post("/emails/batch", format!("Bearer {app}").as_str(), &batch)
                     .await,
@@ -152,12 +151,12 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
         .collect();
     routes.sort_by_key(Json::to_string);
     routes.dedup();
-    let wanted = json!([
+    let expected = json!([
         ["blog@example.com", "https://blog.example", "APP_WEBHOOK_BLOG"],
         ["shop@example.com", "https://shop.example/a?b=c", null],
         ["wiki@example.com", "https://app.internal/", "APP_WEBHOOK"],
     ]);
-    assert_eq!(json!(routes), wanted);
+    assert_eq!(json!(routes), expected);
     world.app.responds(|_| Ok(200));
     world.clock.advance(60 * MINUTE);
     assert_eq!(world.run_webhook().await.len(), 40);
@@ -169,7 +168,7 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
     // A webhook's first run reaches back only five minutes.
     world.clock.advance(6 * MINUTE);
     assert!(world.run_webhook().await.is_empty());
-    let later = world.notices(2).await.remove(1);
+    let later = world.record_notices(2).await.remove(1);
     assert_ne!(later, ids[0]);
     world.deliver().await;
     world.config.timing.retention = 60 * MINUTE;
@@ -185,11 +184,11 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
 #[tokio::test]
 async fn without_a_secret_mail_goes_out_and_its_events_wait() {
     let mut world = TestWorld::with(config_with(&[("APP_WEBHOOK_URL", "https://app.example")])).await;
-    let ids = world.notices(1).await;
+    let ids = world.record_notices(1).await;
     world.deliver().await;
     assert!(world.run_webhook().await.is_empty());
     assert_eq!(
-        items(&world, "/v1/webhook/undelivered").await[0]["lastError"],
+        list_items(&world, "/v1/webhook/undelivered").await[0]["lastError"],
         "secret_missing"
     );
     world.config = config();

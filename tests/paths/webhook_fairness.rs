@@ -12,22 +12,22 @@ use serde_json::json;
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
 /// How long the healthy endpoint takes.
-const QUICK: Duration = Duration::from_millis(50);
+const HEALTHY_LATENCY: Duration = Duration::from_millis(50);
 /// The subrequests of the free plan.
 const BUDGET: u32 = 50;
 
 /// Returns a world with these apps and numbers of waiting events. An endpoint times out if its app's name contains
 /// `hangs`, and takes 3 s if it contains `slow`.
-async fn world(apps: &[(&str, usize)]) -> TestWorld {
+async fn world_with_waiting_events(apps: &[(&str, usize)]) -> TestWorld {
     let names: Vec<&str> = apps.iter().map(|(name, _)| *name).collect();
-    let each = |entry: fn(&str) -> String| names.iter().map(|name| entry(name) + ",").collect::<String>();
+    let setting_for_each_app = |entry: fn(&str) -> String| names.iter().map(|name| entry(name) + ",").collect::<String>();
     let mut world = TestWorld::with(config_with(&[
         ("PRODUCER_TOKENS", &tokens_of(&names)),
         (
             "APP_WEBHOOK_URL",
-            &each(|name| format!("{name}:https://{name}.example")),
+            &setting_for_each_app(|name| format!("{name}:https://{name}.example")),
         ),
-        ("APP_WEBHOOK_SECRETS", &each(|name| format!("{name}:{SECRET}"))),
+        ("APP_WEBHOOK_SECRETS", &setting_for_each_app(|name| format!("{name}:{SECRET}"))),
     ]))
     .await;
     for (app, events) in apps {
@@ -42,7 +42,7 @@ async fn world(apps: &[(&str, usize)]) -> TestWorld {
     world
         .app
         .latency
-        .set(|url| if url.contains("slow") { 3 * SECOND } else { QUICK });
+        .set(|url| if url.contains("slow") { 3 * SECOND } else { HEALTHY_LATENCY });
     world
 }
 
@@ -63,7 +63,7 @@ async fn run_and_measure(world: &TestWorld) -> (usize, Duration) {
     let ids: BTreeSet<_> = healthy.iter().map(|post| post.event["id"].as_str()).collect();
     assert_eq!(ids.len(), healthy.len());
     // A Worker may have six connections open at once.
-    assert!(world.app.open_max.get() <= 6, "{}", world.app.open_max.get());
+    assert!(world.app.peak_in_flight.get() <= 6, "{}", world.app.peak_in_flight.get());
     (healthy.len(), healthy.last().unwrap().at.since(began))
 }
 
@@ -77,9 +77,9 @@ async fn remaining_and_leased(world: &TestWorld) -> (i64, i64) {
 
 #[tokio::test]
 async fn a_hanging_endpoint_barely_delays_a_healthy_one_with_many_events() {
-    let world = world(&[("hangs", 20), ("healthy", 100)]).await;
-    let (posts, took) = run_and_measure(&world).await;
-    assert!(posts == 100 && took < 2 * SECOND, "{posts} in {took:?}");
+    let world = world_with_waiting_events(&[("hangs", 20), ("healthy", 100)]).await;
+    let (posts, elapsed) = run_and_measure(&world).await;
+    assert!(posts == 100 && elapsed < 2 * SECOND, "{posts} in {elapsed:?}");
     assert_eq!(remaining_and_leased(&world).await, (20, 0));
     world.app.responds(|_| Ok(200));
     world.clock.advance(3_600 * SECOND);
@@ -93,9 +93,9 @@ async fn a_hanging_endpoint_barely_delays_a_healthy_one_with_many_events() {
 async fn a_healthy_endpoint_is_served_although_more_hang_than_there_are_connections() {
     let names: Vec<String> = (0..8).map(|number| format!("hangs{number}")).collect();
     let apps: Vec<_> = names.iter().map(|name| (&**name, 3)).chain([("healthy", 50)]).collect();
-    let world = world(&apps).await;
-    let (posts, took) = run_and_measure(&world).await;
-    assert!(posts == 50 && took < 4 * SECOND, "{posts} in {took:?}");
+    let world = world_with_waiting_events(&apps).await;
+    let (posts, elapsed) = run_and_measure(&world).await;
+    assert!(posts == 50 && elapsed < 4 * SECOND, "{posts} in {elapsed:?}");
     // Each of the eight hanging endpoints keeps its three events.
     assert_eq!(remaining_and_leased(&world).await, (24, 0));
     // The hanging endpoints have failed before, so the healthy one goes first.
@@ -111,25 +111,25 @@ async fn posts_that_hang_leave_connections_to_the_next_runs() {
         .into_iter()
         .chain(names.iter().map(|name| (&**name, 1)))
         .collect();
-    let world = world(&apps).await;
+    let world = world_with_waiting_events(&apps).await;
     // The healthy endpoint is so fast that it uses up the first run's subrequests before any other is seen to hang.
     world.app.latency.set(|_| Duration::from_millis(1));
-    let (posts, took) = run_and_measure(&world).await;
-    assert!(posts == 70 && took < 3 * SECOND, "{posts} in {took:?}");
+    let (posts, elapsed) = run_and_measure(&world).await;
+    assert!(posts == 70 && elapsed < 3 * SECOND, "{posts} in {elapsed:?}");
     assert_eq!(remaining_and_leased(&world).await, (8, 0));
 }
 
 #[tokio::test]
 async fn slow_endpoints_get_all_their_events_beside_a_healthy_one() {
-    let world = world(&[("slow1", 10), ("slow2", 10), ("slow3", 10), ("healthy", 60)]).await;
-    let (posts, took) = run_and_measure(&world).await;
-    assert!(posts == 60 && took < 2 * SECOND, "{posts} in {took:?}");
+    let world = world_with_waiting_events(&[("slow1", 10), ("slow2", 10), ("slow3", 10), ("healthy", 60)]).await;
+    let (posts, elapsed) = run_and_measure(&world).await;
+    assert!(posts == 60 && elapsed < 2 * SECOND, "{posts} in {elapsed:?}");
     assert_eq!(remaining_and_leased(&world).await, (0, 0));
 }
 
 #[tokio::test]
 async fn an_event_that_comes_while_a_run_hangs_goes_out_at_once() {
-    let world = world(&[("hangs", 40), ("healthy", 1)]).await;
+    let world = world_with_waiting_events(&[("hangs", 40), ("healthy", 1)]).await;
     let later = async {
         world.clock.sleep(3 * SECOND).await;
         send(&world, "healthy", 10).await;
@@ -145,7 +145,7 @@ async fn an_event_that_comes_while_a_run_hangs_goes_out_at_once() {
 
 #[tokio::test]
 async fn a_run_keeps_to_its_subrequests_and_to_the_time_that_the_platform_gives_it() {
-    let mut world = world(&[("hangs", 10), ("slow", 10), ("healthy", 70)]).await;
+    let mut world = world_with_waiting_events(&[("hangs", 10), ("slow", 10), ("healthy", 70)]).await;
     for budget in [9, 10, 14, 20, BUDGET] {
         world.config.timing.subrequest_budget = budget;
         world.transport.take_requests();

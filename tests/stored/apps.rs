@@ -100,8 +100,8 @@ async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
             request["body"]["notices"][0]["revision"] = 1.into();
             request["body"]["notices"][0]["cancelUrl"] = "https://www.example.org/cancel/corrected".into();
             let (_, response) = program.request(&request).await;
-            let first = program.get(&format!("/v1/explain/{}", text(&mail["id"]))).await;
-            let found = json!({ "secret": response["notices"][0]["secret"], "status": first["status"] });
+            let original = program.get(&format!("/v1/explain/{}", text(&mail["id"]))).await;
+            let found = json!({ "secret": response["notices"][0]["secret"], "status": original["status"] });
             compare(
                 &stage,
                 &json!({ "secret": secret, "status": status }),
@@ -128,11 +128,11 @@ async fn a_repeated_send_again_returns_the_same_copy() {
         let to_another = json!({ "to": "copy@example.com", "orderId": "copy-of-a-sent-mail" });
         let to_the_same = json!({ "orderId": "copy-of-a-dead-letter" });
         // Columns: the original's stage, the request that the release received, and the stage of the copy that it made.
-        for (first, operation, copy) in [
+        for (original, operation, copy) in [
             ("shop_intent", to_another, "copy"),
             ("dead_recipient_copied", to_the_same, "copy_of_dead"),
         ] {
-            let path = format!("/v1/intents/{}/send-again", text(&mails[first]["id"]));
+            let path = format!("/v1/intents/{}/send-again", text(&mails[original]["id"]));
             let (status, response) = program.operation(&path, &operation).await;
             assert_eq!(
                 (status, &response["id"]),

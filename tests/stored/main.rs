@@ -115,21 +115,21 @@ fn records() -> impl Iterator<Item = Json> {
     })
 }
 
-fn members(of: &Json) -> &Map<String, Json> {
-    of.as_object().unwrap_or_else(|| panic!("no object: {of}"))
+fn members(value: &Json) -> &Map<String, Json> {
+    value.as_object().unwrap_or_else(|| panic!("no object: {value}"))
 }
 
-fn list(of: &Json) -> &[Json] {
-    of.as_array().unwrap_or_else(|| panic!("no list: {of}"))
+fn list(value: &Json) -> &[Json] {
+    value.as_array().unwrap_or_else(|| panic!("no list: {value}"))
 }
 
-fn text(of: &Json) -> &str {
-    of.as_str().unwrap_or_else(|| panic!("no text: {of}"))
+fn text(value: &Json) -> &str {
+    value.as_str().unwrap_or_else(|| panic!("no text: {value}"))
 }
 
 /// Like `members`, but empty for a section that older records lack.
-fn members_if_any(of: &Json) -> impl Iterator<Item = (&String, &Json)> {
-    of.as_object().into_iter().flatten()
+fn members_if_any(value: &Json) -> impl Iterator<Item = (&String, &Json)> {
+    value.as_object().into_iter().flatten()
 }
 
 /// Loads a release's database and files, runs the SQL in `change`, and migrates. `settings` override the recorded ones.
@@ -154,52 +154,52 @@ async fn open_unchanged(record: &Json) -> Program {
 }
 
 /// Adds a fault for each expected value that is missing or different. New members and list entries are allowed.
-fn compare(path: &str, expected_value: &Json, actual_value: &Json, faults: &mut Vec<String>) {
-    match (expected_value, actual_value) {
-        (Json::Object(expected_value), Json::Object(actual_value)) => {
-            for (name, expected_value) in expected_value {
+fn compare(path: &str, recorded: &Json, current: &Json, faults: &mut Vec<String>) {
+    match (recorded, current) {
+        (Json::Object(recorded), Json::Object(current)) => {
+            for (name, recorded) in recorded {
                 compare(
                     &format!("{path}/{name}"),
-                    expected_value,
-                    actual_value.get(name).unwrap_or(&json!("gone")),
+                    recorded,
+                    current.get(name).unwrap_or(&json!("gone")),
                     faults,
                 );
             }
         }
-        (Json::Array(expected_value), Json::Array(actual_value)) if expected_value.len() == actual_value.len() => {
-            for (at, (expected_value, actual_value)) in expected_value.iter().zip(actual_value).enumerate() {
-                compare(&format!("{path}/{at}"), expected_value, actual_value, faults);
+        (Json::Array(recorded), Json::Array(current)) if recorded.len() == current.len() => {
+            for (at, (recorded, current)) in recorded.iter().zip(current).enumerate() {
+                compare(&format!("{path}/{at}"), recorded, current, faults);
             }
         }
         // If the lengths differ, the recorded entries must still appear in the same order.
-        (Json::Array(expected_value), Json::Array(actual_value)) => {
-            let mut rest = actual_value.iter();
-            let is_preserved = |expected_value: &Json, actual_value: &Json| {
+        (Json::Array(recorded), Json::Array(current)) => {
+            let mut rest = current.iter();
+            let is_preserved = |recorded: &Json, current: &Json| {
                 let mut faults = Vec::new();
-                compare("", expected_value, actual_value, &mut faults);
+                compare("", recorded, current, &mut faults);
                 faults.is_empty()
             };
-            if !expected_value
+            if !recorded
                 .iter()
-                .all(|expected_value| rest.any(|actual_value| is_preserved(expected_value, actual_value)))
+                .all(|recorded| rest.any(|current| is_preserved(recorded, current)))
             {
                 faults.push(format!(
                     "{path}: of {} entries, some are not among the {} now",
-                    expected_value.len(),
-                    actual_value.len()
+                    recorded.len(),
+                    current.len()
                 ));
             }
         }
         // 0.3.0 gave these mails a `Message-ID`, but returned null for it.
-        (Json::Null, Json::String(actual_value))
-            if path.ends_with("/message_id") && actual_value.ends_with(".stored@example.org>") => {}
-        (Json::String(expected_value), Json::String(actual_value))
-            if corrected::reworded(expected_value) == *actual_value => {}
+        (Json::Null, Json::String(current))
+            if path.ends_with("/message_id") && current.ends_with(".stored@example.org>") => {}
+        (Json::String(recorded), Json::String(current))
+            if corrected::reworded(recorded) == *current => {}
         // The record has `0` where the Worker wrote `0.0`.
-        (Json::Number(expected_value), Json::Number(actual_value))
-            if expected_value.as_f64() == actual_value.as_f64() => {}
-        _ if expected_value == actual_value => {}
-        _ => faults.push(format!("{path}: {expected_value}, now {actual_value}")),
+        (Json::Number(recorded), Json::Number(current))
+            if recorded.as_f64() == current.as_f64() => {}
+        _ if recorded == current => {}
+        _ => faults.push(format!("{path}: {recorded}, now {current}")),
     }
 }
 
@@ -227,29 +227,29 @@ async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
 /// Returns every difference between this version's responses and the recorded ones.
 async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
-    for (path, expected_value) in members(&record["lists"]) {
-        let mut actual_value = program.get(path).await;
+    for (path, recorded) in members(&record["lists"]) {
+        let mut current = program.get(path).await;
         // Releases up to 0.5.0 ordered suppressions by hash, so sort both lists before comparing.
-        let mut expected_value = expected_value.clone();
-        for page in [&mut expected_value, &mut actual_value]
+        let mut recorded = recorded.clone();
+        for page in [&mut recorded, &mut current]
             .into_iter()
             .filter(|_| path.starts_with("/v1/suppressions"))
         {
             let items = page["items"].as_array_mut().expect("a list");
             items.sort_by_key(|one| format!("{}{}", one["recipientHash"], one["family"]));
         }
-        compare(path, &expected_value, &actual_value, &mut faults);
+        compare(path, &recorded, &current, &mut faults);
     }
     // Business tables, such as `leads`, are compared directly, in the columns that the release had.
-    for (table, expected_value) in members(&record["business"]) {
-        let columns: Vec<String> = members(&expected_value[0])
+    for (table, recorded) in members(&record["business"]) {
+        let columns: Vec<String> = members(&recorded[0])
             .keys()
             .map(|name| format!("'{name}', {name}"))
             .collect();
         let rows = program
             .query_json(format!("SELECT json_object({}) FROM {table}", columns.join(", ")))
             .await;
-        compare(table, expected_value, &rows.into(), &mut faults);
+        compare(table, recorded, &rows.into(), &mut faults);
     }
     for (stage, mail) in members(&record["mails"]) {
         let response = program.get(&format!("/v1/intents/{}", text(&mail["id"]))).await;
@@ -317,10 +317,10 @@ async fn the_comparison_detects_a_migration_that_loses_data() {
 #[tokio::test]
 async fn the_newer_key_secret_finds_every_mail_recorded_since_the_rotation() {
     for record in records() {
-        let (later, _) = text(&record["settings"]["KEY_SECRETS"])
+        let (newer_secret, _) = text(&record["settings"]["KEY_SECRETS"])
             .split_once(',')
             .expect("two secrets");
-        let faults = repeat_all(&open(&record, "", &[("KEY_SECRETS", later)]).await, &record).await;
+        let faults = repeat_all(&open(&record, "", &[("KEY_SECRETS", newer_secret)]).await, &record).await;
         // Only the mail `past_retention` was recorded before the newer secret was added.
         assert!(
             faults.len() == 1 && faults[0].starts_with("past_retention:"),
@@ -329,41 +329,41 @@ async fn the_newer_key_secret_finds_every_mail_recorded_since_the_rotation() {
     }
 }
 
-/// Checks that a mail reached the state `end`, and that the provider accepted it as often as that state implies.
+/// Checks that a mail reached the state `expected_status`, and that the provider accepted it as often as that state implies.
 async fn check_final_state(
     program: &Program,
     at_provider: &[Mail],
     stage: &str,
-    end: &str,
+    expected_status: &str,
     mail: &Json,
 ) -> Vec<String> {
     let id = text(&mail["id"]);
-    let mut now = program.get(&format!("/v1/intents/{id}")).await;
+    let mut mail_state = program.get(&format!("/v1/intents/{id}")).await;
     // For a mail that was sent again, the API reports its replacement's state. Read its own from the database.
     if stage == "chain_to_waiting" || corrected::REPLACEMENTS.iter().any(|(first, _)| *first == stage) {
-        assert_eq!(now["status"], "sent", "the id of {stage}");
+        assert_eq!(mail_state["status"], "sent", "the id of {stage}");
         let own_state_sql =
             format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
-        now = program.query_json(own_state_sql).await.remove(0);
+        mail_state = program.query_json(own_state_sql).await.remove(0);
     }
     let matching: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
     // Combine the acceptances from before the upgrade with those since.
     let before = list(&mail["accepted"]).iter().map(|acceptance| text(&acceptance["id"]));
     let ids: BTreeSet<&str> = before.chain(matching.iter().map(|sent| sent.id.as_str())).collect();
     let mut faults = Vec::new();
-    if now["status"] != end {
+    if mail_state["status"] != expected_status {
         faults.push(format!(
-            "{stage}: it should be {end}, and is {} ({})",
-            now["status"], now["cause"]
+            "{stage}: it should be {expected_status}, and is {} ({})",
+            mail_state["status"], mail_state["cause"]
         ));
     }
-    if ids.len() != usize::from(["sent", "unknown"].contains(&end)) {
+    if ids.len() != usize::from(["sent", "unknown"].contains(&expected_status)) {
         faults.push(format!("{stage}: the provider took it {} times", ids.len()));
     }
-    if end == "sent" && !ids.contains(now["providerMessageId"].as_str().unwrap_or_default()) {
+    if expected_status == "sent" && !ids.contains(mail_state["providerMessageId"].as_str().unwrap_or_default()) {
         faults.push(format!(
             "{stage}: {} is not the id of its mail",
-            now["providerMessageId"]
+            mail_state["providerMessageId"]
         ));
     }
     // If the release had frozen (stored) the provider request, exactly that request must have been sent.
@@ -392,21 +392,21 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         }
         // This intent has an `id` of its own. While its mail waits, an intent with that `id` and another key is a
         // duplicate.
-        let mut named = mails["waiting_for_later"]["request"].clone();
-        named["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
-        let (_, response) = program.request(&named).await;
+        let mut with_same_id = mails["waiting_for_later"]["request"].clone();
+        with_same_id["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
+        let (_, response) = program.request(&with_same_id).await;
         assert_eq!(response["intents"][0]["duplicateOf"], "id", "{response}");
 
         program.run_for(8 * HOUR, HOUR / 2).await;
         program.run_for(40 * HOUR, 4 * HOUR).await;
         let at_provider = program.mails();
         let (mut faults, mut checked_stages) = (Vec::new(), 0);
-        for (end, stages) in FINAL_STATES {
+        for (expected_status, stages) in FINAL_STATES {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
                 // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
                 let is_replaced = mails[stage]["wasReplaced"] == true;
-                let end = if is_replaced { "canceled" } else { end };
-                faults.extend(check_final_state(&program, &at_provider, stage, end, &mails[stage]).await);
+                let expected_status = if is_replaced { "canceled" } else { expected_status };
+                faults.extend(check_final_state(&program, &at_provider, stage, expected_status, &mails[stage]).await);
                 checked_stages += 1;
             }
         }

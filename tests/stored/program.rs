@@ -73,8 +73,8 @@ impl Program {
 
     /// Returns the body of a GET, with an app's or an operator's token as the path requires.
     pub async fn get(&self, path: &str) -> Json {
-        let of_apps = path.starts_with("/v1/intents") || path.starts_with("/v1/flows");
-        let token = if of_apps { APP } else { OPERATOR };
+        let is_for_apps = path.starts_with("/v1/intents") || path.starts_with("/v1/flows");
+        let token = if is_for_apps { APP } else { OPERATOR };
         self.world.get(path, token).await.body
     }
 
@@ -140,7 +140,7 @@ impl Program {
     /// Gives the fake provider a request that was accepted before the recording, so that it recognises the idempotency
     /// key.
     pub fn seed_provider(&self, request: &Json, mail: &Json) {
-        let text = |of: &Json, name: &str| of[name].as_str().unwrap_or_else(|| panic!("{name}: {of}")).to_owned();
+        let text = |object: &Json, name: &str| object[name].as_str().unwrap_or_else(|| panic!("{name}: {object}")).to_owned();
         let (key, body) = (text(request, "idempotencyKey"), text(request, "body"));
         let call = Call {
             is_binding: false,

@@ -38,7 +38,7 @@ pub struct TestApp {
     /// Each post in flight holds a clone, so the reference count shows how many there are.
     in_flight: Rc<()>,
     /// The most posts that were open at once.
-    pub open_max: Cell<usize>,
+    pub peak_in_flight: Cell<usize>,
 }
 
 impl TestApp {
@@ -49,7 +49,7 @@ impl TestApp {
             posted: RefCell::default(),
             latency: Cell::new(|_| Duration::ZERO),
             in_flight: Rc::default(),
-            open_max: Cell::new(0),
+            peak_in_flight: Cell::new(0),
         }
     }
 
@@ -77,8 +77,8 @@ impl WebhookSender for TestApp {
         self.posted.borrow_mut().push(posted);
         let in_flight = Rc::clone(&self.in_flight);
         // The `- 1` excludes the reference that `self` holds.
-        self.open_max
-            .set(self.open_max.get().max(Rc::strong_count(&in_flight) - 1));
+        self.peak_in_flight
+            .set(self.peak_in_flight.get().max(Rc::strong_count(&in_flight) - 1));
         let latency = match response {
             Err(PostError::TimedOut) => post.timeout,
             _ => self.latency.get()(post.url),

@@ -16,7 +16,7 @@ pub const HOUR: Duration = Duration::from_secs(3_600);
 pub const DAY: Duration = Duration::from_secs(86_400);
 /// How often the earliest sleeper yields before it moves the time, so that running tasks can reach their own sleep
 /// first.
-const ROUNDS: u32 = 8;
+const YIELDS_BEFORE_WAKING: u32 = 8;
 
 /// The virtual clock. Field 0 is the milliseconds since [`START_MS`], and field 1 is the sleeping tasks. Clones share
 /// both.
@@ -59,12 +59,12 @@ impl TestClock {
         let guard = SleepGuard(Rc::clone(&self.1), (until, self.1.count.get()));
         self.1.wake_times.borrow_mut().insert(guard.1);
         let mut rounds = 0;
-        while rounds < ROUNDS {
+        while rounds < YIELDS_BEFORE_WAKING {
             tokio::task::yield_now().await;
             let is_next = self.1.wake_times.borrow().first() == Some(&guard.1);
-            // Without ordering, one yield is enough. With it, this sleep must be the earliest `ROUNDS` times in a row.
+            // Without ordering, one yield is enough. With it, this sleep must be the earliest `YIELDS_BEFORE_WAKING` times in a row.
             rounds = match (self.1.in_order.get(), is_next) {
-                (false, _) => ROUNDS,
+                (false, _) => YIELDS_BEFORE_WAKING,
                 (true, true) => rounds + 1,
                 (true, false) => 0,
             };

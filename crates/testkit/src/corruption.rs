@@ -7,16 +7,16 @@ use super::world::TestWorld;
 impl TestWorld {
     /// Makes the next call to Resend wait for `time`, by reserving the rate limit (table `pace`) until then.
     pub async fn exhaust_rate_limit_for(&self, time: Duration) {
-        let free = self.clock.now().plus(time).get();
+        let next_free_at = self.clock.now().plus(time).get();
         let sql = "INSERT INTO pace (name, next_free_at) VALUES ('resend', ?1)
           ON CONFLICT (name) DO UPDATE SET next_free_at = excluded.next_free_at";
-        self.sql(sql, vec![free.into()]).await;
+        self.sql(sql, vec![next_free_at.into()]).await;
     }
 
-    /// Replaces `word` with `other` in the stored content of all mails (table `letters`).
-    pub async fn change_contents(&self, word: &str, other: &str) {
+    /// Replaces `old` with `new` in the stored content of all mails (table `letters`).
+    pub async fn change_contents(&self, old: &str, new: &str) {
         let sql = "UPDATE letters SET body = replace(body, ?1, ?2)";
-        self.sql(sql, vec![word.into(), other.into()]).await;
+        self.sql(sql, vec![old.into(), new.into()]).await;
     }
 
     /// Deletes a mail's frozen request: the exact bytes that were stored for its provider call.

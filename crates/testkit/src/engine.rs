@@ -8,7 +8,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
-use libsql::Value as Sql;
+use libsql::Value as SqlValue;
 use rusqlite::config::DbConfig;
 use rusqlite::limits::Limit;
 use rusqlite::types::{ToSqlOutput, ValueRef};
@@ -16,7 +16,7 @@ use rusqlite::{Connection, ErrorCode, Statement, StatementStatus};
 use serde_json::{Value, json};
 
 /// The size of the prepared statement cache, which is large enough for all of Sealpost's statements.
-const KEPT_STATEMENTS_MAX: usize = 500;
+const CACHED_STATEMENTS_MAX: usize = 500;
 
 /// The longest row or value that a real server accepts.
 const ROW_BYTES_MAX: i32 = 5_000_000;
@@ -38,7 +38,7 @@ struct Cost {
 /// Opens an empty database.
 pub fn open() -> Connection {
     let connection = Connection::open_in_memory().expect("the engine opens");
-    connection.set_prepared_statement_cache_capacity(KEPT_STATEMENTS_MAX);
+    connection.set_prepared_statement_cache_capacity(CACHED_STATEMENTS_MAX);
     connection.set_limit(Limit::SQLITE_LIMIT_LENGTH, ROW_BYTES_MAX);
     // QPSG makes query plans independent of bound values. Otherwise each new value would recompile the statement.
     connection
@@ -61,7 +61,7 @@ pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize
 
 /// Binds each argument to the parameter index at the same position of `places`, runs the statement, and returns its
 /// rows.
-pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[Sql]) -> rusqlite::Result<Vec<Vec<Sql>>> {
+pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[SqlValue]) -> rusqlite::Result<Vec<Vec<SqlValue>>> {
     for (place, value) in places.iter().zip(args) {
         statement.raw_bind_parameter(*place, ToSqlOutput::Borrowed(borrowed(value)))?;
     }
@@ -73,38 +73,38 @@ pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[Sql]) -> ru
     Ok(rows)
 }
 
-fn borrowed(value: &Sql) -> ValueRef<'_> {
+fn borrowed(value: &SqlValue) -> ValueRef<'_> {
     match value {
-        Sql::Null => ValueRef::Null,
-        Sql::Integer(number) => ValueRef::Integer(*number),
-        Sql::Real(number) => ValueRef::Real(*number),
-        Sql::Text(text) => ValueRef::Text(text.as_bytes()),
-        Sql::Blob(bytes) => ValueRef::Blob(bytes),
+        SqlValue::Null => ValueRef::Null,
+        SqlValue::Integer(number) => ValueRef::Integer(*number),
+        SqlValue::Real(number) => ValueRef::Real(*number),
+        SqlValue::Text(text) => ValueRef::Text(text.as_bytes()),
+        SqlValue::Blob(bytes) => ValueRef::Blob(bytes),
     }
 }
 
-fn owned(value: ValueRef<'_>) -> Sql {
+fn owned(value: ValueRef<'_>) -> SqlValue {
     match value {
-        ValueRef::Null => Sql::Null,
-        ValueRef::Integer(number) => Sql::Integer(number),
-        ValueRef::Real(number) => Sql::Real(number),
-        ValueRef::Text(bytes) => Sql::Text(str::from_utf8(bytes).expect("UTF-8").to_owned()),
-        ValueRef::Blob(bytes) => Sql::Blob(bytes.to_vec()),
+        ValueRef::Null => SqlValue::Null,
+        ValueRef::Integer(number) => SqlValue::Integer(number),
+        ValueRef::Real(number) => SqlValue::Real(number),
+        ValueRef::Text(bytes) => SqlValue::Text(str::from_utf8(bytes).expect("UTF-8").to_owned()),
+        ValueRef::Blob(bytes) => SqlValue::Blob(bytes.to_vec()),
     }
 }
 
 /// Executes one request to `/v3/pipeline`. Returns the response body, and the number of rows that were read.
 pub fn respond(connection: &Connection, request: &str) -> (String, u64) {
     let request: Value = request.parse().expect("a request is JSON");
-    let [work, close] = request["requests"].as_array().expect("requests").as_slice() else {
+    let [command, close] = request["requests"].as_array().expect("requests").as_slice() else {
         panic!("neither a transaction nor a script: {request}");
     };
     assert_eq!(close["type"], "close", "the last request");
     let mut cost = Cost::default();
-    let done = match work["type"].as_str() {
-        Some("batch") => Ok(batch(connection, &work["batch"], &mut cost)),
+    let outcome = match command["type"].as_str() {
+        Some("batch") => Ok(batch(connection, &command["batch"], &mut cost)),
         Some("sequence") => connection
-            .execute_batch(text(&work["sql"]))
+            .execute_batch(text(&command["sql"]))
             .map(|()| r#"{"type":"sequence"}"#.to_owned()),
         _ => panic!("neither a transaction nor a script: {request}"),
     };
@@ -113,9 +113,9 @@ pub fn respond(connection: &Connection, request: &str) -> (String, u64) {
             .execute_batch("ROLLBACK")
             .expect("an open transaction ends with its request");
     }
-    let result = match done {
+    let result = match outcome {
         Ok(response) => format!(r#"{{"type":"ok","response":{response}}}"#),
-        Err(error) => json!({ "type": "error", "error": error_of(&error) }).to_string(),
+        Err(error) => json!({ "type": "error", "error": hrana_error(&error) }).to_string(),
     };
     let closed = r#"{"type":"ok","response":{"type":"close"}}"#;
     let response = format!(r#"{{"baton":null,"base_url":null,"results":[{result},{closed}]}}"#);
@@ -128,9 +128,9 @@ fn batch(connection: &Connection, batch: &Value, cost: &mut Cost) -> String {
     for step in batch["steps"].as_array().expect("steps") {
         let condition = &step["condition"];
         let runs = condition.is_null() || condition_holds(condition, &results, connection.is_autocommit());
-        let done = runs.then(|| run(connection, &step["stmt"], cost)).transpose();
-        errors.push(done.as_ref().map_or_else(error_of, |_| Value::Null));
-        results.push(done.ok().flatten());
+        let outcome = runs.then(|| run(connection, &step["stmt"], cost)).transpose();
+        errors.push(outcome.as_ref().map_or_else(hrana_error, |_| Value::Null));
+        results.push(outcome.ok().flatten());
     }
     let results = json_array(results.into_iter().map(|result| result.unwrap_or("null".into())));
     let errors = Value::Array(errors);
@@ -150,7 +150,7 @@ fn condition_holds(condition: &Value, results: &[Option<String>], autocommit: bo
         "not" => !condition_holds(&condition["cond"], results, autocommit),
         "and" => {
             let mut all = condition["conds"].as_array().expect("conditions").iter();
-            all.all(|one| condition_holds(one, results, autocommit))
+            all.all(|item| condition_holds(item, results, autocommit))
         }
         "is_autocommit" => autocommit,
         other => panic!("a condition that the client does not have: {other}"),
@@ -168,10 +168,10 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     let array_member = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
     let names: Vec<&str> = array_member("named_args")
         .iter()
-        .map(|one| text(&one["name"]))
+        .map(|item| text(&item["name"]))
         .collect();
-    let values = array_member("named_args").iter().map(|one| &one["value"]);
-    let args: Vec<Sql> = array_member("args").iter().chain(values).map(decode_argument).collect();
+    let values = array_member("named_args").iter().map(|item| &item["value"]);
+    let args: Vec<SqlValue> = array_member("args").iter().chain(values).map(decode_argument).collect();
     for (name, value) in names.iter().zip(&args).filter(|(name, _)| **name != "long_text") {
         let bytes = borrowed(value).as_bytes().map_or(0, <[u8]>::len);
         assert!(
@@ -181,7 +181,7 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     }
     let places = places(&statement, sql, &names, args.len());
     let rows = rows(&mut statement, &places, &args)?.into_iter();
-    let rows = json_array(rows.map(|row| json_array(row.into_iter().map(|one| encode_cell(one, cost)))));
+    let rows = json_array(rows.map(|row| json_array(row.into_iter().map(|item| encode_cell(item, cost)))));
     assert!(
         cost.bytes_returned <= RESPONSE_BYTES_MAX,
         "a real server refuses so long an answer: {sql}"
@@ -200,31 +200,31 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("no text: {value}"))
 }
 
-fn decode_argument(value: &Value) -> Sql {
+fn decode_argument(value: &Value) -> SqlValue {
     let inner = &value["value"];
     match text(&value["type"]) {
-        "null" => Sql::Null,
-        "integer" => Sql::Integer(text(inner).parse().expect("an integer")),
-        "float" => Sql::Real(inner.as_f64().expect("a number")),
-        "text" => Sql::Text(text(inner).to_owned()),
-        "blob" => Sql::Blob(BASE64_STANDARD_NO_PAD.decode(text(&value["base64"])).expect("base64")),
+        "null" => SqlValue::Null,
+        "integer" => SqlValue::Integer(text(inner).parse().expect("an integer")),
+        "float" => SqlValue::Real(inner.as_f64().expect("a number")),
+        "text" => SqlValue::Text(text(inner).to_owned()),
+        "blob" => SqlValue::Blob(BASE64_STANDARD_NO_PAD.decode(text(&value["base64"])).expect("base64")),
         other => panic!("a value that the client does not send: {other}"),
     }
 }
 
-fn encode_cell(value: Sql, cost: &mut Cost) -> String {
+fn encode_cell(value: SqlValue, cost: &mut Cost) -> String {
     cost.bytes_returned += borrowed(&value).as_bytes().map_or(0, <[u8]>::len);
     match value {
-        Sql::Null => r#"{"type":"null"}"#.to_owned(),
-        Sql::Integer(number) => format!(r#"{{"type":"integer","value":"{number}"}}"#),
-        Sql::Real(number) => json!({ "type": "float", "value": number }).to_string(),
-        Sql::Text(text) => format!(r#"{{"type":"text","value":{}}}"#, Value::String(text)),
-        Sql::Blob(bytes) => json!({ "type": "blob", "base64": BASE64_STANDARD_NO_PAD.encode(bytes) }).to_string(),
+        SqlValue::Null => r#"{"type":"null"}"#.to_owned(),
+        SqlValue::Integer(number) => format!(r#"{{"type":"integer","value":"{number}"}}"#),
+        SqlValue::Real(number) => json!({ "type": "float", "value": number }).to_string(),
+        SqlValue::Text(text) => format!(r#"{{"type":"text","value":{}}}"#, Value::String(text)),
+        SqlValue::Blob(bytes) => json!({ "type": "blob", "base64": BASE64_STANDARD_NO_PAD.encode(bytes) }).to_string(),
     }
 }
 
 /// Converts an engine error to Hrana's format. Lock errors need no code, because there is only one connection.
-fn error_of(error: &rusqlite::Error) -> Value {
+fn hrana_error(error: &rusqlite::Error) -> Value {
     let code = match error.sqlite_error_code() {
         Some(ErrorCode::ConstraintViolation) => "SQLITE_CONSTRAINT",
         Some(ErrorCode::TooBig) => "SQLITE_TOOBIG",

@@ -36,13 +36,13 @@ impl TestFileStore {
 impl Bucket for TestFileStore {
     async fn request<T>(
         &self,
-        what: Operation<'_>,
+        operation: Operation<'_>,
         work: impl FnOnce(&mut Objects, Millis) -> T,
     ) -> Result<T, StoreError> {
-        if matches!(what, Operation::Get(_)) && !self.get_latency.get().is_zero() {
+        if matches!(operation, Operation::Get(_)) && !self.get_latency.get().is_zero() {
             self.clock.sleep(self.get_latency.get()).await;
         }
-        let arrives = !self.is_down.get() || matches!(what, Operation::Put(_));
+        let arrives = !self.is_down.get() || matches!(operation, Operation::Put(_));
         let done = arrives.then(|| work(&mut self.objects.borrow_mut(), self.clock.now()));
         done.filter(|_| !self.is_down.get()).ok_or(StoreError)
     }

@@ -18,7 +18,7 @@ use super::world::{TestWorld, notice_with_key};
 /// Creates a world with one `sent` mail. Returns the world, the mail's id and the provider's message id.
 pub async fn world_with_sent_mail() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
-    let id = world.notices(1).await.remove(0);
+    let id = world.record_notices(1).await.remove(0);
     world.deliver().await;
     assert_eq!(world.status(&id).await, "sent");
     let message_id = message_ids(&world).remove(0);
@@ -31,7 +31,7 @@ pub async fn with_provider(provider: &str) -> TestWorld {
 }
 
 /// A world with these settings, whose families may send at any hour.
-pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
+pub async fn world_without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
     let mut world = TestWorld::with(config_with(settings)).await;
     world.config.policy = policy_with(|family| family.quiet_hours = None);
     world
@@ -40,15 +40,15 @@ pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
 /// Creates `count` mails in the state `unknown`. The provider accepts them, the responses are lost, and after 25 hours
 /// the idempotency keys have expired, so a retry is unsafe.
 pub async fn unknown_mails(world: &TestWorld, count: usize) -> Vec<String> {
-    let ids = world.notices(count).await;
+    let ids = world.record_notices(count).await;
     // -1 applies the fault to every call.
     world.mailer.fault("accept_then_drop", -1);
     world.deliver().await;
     world.mailer.clear_faults();
     world.clock.advance(Duration::from_secs(25 * 3_600));
-    let list: Vec<&str> = ids.iter().map(String::as_str).collect();
-    world.deliver_ids(&list).await;
-    assert_eq!(world.count("unknown").await, i64::try_from(count).unwrap());
+    let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
+    world.deliver_ids(&batch).await;
+    assert_eq!(world.count_in_state("unknown").await, i64::try_from(count).unwrap());
     // Reset the count of database requests, so that the test counts only its own.
     world.transport.take_requests();
     ids
@@ -73,7 +73,7 @@ pub fn config_without_family(family: &str, config: &Config) -> Config {
 /// configured. Their class is `pipeline`, because the deployment is at fault and not the mail.
 pub async fn pipeline_dead_letters(world: &mut TestWorld, count: usize) -> Vec<String> {
     let original_config = world.config.clone();
-    let ids = world.notices(count).await;
+    let ids = world.record_notices(count).await;
     world.config = config_without_family("notice", &original_config);
     world.deliver().await;
     world.config = original_config;
@@ -84,8 +84,8 @@ pub async fn pipeline_dead_letters(world: &mut TestWorld, count: usize) -> Vec<S
 }
 
 /// Records `count` mails of a bulk family, with keys that begin with `prefix`, and returns their ids.
-pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -> Vec<String> {
-    let list: Vec<Json> = (0..count)
+pub async fn record_bulk_mails(world: &TestWorld, family: &str, prefix: &str, count: usize) -> Vec<String> {
+    let batch: Vec<Json> = (0..count)
         .map(|number| {
             let mut intent = notice_with_key(&format!("{prefix}{number}"));
             intent["family"] = json!(family);
@@ -97,7 +97,7 @@ pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -
         })
         .collect();
     let mut ids = Vec::new();
-    for chunk in list.chunks(100) {
+    for chunk in batch.chunks(100) {
         let accepted = world.intake(chunk).await.expect("recorded");
         ids.extend(accepted.mails.into_iter().map(|recorded| recorded.id));
     }
@@ -125,13 +125,13 @@ pub fn file(name: &str, bytes: usize) -> Json {
 /// The times of the provider calls for each recipient domain, in milliseconds since the start of the test.
 pub fn calls_by_domain(world: &TestWorld) -> BTreeMap<String, Vec<i64>> {
     let mut calls: BTreeMap<String, Vec<i64>> = BTreeMap::new();
-    for seen in world.mailer.model.borrow().ledger().requests() {
-        let (_, domain) = seen.to[0].rsplit_once('@').expect("an address");
+    for request in world.mailer.model.borrow().ledger().requests() {
+        let (_, domain) = request.to[0].rsplit_once('@').expect("an address");
         let domain = domain.trim_end_matches('>').to_owned();
         calls
             .entry(domain)
             .or_default()
-            .push(seen.at.get() - super::clock::START_MS);
+            .push(request.at.get() - super::clock::START_MS);
     }
     calls
 }

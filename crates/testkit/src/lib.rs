@@ -35,7 +35,7 @@ pub mod provider;
 mod provider_events;
 mod queue;
 mod random;
-mod release;
+mod campaign;
 mod requests;
 mod settings;
 mod shortcuts;
@@ -50,17 +50,17 @@ pub use copies::copy_rows;
 pub use crash::crash_when;
 pub use file_store::TestFileStore;
 pub use fixtures::{
-    bulk, calls_by_domain, config_without_family, file, pipeline_dead_letters, report, unknown_mail, unknown_mails,
-    with_provider, without_quiet_hours, world_with_sent_mail,
+    record_bulk_mails, calls_by_domain, config_without_family, file, pipeline_dead_letters, report, unknown_mail, unknown_mails,
+    with_provider, world_without_quiet_hours, world_with_sent_mail,
 };
 pub use gate::TestGate;
-pub use policy::{ONE_BY_ONE, policy_with};
+pub use policy::{ONE_CALL_AT_A_TIME, policy_with};
 pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
-pub use queue::envelope;
+pub use queue::queue_message_for;
 pub use random::{Seeded, mix};
-pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, release};
+pub use campaign::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, run_campaign};
 pub use requests::{
-    APP, OPERATOR, all_pages, id_of, items, ok, one_intent, operator_get, operator_post, refusal, resolve,
+    APP, OPERATOR, all_pages, id_of, list_items, ok, one_intent, operator_get, operator_post, status_and_code, resolve,
 };
 pub use sealpost::api::respond;
 pub use sealpost::config::Config;
@@ -71,7 +71,7 @@ pub use sealpost::mail::time::Millis;
 pub use sealpost::pipeline::consume::AckOrRetry;
 pub use sealpost::ports::CallResult;
 pub use settings::{config_with, tokens_of, try_config};
-pub use shortcuts::click;
+pub use shortcuts::click_unsubscribe_link;
 pub use transport::{CannedTransport, DatabaseFault, EngineTransport};
 pub use uploads::Upload;
 pub use world::{TestWorld, integer, notice_to, notice_with_key, state, text};

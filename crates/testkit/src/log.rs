@@ -10,7 +10,7 @@ pub struct TestLog {
     /// The level, code and full text of each line.
     lines: RefCell<Vec<(Level, &'static str, String)>>,
     /// Whether the alarm URL refuses every post.
-    pub refuses: Cell<bool>,
+    pub refuses_alarm_posts: Cell<bool>,
     /// The URL and body of every alarm post, including refused ones.
     pub posted_alarms: RefCell<Vec<(String, String)>>,
 }
@@ -84,7 +84,7 @@ impl AlarmSink for TestLog {
         self.posted_alarms
             .borrow_mut()
             .push((url.to_owned(), alarms.to_owned()));
-        !self.refuses.get() && chat_accepts(url, &serde_json::from_str(alarms).expect("JSON"))
+        !self.refuses_alarm_posts.get() && chat_accepts(url, &serde_json::from_str(alarms).expect("JSON"))
     }
 }
 

@@ -17,20 +17,20 @@ pub struct ModelMailer {
     pub model: RefCell<Model>,
     clock: TestClock,
     /// The number of message ids generated so far.
-    ids: Cell<u64>,
+    message_id_count: Cell<u64>,
     /// How long a call takes.
     pub latency: Cell<Duration>,
     /// The time limit of a call.
     pub timeout: Cell<Duration>,
     /// Overrides the next mail's message id, to simulate a provider that returns a wrong one.
     pub next_id: RefCell<Option<String>>,
-    /// Holds back the response of the next call until `release_held` is set.
-    pub hold_next: Cell<bool>,
-    /// Releases the response that `hold_next` held back.
-    pub release_held: Cell<bool>,
+    /// Holds back the response of the next call until `release_held_response` is set.
+    pub hold_next_response: Cell<bool>,
+    /// Releases the response that `hold_next_response` held back.
+    pub release_held_response: Cell<bool>,
     running: Cell<usize>,
     /// The highest number of concurrent calls so far.
-    pub most_at_once: Cell<usize>,
+    pub peak_in_flight: Cell<usize>,
     /// Overrides the responses to the next sends. The model still processes those sends.
     pub responses: RefCell<VecDeque<CallResult>>,
     /// Overrides the responses to the next look-ups, in which Sealpost reads sent mails back from the provider.
@@ -48,14 +48,14 @@ impl ModelMailer {
         Self {
             model: RefCell::new(provider::model()),
             clock,
-            ids: Cell::new(0),
+            message_id_count: Cell::new(0),
             latency: Cell::new(Duration::from_millis(20)),
             timeout: Cell::new(Duration::from_secs(10)),
             next_id: RefCell::default(),
-            hold_next: Cell::new(false),
-            release_held: Cell::new(false),
+            hold_next_response: Cell::new(false),
+            release_held_response: Cell::new(false),
             running: Cell::new(0),
-            most_at_once: Cell::new(0),
+            peak_in_flight: Cell::new(0),
             responses: RefCell::default(),
             look_up_results: RefCell::default(),
             looked_up: RefCell::default(),
@@ -66,11 +66,11 @@ impl ModelMailer {
 
     /// Injects a fault into the next `count` calls, or into all for -1. `docs/local-stack.md` lists the kinds.
     pub fn fault(&self, kind: &str, count: i64) {
-        self.rule(&json!({ "kind": kind, "count": count }));
+        self.add_fault_rule(&json!({ "kind": kind, "count": count }));
     }
 
     /// Adds a rule for faults, as `docs/local-stack.md` describes them.
-    pub fn rule(&self, rule: &Json) {
+    pub fn add_fault_rule(&self, rule: &Json) {
         let rule = serde_json::from_value(rule.clone()).expect("a rule as it is documented");
         self.model.borrow_mut().faults().add(vec![rule]).expect("a rule fits");
     }
@@ -80,7 +80,7 @@ impl ModelMailer {
     }
 
     /// Makes the next call to Cloudflare's binding throw this error code, without accepting the mail.
-    pub fn throws(&self, code: &str) {
+    pub fn fail_binding_once(&self, code: &str) {
         self.fault("refuse", 1);
         self.responses.borrow_mut().push_back(CallResult::Response {
             status: 400,
@@ -133,7 +133,7 @@ impl ModelMailer {
     }
 
     /// Maps each idempotency key to the hashes of the request bodies that were sent with it.
-    pub fn hashes_by_key(&self) -> BTreeMap<String, Vec<String>> {
+    pub fn body_hashes_by_key(&self) -> BTreeMap<String, Vec<String>> {
         let mut seen: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for request in self.model.borrow().ledger().requests() {
             let key = request.idempotency_key.clone().unwrap_or_default();
@@ -150,7 +150,7 @@ impl ModelMailer {
     async fn call(&self, request: MailRequest<'_>) -> CallResult {
         // A crash at this `await` means that the request never reaches the provider.
         tokio::task::yield_now().await;
-        let held = self.hold_next.take();
+        let held = self.hold_next_response.take();
         if let Some(kind) = self.outages.borrow().get(request.provider) {
             self.fault(kind, 1);
         }
@@ -177,7 +177,7 @@ impl ModelMailer {
         // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;
         if held {
-            while !self.release_held.get() {
+            while !self.release_held_response.get() {
                 tokio::task::yield_now().await;
             }
         }
@@ -202,11 +202,11 @@ impl PendingSend<'_> {
     fn finish(&mut self) -> Option<Outcome> {
         let ticket = self.ticket.take()?;
         let mailer = self.mailer;
-        mailer.ids.set(mailer.ids.get() + 1);
+        mailer.message_id_count.set(mailer.message_id_count.get() + 1);
         let id = mailer
             .next_id
             .take()
-            .unwrap_or_else(|| provider::message_id(mailer.ids.get()));
+            .unwrap_or_else(|| provider::message_id(mailer.message_id_count.get()));
         Some(mailer.model.borrow_mut().finish(mailer.clock.now(), ticket, &id))
     }
 }
@@ -224,8 +224,8 @@ impl<'a> Running<'a> {
     fn new(mailer: &'a ModelMailer) -> Self {
         mailer.running.set(mailer.running.get() + 1);
         mailer
-            .most_at_once
-            .set(mailer.most_at_once.get().max(mailer.running.get()));
+            .peak_in_flight
+            .set(mailer.peak_in_flight.get().max(mailer.running.get()));
         Self(mailer)
     }
 }

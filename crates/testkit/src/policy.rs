@@ -14,7 +14,7 @@ pub fn policy_with(change: impl Fn(&mut Family)) -> &'static Policy {
 
 /// Settings for one provider call at a time, so that calls happen in the order of their rate limit slots. The other
 /// values leave enough time and subrequests for a whole queue batch.
-pub const ONE_BY_ONE: &[(&str, &str)] = &[
+pub const ONE_CALL_AT_A_TIME: &[(&str, &str)] = &[
     ("CALLS_AT_ONCE", "1"),
     ("PROVIDER_TIMEOUT_MS", "5000"),
     ("LEASE_MS", "840000"),

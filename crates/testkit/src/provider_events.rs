@@ -30,7 +30,7 @@ pub async fn post_event(world: &TestWorld, event_id: &str, body: &str) -> Respon
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    world.ask(&request).await
+    world.handle(&request).await
 }
 
 /// Builds the body of an event about an accepted mail. The fields of `extra` override its data.

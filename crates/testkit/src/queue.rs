@@ -14,7 +14,7 @@ use super::clock::{SECOND, TestClock};
 use super::world::TestWorld;
 
 /// The body of the queue message for the mail with this id.
-pub fn envelope(id: &str) -> String {
+pub fn queue_message_for(id: &str) -> String {
     Envelope::to_row(id).to_body()
 }
 

@@ -19,14 +19,14 @@ pub const OPERATOR: &str = "Bearer operator";
 
 impl TestWorld {
     /// Handles a request, including the background work that follows the response.
-    pub async fn ask(&self, request: &Request<'_>) -> Response {
+    pub async fn handle(&self, request: &Request<'_>) -> Response {
         let response = respond_whole(self, &self.config, request).await;
-        self.finish(&response).await;
+        self.run_background_work(&response).await;
         response
     }
 
     /// Runs the Worker's background work for a response, which queues new mails and mails that have stopped waiting.
-    pub async fn finish(&self, response: &Response) {
+    pub async fn run_background_work(&self, response: &Response) {
         if !response.to_publish.is_empty() {
             publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
         }
@@ -50,7 +50,7 @@ impl TestWorld {
             body: Some(&[]),
             ..Request::default()
         };
-        self.ask(&request).await
+        self.handle(&request).await
     }
 
     /// `POST` of a JSON body.
@@ -64,7 +64,7 @@ impl TestWorld {
             body: Some(body.as_bytes()),
             ..Request::default()
         };
-        self.ask(&request).await
+        self.handle(&request).await
     }
 
     /// Sends a request with a JSON body and extra headers, as Resend's SDKs do.
@@ -79,7 +79,7 @@ impl TestWorld {
             body: Some(body.as_bytes()),
             ..Request::default()
         };
-        self.ask(&request).await
+        self.handle(&request).await
     }
 
     /// `POST /v1/intents` with these intents.
@@ -88,7 +88,7 @@ impl TestWorld {
     }
 
     /// Returns the body of `GET /v1/intents/{id}`, and resets the count of database requests.
-    pub async fn intent(&self, id: &str) -> Json {
+    pub async fn mail_details(&self, id: &str) -> Json {
         let response = self.get(&format!("/v1/intents/{id}"), APP).await;
         assert_eq!(response.status, 200, "{}", response.body);
         self.transport.take_requests();
@@ -97,7 +97,7 @@ impl TestWorld {
 
     /// Outcome and HTTP status (0 for none) of each attempt of a mail, oldest first.
     pub async fn attempts(&self, id: &str) -> Vec<(String, i64)> {
-        let intent = self.intent(id).await;
+        let intent = self.mail_details(id).await;
         let attempts = intent["attempts"].as_array().expect("a list").iter();
         let outcome = |attempt: &Json| attempt["outcome"].as_str().unwrap_or("open").to_owned();
         attempts
@@ -106,15 +106,15 @@ impl TestWorld {
     }
 
     /// Pauses a family, or all mail (`*`), as an operator.
-    pub async fn pause(&self, scope: &str, lasts: Duration) {
-        let until = self.clock.now().plus(lasts).to_string();
+    pub async fn pause(&self, scope: &str, duration: Duration) {
+        let until = self.clock.now().plus(duration).to_string();
         let pause = json!({ "scope": scope, "until": until, "reason": "maintenance" });
         ok(operator_post(self, "/v1/pauses", &pause).await);
         self.transport.take_requests();
     }
 
     /// Lifts a pause, as an operator. Returns how many waiting mails were resumed, and how many remain.
-    pub async fn lift(&self, scope: &str) -> (i64, i64) {
+    pub async fn lift_pause(&self, scope: &str) -> (i64, i64) {
         let response = operator_post(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
         assert_eq!(response.status, 200, "{}", response.body);
         let number = |name: &str| response.body[name].as_i64().expect("a number");
@@ -155,7 +155,7 @@ pub fn ok(response: Response) -> Json {
 }
 
 /// The first page of a list.
-pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
+pub async fn list_items(world: &TestWorld, path: &str) -> Vec<Json> {
     ok(operator_get(world, path).await)["items"]
         .as_array()
         .expect("a list")
@@ -172,7 +172,7 @@ pub fn id_of(response: &Response) -> String {
 }
 
 /// Status and code of a refusal.
-pub fn refusal(response: &Response) -> (u16, &str) {
+pub fn status_and_code(response: &Response) -> (u16, &str) {
     (response.status, response.body["code"].as_str().unwrap_or_default())
 }
 
@@ -181,12 +181,12 @@ pub async fn all_pages(world: &TestWorld, path: &str, limit: usize) -> Vec<Json>
     let mut items = Vec::new();
     let mut next = Json::Null;
     for _ in 0..100 {
-        let mark = if path.contains('?') { '&' } else { '?' };
+        let separator = if path.contains('?') { '&' } else { '?' };
         let cursor = next
             .as_str()
             .map(|cursor| format!("&after={cursor}"))
             .unwrap_or_default();
-        let page = operator_get(world, &format!("{path}{mark}limit={limit}{cursor}")).await;
+        let page = operator_get(world, &format!("{path}{separator}limit={limit}{cursor}")).await;
         assert_eq!(page.status, 200, "{}", page.body);
         let list = page.body["items"].as_array().expect("a list").clone();
         assert!(list.len() <= limit);

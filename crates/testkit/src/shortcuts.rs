@@ -49,20 +49,20 @@ impl TestWorld {
 
     /// Inserts an intent into the `letterbox` table, as an app does that shares the database (see `docs/flows.md`).
     pub async fn put_in_letterbox(&self, id: &str, intent: &str) {
-        let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, 0) ON CONFLICT (id) DO NOTHING";
-        self.sql(put, vec![id.into(), intent.into()]).await;
+        let insert = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, 0) ON CONFLICT (id) DO NOTHING";
+        self.sql(insert, vec![id.into(), intent.into()]).await;
     }
 
-    /// Overwrites a mail's stored content with `words`, or deletes it if `words` is `None`.
-    pub async fn corrupt_content(&self, id: &str, words: Option<&str>) {
-        match words {
+    /// Overwrites a mail's stored content with `content`, or deletes it if `content` is `None`.
+    pub async fn corrupt_content(&self, id: &str, content: Option<&str>) {
+        match content {
             None => {
                 self.sql("DELETE FROM letters WHERE outbox_id = ?1", vec![id.into()])
                     .await
             }
-            Some(words) => {
+            Some(content) => {
                 let update = "UPDATE letters SET body = ?2 WHERE outbox_id = ?1";
-                self.sql(update, vec![id.into(), words.into()]).await
+                self.sql(update, vec![id.into(), content.into()]).await
             }
         };
     }
@@ -81,7 +81,7 @@ impl TestWorld {
     }
 
     /// Simulates `count` mails that were recorded and then vanished, by advancing the outbox's sequence number.
-    pub async fn lose_mails(&self, count: i64) {
+    pub async fn skip_sequence_numbers(&self, count: i64) {
         let lose = "UPDATE sqlite_sequence SET seq = seq + ?1 WHERE name = 'outbox'";
         self.sql(lose, vec![count.into()]).await;
     }
@@ -101,12 +101,12 @@ impl TestWorld {
 }
 
 /// Confirms the unsubscribe link of a mail, as its recipient.
-pub async fn click(world: &TestWorld, id: &str) {
+pub async fn click_unsubscribe_link(world: &TestWorld, id: &str) {
     let path = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, id));
     let request = Request {
         method: "POST",
         path: &path,
         ..Request::default()
     };
-    assert_eq!(world.ask(&request).await.status, 200);
+    assert_eq!(world.handle(&request).await.status, 200);
 }

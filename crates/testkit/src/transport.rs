@@ -43,14 +43,14 @@ struct Inner {
     database: RefCell<Connection>,
     rows_read: Cell<u64>,
     /// One-time faults, each with the text that a request must contain to trigger it.
-    plan: RefCell<VecDeque<(Option<&'static str>, DatabaseFault)>>,
-    /// The fault for every request that `plan` does not cover.
-    always: RefCell<Option<DatabaseFault>>,
+    one_time_faults: RefCell<VecDeque<(Option<&'static str>, DatabaseFault)>>,
+    /// The fault for every request that `one_time_faults` does not cover.
+    lasting_fault: RefCell<Option<DatabaseFault>>,
     requests: Cell<usize>,
     executed: Cell<usize>,
     bodies: RefCell<Vec<String>>,
     /// The largest size of a request plus its response, in bytes.
-    largest: Cell<usize>,
+    largest_round_trip_bytes: Cell<usize>,
 }
 
 impl EngineTransport {
@@ -59,12 +59,12 @@ impl EngineTransport {
         Self(Rc::new(Inner {
             database: RefCell::new(engine::open()),
             rows_read: Cell::new(0),
-            plan: RefCell::default(),
-            always: RefCell::default(),
+            one_time_faults: RefCell::default(),
+            lasting_fault: RefCell::default(),
             requests: Cell::new(0),
             executed: Cell::new(0),
             bodies: RefCell::default(),
-            largest: Cell::new(0),
+            largest_round_trip_bytes: Cell::new(0),
         }))
     }
 
@@ -99,18 +99,18 @@ impl EngineTransport {
     }
 
     /// Injects a fault into the next request. Several calls apply to successive requests.
-    pub fn next(&self, fault: DatabaseFault) {
-        self.0.plan.borrow_mut().push_back((None, fault));
+    pub fn fault_next(&self, fault: DatabaseFault) {
+        self.0.one_time_faults.borrow_mut().push_back((None, fault));
     }
 
     /// Injects a fault into the next request whose body contains `part`.
-    pub fn next_with(&self, part: &'static str, fault: DatabaseFault) {
-        self.0.plan.borrow_mut().push_back((Some(part), fault));
+    pub fn fault_next_containing(&self, part: &'static str, fault: DatabaseFault) {
+        self.0.one_time_faults.borrow_mut().push_back((Some(part), fault));
     }
 
     /// Injects a fault into every request. `None` ends that.
-    pub fn always(&self, fault: Option<DatabaseFault>) {
-        self.0.always.replace(fault);
+    pub fn fault_always(&self, fault: Option<DatabaseFault>) {
+        self.0.lasting_fault.replace(fault);
     }
 
     /// Returns the number of requests, and resets the count and the recorded bodies.
@@ -130,23 +130,23 @@ impl EngineTransport {
     }
 
     /// Executes a request that reaches the server after its sender has given up.
-    pub fn arrives_late(&self, body: &str) {
+    pub fn execute_delayed(&self, body: &str) {
         engine::respond(&self.0.database.borrow(), body);
     }
 
     /// Returns and resets the largest size of a request plus its response, in bytes.
-    pub fn take_largest(&self) -> usize {
-        self.0.largest.replace(0)
+    pub fn take_largest_round_trip_bytes(&self) -> usize {
+        self.0.largest_round_trip_bytes.replace(0)
     }
 
     fn fault_for(&self, body: &str) -> DatabaseFault {
-        let mut plan = self.0.plan.borrow_mut();
-        let at = plan
+        let mut one_time_faults = self.0.one_time_faults.borrow_mut();
+        let at = one_time_faults
             .iter()
             .position(|(part, _)| part.is_none_or(|part| body.contains(part)));
-        match at.and_then(|at| plan.remove(at)) {
+        match at.and_then(|at| one_time_faults.remove(at)) {
             Some((_, fault)) => fault,
-            None => self.0.always.borrow().clone().unwrap_or(DatabaseFault::Pass),
+            None => self.0.lasting_fault.borrow().clone().unwrap_or(DatabaseFault::Pass),
         }
     }
 }
@@ -163,7 +163,7 @@ impl Transport for EngineTransport {
             let (text, rows_read) = engine::respond(&self.0.database.borrow(), &body);
             self.0.rows_read.set(self.0.rows_read.get() + rows_read);
             let bytes = body.len() + text.len();
-            self.0.largest.set(self.0.largest.get().max(bytes));
+            self.0.largest_round_trip_bytes.set(self.0.largest_round_trip_bytes.get().max(bytes));
             Reply {
                 status: 200,
                 body: text.into_bytes(),

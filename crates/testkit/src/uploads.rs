@@ -18,9 +18,9 @@ pub struct Upload {
     /// The `Content-Length` header, which may declare more bytes than `body` has.
     pub length: Option<usize>,
     /// The bytes that arrive at once.
-    pub start: usize,
+    pub initial_bytes: usize,
     /// The bytes that arrive in each second after that.
-    pub per_second: usize,
+    pub bytes_per_second: usize,
 }
 
 impl Upload {
@@ -29,8 +29,8 @@ impl Upload {
         Self {
             app,
             length: Some(body.len()),
-            start: body.len(),
-            per_second: 0,
+            initial_bytes: body.len(),
+            bytes_per_second: 0,
             body,
         }
     }
@@ -41,7 +41,7 @@ struct Parts<'a> {
     rest: &'a [u8],
     /// The bytes of `rest` that have arrived.
     arrived: usize,
-    per_second: usize,
+    bytes_per_second: usize,
 }
 
 impl BodyParts for Parts<'_> {
@@ -52,7 +52,7 @@ impl BodyParts for Parts<'_> {
         }
         while self.arrived == 0 {
             self.clock.sleep(Duration::from_secs(1)).await;
-            self.arrived = self.per_second;
+            self.arrived = self.bytes_per_second;
         }
         let (part, rest) = self.rest.split_at(self.arrived.min(self.rest.len()).min(PART_BYTES));
         (self.rest, self.arrived) = (rest, self.arrived - part.len());
@@ -70,10 +70,10 @@ impl TestWorld {
     }
 
     /// Sends a body after `delay`. Returns the response, and how long it took. Its mail stays `pending`.
-    pub async fn upload(&self, delay: Duration, plan: &Upload) -> (Response, Duration) {
+    pub async fn upload(&self, delay: Duration, upload: &Upload) -> (Response, Duration) {
         self.clock.sleep(delay).await;
-        let (began, token) = (self.clock.now(), format!("Bearer {}", plan.app));
-        let length = plan.length.map(|length| length.to_string());
+        let (began, token) = (self.clock.now(), format!("Bearer {}", upload.app));
+        let length = upload.length.map(|length| length.to_string());
         let headers: Vec<_> = length.iter().map(|length| ("content-length", &**length)).collect();
         let request = Request {
             method: "POST",
@@ -85,9 +85,9 @@ impl TestWorld {
         };
         let parts = Parts {
             clock: &self.clock,
-            rest: plan.body.as_bytes(),
-            arrived: plan.start,
-            per_second: plan.per_second,
+            rest: upload.body.as_bytes(),
+            arrived: upload.initial_bytes,
+            bytes_per_second: upload.bytes_per_second,
         };
         // `with_body` reads the parts under the Worker's limits, and then calls this closure. `uploads` holds the
         // attachments that it took out of the text while reading.

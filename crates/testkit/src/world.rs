@@ -1,7 +1,7 @@
 //! `TestWorld`, the environment in which a test runs the Worker's code: an in-memory database and queue, a fake
 //! provider, a virtual clock and a captured log.
 //!
-//! A typical test records mails with `notices`, runs the consumer with `deliver`, and checks the result with `state`.
+//! A typical test records mails with `record_notices`, runs the consumer with `deliver`, and checks the result with `state`.
 //! An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no template. Other
 //! files of this crate add more methods.
 
@@ -32,7 +32,7 @@ use super::file_store::TestFileStore;
 use super::gate::TestGate;
 use super::log::TestLog;
 use super::mailer::ModelMailer;
-use super::queue::{TestBroker, envelope};
+use super::queue::{TestBroker, queue_message_for};
 use super::random::Seeded;
 use super::settings::config;
 use super::transport::EngineTransport;
@@ -189,7 +189,7 @@ impl TestWorld {
     }
 
     /// Records `count` notices and returns their ids. Their keys are always the same: a second call finds the same mails.
-    pub async fn notices(&self, count: usize) -> Vec<String> {
+    pub async fn record_notices(&self, count: usize) -> Vec<String> {
         let intents: Vec<_> = (0..count)
             .map(|number| notice_with_key(&format!("n{number}")))
             .collect();
@@ -209,12 +209,12 @@ impl TestWorld {
 
     /// Delivers a queue message for each of these mails, as one batch.
     pub async fn deliver_ids(&self, ids: &[&str]) -> Vec<AckOrRetry> {
-        let bodies: Vec<String> = ids.iter().map(|id| envelope(id)).collect();
+        let bodies: Vec<String> = ids.iter().map(|id| queue_message_for(id)).collect();
         self.deliver_bodies(&bodies).await
     }
 
     /// Delivers bodies from the dead-letter queue.
-    pub async fn deliver_dead(&self, bodies: &[String]) -> Vec<AckOrRetry> {
+    pub async fn deliver_from_dead_letter_queue(&self, bodies: &[String]) -> Vec<AckOrRetry> {
         consume_dead_letters(self, &self.config, &first_deliveries(bodies)).await
     }
 
@@ -273,7 +273,7 @@ impl TestWorld {
     }
 
     /// The number of mails in this state.
-    pub async fn count(&self, status: &str) -> i64 {
+    pub async fn count_in_state(&self, status: &str) -> i64 {
         let rows = self
             .sql("SELECT count(*) FROM outbox WHERE status = ?1", vec![status.into()])
             .await;

@@ -3,13 +3,13 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{APP, DatabaseFault, MINUTE, Response, TestWorld, refusal};
+use sealpost_testkit::{APP, DatabaseFault, MINUTE, Response, TestWorld, status_and_code};
 
 const ROUTE: &str = "/v1/flows/applications";
 
 /// A world with one application.
 async fn world_with_application() -> TestWorld {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     let form = json!({ "id": "app-0001", "name": "Ada", "email": "ada@example.com", "programme": "Mentoring" });
     let response = world.post(ROUTE, APP, &form).await;
     assert_eq!(response.status, 202, "{}", response.body);
@@ -42,14 +42,14 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
         let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
         // The first call is rate-limited. The decision is reversed either during that call or afterwards.
         world.mailer.fault("rate_limit", 1);
-        world.mailer.hold_next.set(while_it_is_sent);
+        world.mailer.hold_next_response.set(while_it_is_sent);
         let reverse_decision = async {
             while world.mailer.calls() == 0 {
                 tokio::task::yield_now().await;
             }
             if while_it_is_sent {
                 assert_eq!(decide(&world, "declined", &first).await.status, 202);
-                world.mailer.release_held.set(true);
+                world.mailer.release_held_response.set(true);
             }
         };
         tokio::join!(world.deliver(), reverse_decision);
@@ -71,9 +71,9 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
     let world = world_with_application().await;
     world
         .transport
-        .next_with("UPDATE applications", DatabaseFault::LoseResponse);
+        .fault_next_containing("UPDATE applications", DatabaseFault::LoseResponse);
     let lost = decide(&world, "accepted", &Json::Null).await;
-    assert_eq!(refusal(&lost), (503, "database_ambiguous"));
+    assert_eq!(status_and_code(&lost), (503, "database_ambiguous"));
     // The decision was stored, so its repetition is a duplicate.
     assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);
 
@@ -82,7 +82,7 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
         decide(&world, "accepted", &Json::Null),
         decide(&world, "declined", &Json::Null)
     );
-    let mut outcomes = [refusal(&one), refusal(&other)];
+    let mut outcomes = [status_and_code(&one), status_and_code(&other)];
     outcomes.sort_unstable();
     assert_eq!(outcomes, [(202, ""), (409, "decided_otherwise")]);
     world.run_for(5 * MINUTE, 5 * MINUTE).await;
@@ -97,7 +97,7 @@ async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
     let (accepted, _) = mail(&decide(&world, "accepted", &declined).await);
     let (current, _) = mail(&decide(&world, "declined", &accepted).await);
     let repeated = decide(&world, "accepted", &declined).await;
-    assert_eq!(refusal(&repeated), (409, "decided_otherwise"));
+    assert_eq!(status_and_code(&repeated), (409, "decided_otherwise"));
     assert_eq!(
         (&repeated.body["decision"], &repeated.body["mailId"]),
         (&json!("declined"), &current)

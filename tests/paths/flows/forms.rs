@@ -32,8 +32,8 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
         ("invitations", invitations, 2),
         ("renewal-notices", json!({ "notices": [notice] }), 1),
     ] {
-        let world = super::world().await;
-        world.transport.next(DatabaseFault::LoseResponse);
+        let world = super::world_with_forms().await;
+        world.transport.fault_next(DatabaseFault::LoseResponse);
         for _ in 0..2 {
             let response = world.post(&format!("/v1/flows/{path}"), APP, &body).await;
             assert_eq!(response.status, 202, "{path}: {}", response.body);
@@ -46,7 +46,7 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
 
 #[tokio::test]
 async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers_zone() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     // Columns: the time of the charge, the reader's time zone, and the date in the mail. The clock starts on 1 January.
     let cases = [
         ("2026-01-11T00:00:00+02:00", None, "11 January 2026"),
@@ -84,7 +84,7 @@ async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers
 
 #[tokio::test]
 async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     let pledge = json!({
         "id": "form-0001", "name": "K.Ramesh", "email": "ramesh@example.com", "amount": "49.9", "currency": "EUR",
         "beneficiary": "\u{5d3}\u{5df} C++\u{200e}",

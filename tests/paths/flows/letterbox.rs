@@ -17,10 +17,10 @@ async fn unreadable_rows_are_quarantined_and_delay_no_other() {
     let noise = "\u{1}".repeat(1_500_000);
     world.put_in_letterbox("letter-noise", &noise).await;
     // Measure the largest database request and response of the next tick.
-    world.transport.take_largest();
+    world.transport.take_largest_round_trip_bytes();
     world.tick().await;
     assert!(
-        world.transport.take_largest() < 100_000,
+        world.transport.take_largest_round_trip_bytes() < 100_000,
         "the invalid row's text is not transferred"
     );
     world.put_in_letterbox("letter-text", "no json").await;
@@ -28,8 +28,8 @@ async fn unreadable_rows_are_quarantined_and_delay_no_other() {
         "SELECT 'not-utf-8', CAST(x'7b2261223a22ff227d' AS TEXT), 0",
         "SELECT 'nul-padded', CAST(CAST('{}' AS BLOB) || zeroblob(3900000) AS TEXT), 0",
     ] {
-        let put = format!("INSERT INTO letterbox (id, intent, created_at) {raw}");
-        world.sql(put.leak(), vec![]).await;
+        let insert = format!("INSERT INTO letterbox (id, intent, created_at) {raw}");
+        world.sql(insert.leak(), vec![]).await;
     }
     world
         .put_in_letterbox("letter-good", &notice_with_key("good").to_string())
@@ -66,8 +66,8 @@ async fn a_row_with_a_wrong_address_can_be_fixed_as_the_runbook_describes() {
     let (_, rest) = document
         .split_once("UPDATE letterbox ")
         .expect("the statement is there");
-    let (shown, _) = rest.split_once(';').expect("it ends");
-    let fix = format!("UPDATE letterbox {}", shown.replace('…', "letter-bad"));
+    let (statement, _) = rest.split_once(';').expect("it ends");
+    let fix = format!("UPDATE letterbox {}", statement.replace('…', "letter-bad"));
     world.sql(fix.leak(), vec![]).await;
     let replayed = operator_post(&world, "/v1/parking/box-letter-bad/replay", &json!({})).await;
     assert_eq!(replayed.body["state"], "replayed", "{}", replayed.body);

@@ -49,21 +49,21 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
         (&[&[(100, 6)], &[(300, 8), (900, 10), (900, 10)]], 10),
     ];
     for (requests, day) in cases {
-        let world = super::world().await;
+        let world = super::world_with_forms().await;
         for request in requests {
             let notices: Vec<Json> = request.iter().map(|(revision, day)| notice(*revision, *day)).collect();
             // The lost response makes each transaction run twice.
-            world.transport.next(DatabaseFault::LoseResponse);
+            world.transport.fault_next(DatabaseFault::LoseResponse);
             submit_notices(&world, &notices).await;
         }
-        let wanted = format!("Box renews on {day} January 2026");
-        assert_eq!(run_and_list_subjects(&world).await, [wanted], "{requests:?}");
+        let expected = format!("Box renews on {day} January 2026");
+        assert_eq!(run_and_list_subjects(&world).await, [expected], "{requests:?}");
     }
 }
 
 #[tokio::test]
 async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     // Each of these differs in one part of the key, so none is a revision of the notice below.
     let mut others = [notice(0, 7), notice(0, 7), notice(0, 7)];
     for (other, field) in others.iter_mut().zip(["subscriptionId", "periodStart", "kind"]) {
@@ -86,7 +86,7 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
 
 #[tokio::test]
 async fn a_refused_correction_cancels_nothing() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     submit_notices(&world, &[notice(0, 6)]).await;
     // The second entry changes revision 0, a conflict that refuses the whole request.
     let body = json!({ "notices": [notice(1, 10), notice(0, 7)] });
@@ -113,7 +113,7 @@ async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
 
 #[tokio::test]
 async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     let first = submit_notices(&world, &[notice(0, 3)]).await;
     let id = first["id"].as_str().unwrap();
     world.tick().await;
@@ -126,7 +126,7 @@ async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction
 
 #[tokio::test]
 async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_letter() {
-    let world = super::world().await;
+    let world = super::world_with_forms().await;
     let first = submit_notices(&world, &[notice(0, 6)]).await;
     // Make the notice a dead letter (a mail that could not go out), and copy it. Then make the original a dead letter
     // again, because release 0.3.0 left it in that state after copying.

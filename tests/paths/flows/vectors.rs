@@ -5,10 +5,10 @@ use std::path::Path;
 
 use serde_json::{Value as Json, json};
 
-use super::{PAGE, world};
+use super::{FORM_ORIGIN, world_with_forms};
 use sealpost_testkit::{Request, TestWorld};
 
-const RENEW: &str = "If the new responses are right, record them with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
+const RENEWAL_ADVICE: &str = "If the new responses are right, record them with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
 
 #[tokio::test]
 async fn the_routes_respond_to_the_client_as_recorded() {
@@ -18,7 +18,7 @@ async fn the_routes_respond_to_the_client_as_recorded() {
         let path = entry.unwrap().path();
         let text = std::fs::read_to_string(&path).unwrap();
         let mut steps: Vec<Json> = serde_json::from_str(&text).unwrap();
-        play(&mut steps, &path.display().to_string()).await;
+        replay_steps(&mut steps, &path.display().to_string()).await;
         if std::env::var_os("SEALPOST_RENEW").is_some() {
             let text = serde_json::to_string_pretty(&steps).unwrap();
             std::fs::write(&path, format!("{text}\n")).unwrap();
@@ -30,8 +30,8 @@ async fn the_routes_respond_to_the_client_as_recorded() {
 
 /// Sends the requests of one file to a new world, and checks each response. With `SEALPOST_RENEW`, stores it in `steps`
 /// instead.
-async fn play(steps: &mut [Json], file: &str) {
-    let world = world().await;
+async fn replay_steps(steps: &mut [Json], file: &str) {
+    let world = world_with_forms().await;
     // Ids are random, so each recorded id is paired with its counterpart in this run.
     let mut ids: Vec<(String, String)> = Vec::new();
     let mut letterbox_rows = 0;
@@ -47,7 +47,7 @@ async fn play(steps: &mut [Json], file: &str) {
             }
             continue;
         }
-        let actual = ask(&world, &request, &ids).await.to_string();
+        let actual = send_recorded_request(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
         let (old, new) = (random_ids(&recorded), random_ids(&actual));
         // Put the recorded ids into the actual response, so that the two can be compared.
@@ -61,13 +61,13 @@ async fn play(steps: &mut [Json], file: &str) {
         if std::env::var_os("SEALPOST_RENEW").is_some() {
             step["answer"] = serde_json::from_str(&text).unwrap();
         } else {
-            assert_eq!(text, recorded, "{file}: {}. {RENEW}", step["name"]);
+            assert_eq!(text, recorded, "{file}: {}. {RENEWAL_ADVICE}", step["name"]);
         }
     }
 }
 
 /// Sends a recorded request with this run's ids, and returns the response in the recording's format.
-async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Json {
+async fn send_recorded_request(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Json {
     let with_current_ids = |text: &str| {
         ids.iter()
             .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
@@ -86,16 +86,16 @@ async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Jso
         authorization,
         content_type: headers["content-type"].as_str(),
         // A request without a token is a browser's form.
-        origin: authorization.is_none().then_some(PAGE),
+        origin: authorization.is_none().then_some(FORM_ORIGIN),
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    let response = world.ask(&request).await;
-    let mut shown = json!({ "status": response.status, "body": response.body });
+    let response = world.handle(&request).await;
+    let mut recording = json!({ "status": response.status, "body": response.body });
     if let Some((_, seconds)) = response.headers.iter().find(|(name, _)| *name == "retry-after") {
-        shown["retryAfter"] = json!(seconds);
+        recording["retryAfter"] = json!(seconds);
     }
-    shown
+    recording
 }
 
 /// The random ids in a text, each once, in order: a prefix, an underscore and 24 characters.

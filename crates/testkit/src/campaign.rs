@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use super::policy::{ONE_BY_ONE, policy_with};
+use super::policy::{ONE_CALL_AT_A_TIME, policy_with};
 use super::settings::config_with;
 use super::world::{TestWorld, integer, notice_with_key};
 
@@ -20,48 +20,48 @@ pub const DOMAIN_PER_MINUTE: usize = 120;
 
 /// The cost of sending about a tenth of the mails.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Part {
+pub struct TenthCost {
     /// The number of mails sent.
-    pub rows: usize,
+    pub mails: usize,
     /// The consumer's database round trips. Ticks and the submission of urgent mails are not counted.
-    pub consumer: usize,
+    pub round_trips: usize,
     /// The database rows that the consumer and the ticks read.
-    pub visited: u64,
+    pub rows_read: u64,
     /// The bytes of the largest request with its response.
-    pub largest: usize,
+    pub largest_round_trip_bytes: usize,
     /// Wall-clock time.
-    pub took: Duration,
+    pub duration: Duration,
 }
 
 /// The measurements of a whole run.
 #[derive(Debug)]
 pub struct Measurements {
     /// The number of bulk mails.
-    pub rows: usize,
+    pub mails: usize,
     pub calls: usize,
     /// The number of recipients for whom the provider was called more than once.
-    pub twice: usize,
+    pub duplicated_recipients: usize,
     /// The number of bulk mails that are not `sent` at the end.
     pub unsent: i64,
     /// The virtual time until the last call.
-    pub took: Duration,
+    pub duration: Duration,
     /// The most provider calls in any second.
-    pub second: usize,
+    pub peak_per_second: usize,
     /// The most provider calls in any minute.
-    pub minute: usize,
+    pub peak_per_minute: usize,
     /// The most calls for the rate-limited family in any minute.
-    pub family: usize,
+    pub peak_family_per_minute: usize,
     /// The most calls for one recipient domain in any minute.
-    pub domain: usize,
+    pub peak_domain_per_minute: usize,
     /// The most messages that were in the queue at once.
     pub most_queued: usize,
     pub ticks: u64,
     /// The number of queue batches that the consumer processed.
     pub batches: usize,
     /// The longest time from recording an urgent mail to its provider call.
-    pub urgent: Duration,
+    pub longest_urgent_wait: Duration,
     /// The cost of each tenth of the mails.
-    pub parts: Vec<Part>,
+    pub tenths: Vec<TenthCost>,
 }
 
 impl Measurements {
@@ -71,36 +71,36 @@ impl Measurements {
     }
 
     /// The fraction of the rate limit that was used.
-    pub fn share(&self) -> f64 {
-        self.ideal_duration().as_secs_f64() / self.took.as_secs_f64()
+    pub fn rate_limit_usage(&self) -> f64 {
+        self.ideal_duration().as_secs_f64() / self.duration.as_secs_f64()
     }
 
-    pub fn consumer_per_100(&self, part: &Part) -> f64 {
-        part.consumer as f64 * 100.0 / part.rows.max(1) as f64
+    pub fn consumer_per_100(&self, tenth: &TenthCost) -> f64 {
+        tenth.round_trips as f64 * 100.0 / tenth.mails.max(1) as f64
     }
 
     /// A one-line summary.
-    pub fn line(&self) -> String {
-        let most = |of: fn(&Part) -> f64| self.parts.iter().map(of).fold(0.0, f64::max);
+    pub fn summary(&self) -> String {
+        let most = |of: fn(&TenthCost) -> f64| self.tenths.iter().map(of).fold(0.0, f64::max);
         format!(
             "{} rows in {:.0} s: {:.1} % of the pace ({PER_SECOND} a second); at most {} calls a second, {} a minute, {} of \
              the paced family and {} of a domain a minute; {} ticks, {} batches, at most {:.1} consumer round trips per 100 \
              rows; at most {:.0} rows visited per mail, {:.0} kB in one round trip, {} messages in the queue; an urgent mail \
              left within {:.1} s",
-            self.rows,
-            self.took.as_secs_f64(),
-            100.0 * self.share(),
-            self.second,
-            self.minute,
-            self.family,
-            self.domain,
+            self.mails,
+            self.duration.as_secs_f64(),
+            100.0 * self.rate_limit_usage(),
+            self.peak_per_second,
+            self.peak_per_minute,
+            self.peak_family_per_minute,
+            self.peak_domain_per_minute,
             self.ticks,
             self.batches,
-            most(|part| part.consumer as f64 * 100.0 / part.rows.max(1) as f64),
-            most(|part| part.visited as f64 / part.rows.max(1) as f64),
-            most(|part| part.largest as f64) / 1_000.0,
+            most(|tenth| tenth.round_trips as f64 * 100.0 / tenth.mails.max(1) as f64),
+            most(|tenth| tenth.rows_read as f64 / tenth.mails.max(1) as f64),
+            most(|tenth| tenth.largest_round_trip_bytes as f64) / 1_000.0,
             self.most_queued,
-            self.urgent.as_secs_f64(),
+            self.longest_urgent_wait.as_secs_f64(),
         )
     }
 }
@@ -119,13 +119,13 @@ pub fn most_within(times: &mut [i64], length: i64) -> usize {
 }
 
 /// Creates a world with the rate limits, and records `count` bulk mails in it.
-async fn recorded(count: usize) -> TestWorld {
+async fn world_with_backlog(count: usize) -> TestWorld {
     let mut settings = vec![
         ("PACE_PER_SECOND", "5"),
         ("PACE_PER_DOMAIN_PER_MINUTE", "120"),
         ("PACE_WAIT_MS", "30000"),
     ];
-    settings.extend(ONE_BY_ONE);
+    settings.extend(ONE_CALL_AT_A_TIME);
     let mut world = TestWorld::with(config_with(&settings)).await;
     world.mailer.latency.set(Duration::from_millis(20));
     world.config.policy = policy_with(|family| {
@@ -157,16 +157,16 @@ async fn recorded(count: usize) -> TestWorld {
     clippy::disallowed_methods,
     reason = "what it takes on this machine is measured by the machine's clock"
 )]
-pub async fn release(count: usize) -> Measurements {
-    let world = recorded(count).await;
+pub async fn run_campaign(count: usize) -> Measurements {
+    let world = world_with_backlog(count).await;
     let began = world.clock.now();
     // Each `take_` method returns a counter and resets it. These two calls discard the cost of the setup.
     world.transport.take_requests();
-    world.transport.take_largest();
+    world.transport.take_largest_round_trip_bytes();
     let mut urgent = BTreeMap::new();
     let (mut ticks, mut batches, mut most_queued) = (0u64, 0, 0);
-    let (mut parts, mut part, mut part_began) = (Vec::new(), Part::default(), std::time::Instant::now());
-    let visited = || world.transport.rows_read();
+    let (mut tenths, mut tenth, mut tenth_began) = (Vec::new(), TenthCost::default(), std::time::Instant::now());
+    let rows_read = || world.transport.rows_read();
     let mut last_call = began;
     loop {
         if world.clock.now().since(began) >= Duration::from_secs(60 * ticks) {
@@ -177,9 +177,9 @@ pub async fn release(count: usize) -> Measurements {
             urgent.insert(format!("{key}@urgent.example"), world.clock.now());
             world.transport.take_requests();
             world.broker.batches.set(0);
-            let before = visited();
+            let before = rows_read();
             let tick = world.tick().await;
-            part.visited += visited() - before;
+            tenth.rows_read += rows_read() - before;
             let request_count = world.transport.take_requests() + world.broker.batches.get();
             // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
             assert!(
@@ -190,7 +190,7 @@ pub async fn release(count: usize) -> Measurements {
         }
         most_queued = most_queued.max(world.broker.len());
         let calls = |world: &TestWorld| world.mailer.model.borrow().ledger().requests().len();
-        let (before, visited_before) = (calls(&world), visited());
+        let (before, rows_read_before) = (calls(&world), rows_read());
         if world.deliver_due().await == 0 {
             world.clock.advance(Duration::from_secs(1));
             // The run is over when every bulk and urgent mail has had its call.
@@ -200,17 +200,17 @@ pub async fn release(count: usize) -> Measurements {
         } else {
             let request_count = world.transport.take_requests();
             assert!(request_count <= 3, "{request_count} round trips for a batch");
-            part.consumer += request_count;
-            part.visited += visited() - visited_before;
-            part.rows += calls(&world) - before;
+            tenth.round_trips += request_count;
+            tenth.rows_read += rows_read() - rows_read_before;
+            tenth.mails += calls(&world) - before;
             batches += 1;
             last_call = world.clock.now();
         }
-        if part.rows >= count.div_ceil(10) {
-            part.largest = world.transport.take_largest();
-            part.took = part_began.elapsed();
-            part_began = std::time::Instant::now();
-            parts.push(std::mem::take(&mut part));
+        if tenth.mails >= count.div_ceil(10) {
+            tenth.largest_round_trip_bytes = world.transport.take_largest_round_trip_bytes();
+            tenth.duration = tenth_began.elapsed();
+            tenth_began = std::time::Instant::now();
+            tenths.push(std::mem::take(&mut tenth));
         }
         // At 300 mails a minute, allow ten times the ideal duration, plus an hour.
         assert!(ticks < 10 * count as u64 / 300 + 60, "it never ends");
@@ -226,28 +226,28 @@ pub async fn release(count: usize) -> Measurements {
     let mut by_domain: BTreeMap<&str, Vec<i64>> = BTreeMap::new();
     let mut calls_by_recipient: BTreeMap<&str, usize> = BTreeMap::new();
     let mut slowest = Duration::ZERO;
-    for seen in model.ledger().requests() {
-        let (at, to) = (seen.at.get(), seen.to[0].as_str());
+    for request in model.ledger().requests() {
+        let (at, to) = (request.at.get(), request.to[0].as_str());
         let (name, domain) = to.rsplit_once('@').expect("an address");
         call_times.push(at);
         *calls_by_recipient.entry(to).or_default() += 1;
         by_domain.entry(domain).or_default().push(at);
         if let Some(recorded) = urgent.get(to) {
-            slowest = slowest.max(seen.at.since(*recorded));
+            slowest = slowest.max(request.at.since(*recorded));
         } else if name.trim_start_matches('b').parse::<usize>().expect("a number") % 10 == 0 {
             announcements.push(at);
         }
     }
     Measurements {
-        rows: count,
+        mails: count,
         calls: call_times.len(),
-        twice: calls_by_recipient.values().filter(|mails| **mails > 1).count(),
+        duplicated_recipients: calls_by_recipient.values().filter(|mails| **mails > 1).count(),
         unsent: integer(&unsent[0][0]),
-        took: last_call.since(began),
-        second: most_within(&mut call_times, 1_000),
-        minute: most_within(&mut call_times, 60_000),
-        family: most_within(&mut announcements, 60_000),
-        domain: by_domain
+        duration: last_call.since(began),
+        peak_per_second: most_within(&mut call_times, 1_000),
+        peak_per_minute: most_within(&mut call_times, 60_000),
+        peak_family_per_minute: most_within(&mut announcements, 60_000),
+        peak_domain_per_minute: by_domain
             .values_mut()
             .map(|times| most_within(times, 60_000))
             .max()
@@ -255,7 +255,7 @@ pub async fn release(count: usize) -> Measurements {
         most_queued,
         ticks,
         batches,
-        urgent: slowest,
-        parts,
+        longest_urgent_wait: slowest,
+        tenths,
     }
 }
