@@ -18,7 +18,9 @@
 
 use std::time::{Duration, Instant};
 
-use sealpost_testkit::{ONE_CALL_AT_A_TIME, TestWorld, config_with, copy_rows, notice_with_key, policy_with, run_campaign, text};
+use sealpost_testkit::{
+    DAY, ONE_CALL_AT_A_TIME, TestWorld, config_with, copy_rows, notice_with_key, policy_with, run_campaign, text,
+};
 use serde_json::{Value as Json, json};
 
 /// Mails that are in the database already.
@@ -39,17 +41,15 @@ struct Cost {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
-    beside_stored_mails().await;
-    in_a_backlog().await;
+    compare_database_sizes().await;
+    compare_backlog_sizes().await;
 }
 
 /// Drains each backlog under a rate limit on a simulated clock, and compares the rows read per mail.
-async fn in_a_backlog() {
+async fn compare_backlog_sizes() {
     let mut peak_rows = Vec::new();
     for waiting in BACKLOGS {
         println!("draining {waiting} mails under a rate limit");
-        // `run_campaign` sends a backlog of this size. It reports the rows read (`rows_read`) and the mails (`rows`) for each
-        // tenth of the backlog (`tenths`), and the fraction of the rate limit that it used (`rate_limit_usage`).
         let drained = run_campaign(waiting).await;
         assert_eq!((drained.unsent, drained.duplicated_recipients), (0, 0));
         let tenths = drained.tenths.iter();
@@ -63,7 +63,7 @@ async fn in_a_backlog() {
 }
 
 /// Compares the cost of a mail in databases of each size: for mails sent singly, and in batches ("in lists").
-async fn beside_stored_mails() {
+async fn compare_database_sizes() {
     let mut worlds = Vec::new();
     for stored in STORED {
         println!("storing {stored} mails");
@@ -94,9 +94,7 @@ async fn world_with_old_mails(stored: usize) -> TestWorld {
         send(&world, &format!("old{request}"), "notice").await;
     }
     // Let eight days pass, one day at a time.
-    world
-        .run_for(Duration::from_secs(8 * 86_400), Duration::from_secs(86_400))
-        .await;
+    world.run_for(8 * DAY, DAY).await;
     let copies = stored / STORED[0] - 1;
     // The events of such old mails have been deleted, so drop the trigger that would create events for the copies.
     let trigger_sql = world

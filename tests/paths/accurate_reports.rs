@@ -2,7 +2,8 @@
 //! which data remains after a person is erased (`forget`), and whether a mail may already have gone out.
 
 use sealpost_testkit::{
-    HOUR, TestWorld, config_with, notice_with_key, operator_get, operator_post, policy_with, status_and_code,
+    HOUR, TestWorld, config_with, forget_address, notice_with_key, operator_get, operator_post, policy_with,
+    status_and_code,
 };
 use serde_json::{Value as Json, json};
 
@@ -17,7 +18,8 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     // The mail has `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
     let id = send(&world, mail_to_four_recipients("k")).await;
     world.suppress("a@one.example.com").await;
-    let (mut browser, url) = (Browser::sign_in(&world).await, format!("/dashboard/send_again?id={id}"));
+    let mut browser = Browser::sign_in(&world).await;
+    let url = format!("/dashboard/send_again?id={id}");
     let page = browser.open(&url).await;
     assert!(page.contains("3 of its 4 recipients") && page.contains("is suppressed, and left out"));
     browser.submit("Send the mail again", &[]).await;
@@ -80,7 +82,8 @@ async fn forget_counts_or_erases_other_peoples_mails_that_mention_the_person() {
     let world = TestWorld::new().await;
     let mail = |key: &str, reply_to: &str, text: &str| {
         let mut intent = notice_with_key(key);
-        (intent["replyTo"], intent["content"]["text"]) = (json!(reply_to), json!(text));
+        intent["replyTo"] = json!(reply_to);
+        intent["content"]["text"] = json!(text);
         intent
     };
     send(&world, mail("form", "Ann <Ann@bücher.example>", "Help")).await;
@@ -91,47 +94,82 @@ async fn forget_counts_or_erases_other_peoples_mails_that_mention_the_person() {
         send(&world, mail(&format!("n{number}"), "bo@example.com", &long)).await;
     }
     world.record(&[mail("waits", "ann@bücher.example", "Help")]).await;
-    // Returns the contents erased, the waiting mails that could not be erased, the mentions left alone, and whether
-    // there is a warning.
     let forget = async |erase_elsewhere: bool| -> Json {
         let arguments = json!({ "address": "ann@bücher.example", "eraseElsewhere": erase_elsewhere });
         let result = operator_post(&world, "/v1/recipients/forget", &arguments).await.body;
-        json!([
-            result["removed"]["letters"],
-            result["mentions"],
-            result["elsewhere"],
-            result["warning"].is_string()
-        ])
+        json!({
+            "erased": result["removed"]["letters"],
+            "stillWaiting": result["mentions"],
+            "leftAlone": result["elsewhere"],
+            "warns": result["warning"].is_string(),
+        })
     };
     // Fourteen mails mention Ann: the form, the twelve long ones and the waiting one. "joann@" does not count.
-    assert_eq!(forget(false).await, json!([0, 0, 14, true]));
-    assert_eq!(forget(true).await, json!([13, 1, 0, true]));
+    assert_eq!(
+        forget(false).await,
+        json!({ "erased": 0, "stillWaiting": 0, "leftAlone": 14, "warns": true })
+    );
+    assert_eq!(
+        forget(true).await,
+        json!({ "erased": 13, "stillWaiting": 1, "leftAlone": 0, "warns": true })
+    );
     world.deliver().await;
-    assert_eq!(forget(true).await, json!([1, 0, 0, false]));
+    assert_eq!(
+        forget(true).await,
+        json!({ "erased": 1, "stillWaiting": 0, "leftAlone": 0, "warns": false })
+    );
 }
 
 /// `elsewhere` counts other people's mails that contain the address. An operator must not be able to use that count to
 /// test guesses at a sign-in link.
 #[tokio::test]
 async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
+    struct Case {
+        is_sensitive: bool,
+        address: &'static str,
+        mentions_elsewhere: i32,
+    }
     let mut world = TestWorld::new().await;
     let guess = "//app.example/in?code=481516&email=bo@example.com";
     let mut intent = notice_with_key("k");
-    (intent["replyTo"], intent["content"]["text"]) = (json!("ann@example.com"), json!(format!("https:{guess}")));
+    intent["replyTo"] = json!("ann@example.com");
+    intent["content"]["text"] = json!(format!("https:{guess}"));
     send(&world, intent).await;
-    for (is_sensitive, address, count) in [(false, guess, 1), (true, guess, 0), (true, "ann@example.com", 1)] {
+    let cases = [
+        Case {
+            is_sensitive: false,
+            address: guess,
+            mentions_elsewhere: 1,
+        },
+        Case {
+            is_sensitive: true,
+            address: guess,
+            mentions_elsewhere: 0,
+        },
+        Case {
+            is_sensitive: true,
+            address: "ann@example.com",
+            mentions_elsewhere: 1,
+        },
+    ];
+    for Case {
+        is_sensitive,
+        address,
+        mentions_elsewhere,
+    } in cases
+    {
         world.config.policy = policy_with(|family| family.sensitive = is_sensitive);
-        let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
-        assert_eq!(result.body["elsewhere"], count, "{is_sensitive} {address}");
+        let result = forget_address(&world, address).await;
+        assert_eq!(result.body["elsewhere"], mentions_elsewhere, "{is_sensitive} {address}");
     }
 }
 
 #[tokio::test]
 async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // The provider accepts the mail but its response is lost, which leaves the mail "in doubt".
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     let assert_explained_as_possibly_sent = async |why: &str| {
         let explained = operator_get(&world, &format!("/v1/explain/{id}")).await.body;

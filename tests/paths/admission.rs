@@ -4,11 +4,13 @@
 //! A family is a kind of mail. `campaign`, `announcement` and `renewal_notice` are bulk families, and `notice` is not.
 //! To "publish" a mail is to put its message into the queue (`world.broker`).
 
-use std::time::Duration;
-
 use sealpost_testkit::{
-    MINUTE, TestWorld, record_bulk_mails, config_with, copy_rows, notice_with_key, operator_get, policy_with, world_without_quiet_hours,
+    MINUTE, SECOND, TestWorld, config_with, copy_rows, notice_with_key, operator_get, policy_with, record_bulk_mails,
+    world_without_quiet_hours,
 };
+
+/// The calls that fit into two minutes, at just under one a second.
+const CALLS_IN_TWO_MINUTES: usize = 118;
 
 /// Returns a world that allows one provider call a second and has no quiet hours.
 async fn rate_limited() -> TestWorld {
@@ -20,8 +22,7 @@ async fn a_tick_queues_only_the_bulk_mails_that_can_be_sent_in_two_minutes() {
     let world = rate_limited().await;
     let ids = record_bulk_mails(&world, "announcement", "a", 300).await;
     assert_eq!(world.broker.len(), 0, "the intake publishes none of them");
-    // Two minutes at just under one call a second are 118 calls.
-    assert_eq!(world.tick().await.published, 118);
+    assert_eq!(world.tick().await.published, CALLS_IN_TWO_MINUTES);
     world.clock.advance(MINUTE);
     assert_eq!(
         world.tick().await.published,
@@ -30,9 +31,9 @@ async fn a_tick_queues_only_the_bulk_mails_that_can_be_sent_in_two_minutes() {
     );
     // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity. The queue
     // refuses the 3 at first, so that the relay has to publish them.
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     world.record_notices(3).await;
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     for id in &ids[..50] {
         world.cancel(id).await;
     }
@@ -53,7 +54,8 @@ async fn a_tick_queues_only_the_bulk_mails_that_can_be_sent_in_two_minutes() {
 async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
     let mut world = rate_limited().await;
     world.config.policy = policy_with(|family| {
-        (family.quiet_hours, family.batch) = (None, false);
+        family.quiet_hours = None;
+        family.batch = false;
         // A lower number is a higher priority.
         match family.name {
             "campaign" => family.priority = 9,
@@ -65,7 +67,7 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
     record_bulk_mails(&world, "campaign", "c", 150).await;
     record_bulk_mails(&world, "announcement", "a", 50).await;
     record_bulk_mails(&world, "renewal_notice", "r", 50).await;
-    assert_eq!(world.tick().await.published, 118);
+    assert_eq!(world.tick().await.published, CALLS_IN_TWO_MINUTES);
     let messages = world.broker.take();
     let count_with_prefix = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
     // Count by the prefix of the ids: two minutes of renewal notices, all announcements, and campaigns for the rest.
@@ -92,12 +94,12 @@ async fn an_urgent_mail_goes_past_all_bulk_mails_that_wait() {
     let world = rate_limited().await;
     record_bulk_mails(&world, "announcement", "a", 200).await;
     // The queue refuses the notice at first, so that the relay has to queue it together with the bulk mails.
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     world.record(&[notice_with_key("urgent")]).await;
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     world.clock.advance(MINUTE);
     // The notice (`ntc_`) comes before the 118 bulk mails.
-    assert_eq!(world.tick().await.published, 119);
+    assert_eq!(world.tick().await.published, 1 + CALLS_IN_TWO_MINUTES);
     let first = world.broker.take().remove(0).body;
     assert!(first.contains("ntc_"), "{first}");
 }
@@ -123,7 +125,7 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
     );
     // The 10,000 copied rows disappear while the next tick is waiting.
     let free_capacity = async {
-        world.clock.sleep(Duration::from_secs(5)).await;
+        world.clock.sleep(5 * SECOND).await;
         world
             .sql(
                 "DELETE FROM outbox WHERE id LIKE 'cmp_%x%' AND status = 'enqueued'",

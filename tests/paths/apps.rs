@@ -38,14 +38,18 @@ async fn record(world: &TestWorld, token: &str, intent: Json) -> String {
 async fn an_isolated_app_can_access_only_its_own_mails() {
     let world = TestWorld::with(config(ISOLATED)).await;
     let id = record(&world, SHOP, notice_with_key("k")).await;
-    let (mail_path, cancel) = (format!("/v1/intents/{id}"), format!("/v1/intents/{id}/cancel"));
+    let mail_path = format!("/v1/intents/{id}");
+    let cancel = format!("/v1/intents/{id}/cancel");
     let count_listed = async |token| {
         world.get(&format!("/v1/intents?ids={id}"), token).await.body["intents"]
             .as_array()
             .unwrap()
             .len()
     };
-    assert_eq!(status_and_code(&world.get(&mail_path, BLOG).await), (404, "no_such_intent"));
+    assert_eq!(
+        status_and_code(&world.get(&mail_path, BLOG).await),
+        (404, "no_such_intent")
+    );
     assert_eq!(
         status_and_code(&world.post(&cancel, BLOG, &json!({})).await),
         (404, "no_such_intent")
@@ -84,10 +88,8 @@ async fn isolated_apps_share_neither_keys_nor_send_ids() {
 #[tokio::test]
 async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     let mut world = TestWorld::with(config("")).await;
-    let (owned_id, ownerless_id) = (
-        record(&world, SHOP, notice_with_key("own")).await,
-        record(&world, SHOP, notice_with_key("old")).await,
-    );
+    let owned_id = record(&world, SHOP, notice_with_key("own")).await;
+    let ownerless_id = record(&world, SHOP, notice_with_key("old")).await;
     // Make the second mail look like one from a release that did not store the app.
     world
         .sql(
@@ -160,31 +162,46 @@ async fn an_isolated_app_sees_only_its_own_invitations_and_no_applications() {
 
 #[tokio::test]
 async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
+    struct Case {
+        intent: Json,
+        error_path: &'static str,
+        error_code: &'static str,
+    }
     let world = TestWorld::with(config("shop: families=notice, emails senders=Shop.example.com")).await;
     let from = |from: Option<&str>, family: &str| {
         let mut intent = notice_with_key("k");
-        (intent["from"], intent["family"]) = (json!(from), json!(family));
+        intent["from"] = json!(from);
+        intent["family"] = json!(family);
         intent
     };
-    // Columns: the intent, and the path and code of its error.
-    for (intent, path, code) in [
-        (
-            from(Some("a@shop.example.com"), "report"),
-            "/intents/0/family",
-            "family_not_allowed",
-        ),
-        (
-            from(Some("\"a@shop.example.com\" <a@bank.example.com>"), "notice"),
-            "/intents/0/from",
-            "sender_not_allowed",
-        ),
-        (
-            from(Some("a@x.shop.example.com"), "notice"),
-            "/intents/0/from",
-            "sender_not_allowed",
-        ),
-        (from(None, "notice"), "/intents/0/from", "sender_not_allowed"),
-    ] {
+    let cases = [
+        Case {
+            intent: from(Some("a@shop.example.com"), "report"),
+            error_path: "/intents/0/family",
+            error_code: "family_not_allowed",
+        },
+        Case {
+            intent: from(Some("\"a@shop.example.com\" <a@bank.example.com>"), "notice"),
+            error_path: "/intents/0/from",
+            error_code: "sender_not_allowed",
+        },
+        Case {
+            intent: from(Some("a@x.shop.example.com"), "notice"),
+            error_path: "/intents/0/from",
+            error_code: "sender_not_allowed",
+        },
+        Case {
+            intent: from(None, "notice"),
+            error_path: "/intents/0/from",
+            error_code: "sender_not_allowed",
+        },
+    ];
+    for Case {
+        intent,
+        error_path,
+        error_code,
+    } in cases
+    {
         let replay = world
             .post("/v1/replays", SHOP, &json!({ "batch": "b", "intents": [intent] }))
             .await;
@@ -192,7 +209,7 @@ async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
             assert_eq!(status_and_code(&response), (403, "not_allowed"));
             assert_eq!(
                 (&response.body["errors"][0]["path"], &response.body["errors"][0]["code"]),
-                (&json!(path), &json!(code))
+                (&json!(error_path), &json!(error_code))
             );
         }
     }
@@ -226,7 +243,8 @@ async fn the_resend_api_shows_an_app_only_the_mails_that_it_submitted_through_th
             .body["id"]
             .take()
     };
-    let (shop_id, blog_id) = (send(SHOP).await, send(BLOG).await);
+    let shop_id = send(SHOP).await;
+    let blog_id = send(BLOG).await;
     let intent = json!(record(&world, BLOG, notice_with_key("k")).await);
     for id in [shop_id, intent] {
         let path = format!("/emails/{}", id.as_str().unwrap());

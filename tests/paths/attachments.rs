@@ -1,13 +1,11 @@
 //! Tests of attachments that are stored in the database: they reach the provider unchanged, a mail is never sent
 //! without them, and very large mails are sent one at a time.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::internals::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
-use sealpost_testkit::{TestWorld, file, notice_with_key, report};
+use sealpost_testkit::{MINUTE, SECOND, TestWorld, file, notice_with_key, report, state};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
 fn received_attachments(world: &TestWorld) -> Vec<Json> {
@@ -28,8 +26,7 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
     let world = TestWorld::new().await;
     let mut intents = vec![report("w0", two_files()), notice_with_key("n0")];
     intents.extend((1..20).map(|run| report(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
-    // Reset the count of database round trips. Each later call returns the count since the one before.
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     let ids = world.record(&intents).await;
     assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
     world.deliver().await;
@@ -57,9 +54,9 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
         world.record(&[largest]).await;
     }
     // The first call gets a 502, so one mail is retried later, in a fourth call.
-    world.mailer.fault("bad_gateway_html", 1);
+    world.mailer.fault_once("bad_gateway_html");
     for calls in 1..=3 {
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         assert!(world.deliver_due().await > 0);
         assert_eq!(
             world.mailer.calls(),
@@ -67,11 +64,9 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
             "a consumer loads only one mail of this size at a time"
         );
         assert_eq!(world.transport.take_requests(), 3);
-        world.clock.advance(Duration::from_secs(1));
+        world.clock.advance(SECOND);
     }
-    world
-        .run_queue_for(Duration::from_secs(120), Duration::from_secs(10))
-        .await;
+    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (3, 4));
     assert!(
         received_attachments(&world)
@@ -106,7 +101,7 @@ async fn a_mail_with_a_missing_or_corrupt_attachment_becomes_a_dead_letter() {
     ];
     for (id, cause) in ids.iter().zip(causes) {
         let status = if cause == "accepted" { "sent" } else { "dead_letter" };
-        assert_eq!(world.state(id).await, (status.to_owned(), cause.to_owned()));
+        assert_eq!(world.state(id).await, state(status, cause));
     }
     assert_eq!(world.mailer.calls(), 1);
 }

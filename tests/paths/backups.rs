@@ -10,7 +10,8 @@ use sealpost::db::backup::TABLES;
 use sealpost_testkit::{
     APP, Config, DAY, MINUTE, Request, TestWorld, config_with, integer,
     internals::{Database as _, Statement, Transaction},
-    list_items, message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, status_and_code, text,
+    list_items, message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event,
+    status_and_code, text,
 };
 use serde_json::{Value, json};
 
@@ -144,7 +145,7 @@ fn intent_for(family: &str, name: &str) -> Value {
 }
 
 async fn send_and_get_status(world: &TestWorld, intent: Value) -> String {
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     // The arguments are how long to run, and the interval of the cron job.
     world.run_for(MINUTE, MINUTE).await;
     world.status(&id).await
@@ -157,7 +158,8 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     for table in TABLES {
         let mut request = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
         let page = ok(operator_post(world, "/v1/backup/page", &request).await);
-        (request["columns"], request["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
+        request["columns"] = page[0].clone();
+        request["rows"] = page.as_array().unwrap()[1..].into();
         tables.push(request);
     }
     run_step(world, "end", "bkp_nightly").await;
@@ -202,7 +204,8 @@ async fn lift_pause_and_run(world: &TestWorld) {
 async fn a_restore_keeps_the_newer_of_two_suppressions() {
     // The backup suppresses (blocks) back@example.com. The database `older_world` lifted that address a day before the
     // backup's suppression was made, so the suppression wins. `world` lifts it afterwards, so the lift wins.
-    let (world, older_world) = (TestWorld::new().await, TestWorld::new().await);
+    let world = TestWorld::new().await;
+    let older_world = TestWorld::new().await;
     let lifted = json!({ "address": "back@example.com" });
     older_world.suppress("back@example.com").await;
     ok(operator_post(&older_world, "/v1/suppressions/lift", &lifted).await);
@@ -215,8 +218,14 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
     for (world, back_status, since_status) in [(&world, "sent", "suppressed"), (&older_world, "suppressed", "sent")] {
         restore(world, &backup).await;
         lift_pause_and_run(world).await;
-        assert_eq!(send_and_get_status(world, intent_for("notice", "back")).await, back_status);
-        assert_eq!(send_and_get_status(world, intent_for("notice", "since")).await, since_status);
+        assert_eq!(
+            send_and_get_status(world, intent_for("notice", "back")).await,
+            back_status
+        );
+        assert_eq!(
+            send_and_get_status(world, intent_for("notice", "since")).await,
+            since_status
+        );
     }
     // The history of `world` keeps both suppressions and the lift.
     assert_eq!(
@@ -276,7 +285,7 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
     let world = with_urgent_notices().await;
     pause(&world, "report").await;
     restore(&world, &snapshot(&world).await).await;
-    let held = world.record(&[intent_for("announcement", "held")]).await.remove(0);
+    let held = world.record_one(intent_for("announcement", "held")).await;
     assert_eq!(send_and_get_status(&world, intent_for("notice", "code")).await, "sent");
     assert!(
         operator_get(&world, "/health").await.body["troubles"]
@@ -296,7 +305,11 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
     assert_eq!(world.status(&held).await, "sent");
     let remaining_pauses = list_items(&world, "/v1/pauses").await;
     assert_eq!(
-        json!([remaining_pauses.len(), remaining_pauses[0]["scope"], remaining_pauses[0]["reason"]]),
+        json!([
+            remaining_pauses.len(),
+            remaining_pauses[0]["scope"],
+            remaining_pauses[0]["reason"]
+        ]),
         json!([1, "report", "manual"])
     );
 }

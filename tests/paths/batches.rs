@@ -6,13 +6,11 @@
 //! Of the provider faults used here, `accept_then_drop` loses the response to an accepted call. `rate_limit`, `refuse`
 //! and the others accept nothing. `unknown` is the state of a mail in doubt that cannot be retried.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, CallResult, HOUR, MINUTE, Millis, SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key,
-    post_provider_event, status_and_code, world_without_quiet_hours,
+    AckOrRetry, HOUR, MINUTE, Millis, SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key,
+    post_provider_event, state, status_and_code, world_without_quiet_hours,
 };
 
 /// A mail of a campaign to one person.
@@ -44,11 +42,22 @@ async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<AckOrRetry> {
     world.deliver_ids(&list).await
 }
 
-/// The calls that the provider saw: path, idempotency key, hash of the body.
-fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
+/// The parts of a provider call that must be identical in a retry.
+#[derive(Debug, PartialEq)]
+struct Call {
+    path: String,
+    idempotency_key: Option<String>,
+    body_sha256: Option<String>,
+}
+
+fn calls(world: &TestWorld) -> Vec<Call> {
     let sends = world.mailer.sends().into_iter();
     sends
-        .map(|requests| (requests.path, requests.idempotency_key, requests.body_sha256))
+        .map(|request| Call {
+            path: request.path,
+            idempotency_key: request.idempotency_key,
+            body_sha256: request.body_sha256,
+        })
         .collect()
 }
 
@@ -75,7 +84,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
     let ids = record_and_queue(&world, &mails).await;
     // Count the database round trips of the delivery alone.
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 100]);
@@ -111,7 +120,7 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
 async fn world_with_batch_in_doubt() -> (TestWorld, Vec<String>) {
     let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 5]);
     (world, ids)
@@ -150,14 +159,17 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
             "one mail of a batch in doubt cannot be canceled alone"
         );
         // The provider declines the first retry and accepts the second.
-        world.mailer.fault("security_error", 1);
+        world.mailer.fault_once("security_error");
         for _ in 0..2 {
             world.clock.advance(5 * MINUTE);
             world.deliver_ids(&[&ids[3]]).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
         let requests = calls(&world);
-        assert!(requests.len() == 3 && requests.iter().all(|call| *call == requests[0]), "{requests:?}");
+        assert!(
+            requests.len() == 3 && requests.iter().all(|call| *call == requests[0]),
+            "{requests:?}"
+        );
         assert_message_ids_match(&world, &ids, 5).await;
     }
 }
@@ -174,13 +186,13 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
         match cause {
             "provider_window_closed" => world.clock.advance(25 * HOUR),
             "batch_stopped" => world.suppress("c1@example.com").await,
-            _ => world.mailer.fault("refuse", 1),
+            _ => world.mailer.fault_once("refuse"),
         }
         world.clock.advance(MINUTE);
         world.deliver_ids(&[&ids[3]]).await;
         assert_eq!(world.statuses(&ids).await, ["unknown"; 5], "{label}");
         assert_eq!(world.logs.count("outcome_unknown"), 5, "{label}: an alarm for each");
-        assert!(cause.is_empty() || world.state(&ids[0]).await.1 == cause, "{label}");
+        assert!(cause.is_empty() || world.cause(&ids[0]).await == cause, "{label}");
         world.run_for(HOUR, 10 * MINUTE).await;
         assert_eq!(world.mailer.calls(), calls, "{label}");
         for contact in ["c0", "c1", "c2", "c3", "c4"] {
@@ -207,7 +219,7 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
     ] {
         let world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
-        world.mailer.responses.borrow_mut().push_back(batch_response(&response));
+        world.mailer.script_response(200, &json!({ "data": response }));
         world.deliver().await;
         assert_eq!(world.statuses(&ids).await, expected_statuses, "{response}");
         world.clock.advance(MINUTE);
@@ -219,28 +231,23 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
             "{response}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_batch_member_with_an_earlier_mails_message_id_becomes_unknown() {
     // The response contains an id that already belongs to a mail of an earlier call.
     let world = world_without_quiet_hours(&[]).await;
-    let first = world.record_notices(1).await.remove(0);
+    let first = world.record_notice().await;
     world.deliver().await;
     let known = world.mail_details(&first).await["providerMessageId"].clone();
     let ids = campaign(&world, 3).await;
     let response = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
-    world.mailer.responses.borrow_mut().push_back(batch_response(&response));
+    world.mailer.script_response(200, &json!({ "data": response }));
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "sent"]);
-    assert_eq!(world.state(&ids[1]).await.1, "message_id_conflict");
+    assert_eq!(world.cause(&ids[1]).await, "message_id_conflict");
     report_delivery(&world, "c1").await;
     assert_eq!(world.statuses(&[first, ids[1].clone()]).await, ["sent"; 2]);
-}
-
-/// Builds the provider's 200 response with this list of message ids.
-fn batch_response(data: &Json) -> CallResult {
-    CallResult::Response {
-        status: 200,
-        headers: Vec::new(),
-        body: Some(json!({ "data": data }).to_string().into_bytes()),
-    }
 }
 
 #[tokio::test]
@@ -250,7 +257,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     mails[2]["notAfter"] = json!(world.clock.now().plus(3 * MINUTE).to_string());
     let ids = record_and_queue(&world, &mails).await;
     world.suppress("c0@example.com").await;
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     world.deliver().await;
     assert_eq!(
         world.statuses(&ids).await,
@@ -262,7 +269,6 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     world.clock.advance(5 * MINUTE);
     // The first delivery discards the stored batch, and the second builds a new one from the remaining mails.
     deliver(&world, &ids).await;
-    let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());
     assert_eq!(world.state(&ids[3]).await, state("retry", "batch_stopped"));
     world.clock.advance(SECOND);
     deliver(&world, &ids).await;
@@ -272,7 +278,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     );
     let requests = calls(&world);
     assert!(
-        requests.len() == 2 && requests[0].1 != requests[1].1,
+        requests.len() == 2 && requests[0].idempotency_key != requests[1].idempotency_key,
         "another batch has another key: {requests:?}"
     );
     assert_message_ids_match(&world, &ids[3..], 2).await;
@@ -282,7 +288,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
 async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
     let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     world.deliver().await;
     // One recipient unsubscribes. The batch's stored request remains until a consumer discards it.
     click_unsubscribe_link(&world, &ids[0]).await;
@@ -309,14 +315,14 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
     ] {
         let mut world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
-        world.mailer.fault(fault, 1);
+        world.mailer.fault_once(fault);
         world.deliver().await;
         let first = world.config.clone();
         world.config.provider_scope = config_with(&[("PROVIDER_SCOPE", scope)]).provider_scope;
         world.clock.advance(5 * MINUTE);
         deliver(&world, &ids).await;
         if scope == "other" {
-            assert_eq!(world.state(&ids[0]).await.1, "provider_scope_changed");
+            assert_eq!(world.cause(&ids[0]).await, "provider_scope_changed");
             assert_eq!(world.mailer.calls(), 1);
             world.config = first;
             world.clock.advance(2 * HOUR);
@@ -324,7 +330,10 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{fault}");
         let requests = calls(&world);
-        assert!(requests.len() == 2 && requests[0] == requests[1], "{fault}: {requests:?}");
+        assert!(
+            requests.len() == 2 && requests[0] == requests[1],
+            "{fault}: {requests:?}"
+        );
     }
 }
 
@@ -335,7 +344,7 @@ async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
     let mut mails = ["c0", "c1", "c2"].map(mail);
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     let ids = record_and_queue(&world, &mails).await;
-    world.mailer.fault("daily_quota", 1);
+    world.mailer.fault_once("daily_quota");
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
     world.clock.advance(11 * MINUTE);
@@ -350,9 +359,8 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
         let mut mails = ["c0", "c1", "c2"].map(mail);
         mails[1]["content"]["from"] = json!("Other <post@other.example>");
         let ids = record_and_queue(&world, &mails).await;
-        // The provider refuses every call (`-1`) that contains the second mail.
-        let rule = json!({ "kind": refused, "count": -1, "match": { "to": "c1@" } });
-        world.mailer.add_fault_rule(&rule);
+        // The provider refuses every call that contains the second mail.
+        world.mailer.fault_always_for("c1@", refused);
         world.deliver().await;
         assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
         world.clock.advance(MINUTE);
@@ -390,12 +398,16 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
         ],
     )
     .await;
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     world.deliver().await;
     assert_eq!(world.transport.take_requests(), 3, "no more round trips");
     assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
     // One batch is for New York and US/Eastern, and one for Tokyo and Seoul.
     assert_eq!(world.mailer.calls(), 2);
+}
+
+#[tokio::test]
+async fn time_zones_that_diverge_the_next_day_share_no_batch() {
     // London's clock is that of UTC until the next day, and then an hour ahead.
     let world = TestWorld::new().await;
     let day_before_dst = Millis::parse_rfc3339("2026-03-28T12:00:00Z").expect("a time");
@@ -411,19 +423,42 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
 /// `unknown`.
 #[tokio::test]
 async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
-    for (fault, after_an_hour, in_the_end, accepted) in [
-        ("rate_limit", ["sent", "retry", "sent"], "sent", 3),
-        ("accept_then_drop", ["retry"; 3], "unknown", 3),
-    ] {
+    struct Case {
+        fault: &'static str,
+        after_an_hour: [&'static str; 3],
+        final_status: &'static str,
+        accepted: usize,
+    }
+    let cases = [
+        Case {
+            fault: "rate_limit",
+            after_an_hour: ["sent", "retry", "sent"],
+            final_status: "sent",
+            accepted: 3,
+        },
+        Case {
+            fault: "accept_then_drop",
+            after_an_hour: ["retry"; 3],
+            final_status: "unknown",
+            accepted: 3,
+        },
+    ];
+    for Case {
+        fault,
+        after_an_hour,
+        final_status,
+        accepted,
+    } in cases
+    {
         let mut world = world_without_quiet_hours(&[]).await;
         let ids = queue_mails_to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
-        world.mailer.fault(fault, 1);
+        world.mailer.fault_once(fault);
         world.deliver().await;
         world.config = config_with(&[]);
         world.run_for(HOUR, 5 * MINUTE).await;
         assert_eq!(world.statuses(&ids).await, after_an_hour, "{fault}");
         world.run_for(24 * HOUR, 20 * MINUTE).await;
-        assert_eq!(world.statuses(&ids).await, [in_the_end; 3], "{fault}");
+        assert_eq!(world.statuses(&ids).await, [final_status; 3], "{fault}");
         assert_message_ids_match(&world, &ids, accepted).await;
     }
 }
@@ -452,10 +487,10 @@ async fn batches_to_other_domains_do_not_wait_for_each_other() {
     world.tick().await;
     while world.mailer.accepted() < PEOPLE && world.clock.now().since(began) < 10 * MINUTE {
         if world.deliver_due().await == 0 {
-            world.clock.advance(Duration::from_secs(1));
+            world.clock.advance(SECOND);
         }
     }
     let took = world.clock.now().since(began);
     assert_eq!((world.mailer.accepted(), world.mailer.calls()), (PEOPLE, 4));
-    assert!(took < Duration::from_secs(20), "{took:?}");
+    assert!(took < 20 * SECOND, "{took:?}");
 }

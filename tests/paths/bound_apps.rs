@@ -5,8 +5,8 @@ use sealpost::api::{Access, ROUTES};
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost::ports::webhook::PostError;
 use sealpost_testkit::{
-    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, list_items, notice_with_key, operator_get, status_and_code,
-    tokens_of,
+    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, list_items, notice_with_key, operator_get,
+    status_and_code, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -49,7 +49,11 @@ async fn only_a_listed_name_is_admitted_and_its_rules_hold() {
     .await;
     // `door_closed` is the code for an app that `BINDING_APPS` does not list.
     for name in ["", "blog", "Shop", " shop", "shop, desk"] {
-        assert_eq!(status_and_code(&send(&world, name, "k").await), (403, "door_closed"), "{name}");
+        assert_eq!(
+            status_and_code(&send(&world, name, "k").await),
+            (403, "door_closed"),
+            "{name}"
+        );
     }
     assert_eq!(status_and_code(&send(&world, "desk", "k").await), (403, "not_allowed"));
     assert_eq!(send(&world, "shop", "k").await.status, 202);
@@ -105,7 +109,8 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
         ] {
             let mut world = TestWorld::with(config_with_shop(name, before)).await;
             // Submit mails through every endpoint with the token, and note their ids and their number.
-            let (first, count) = (submit_all(&world).await, mail_count(&world).await);
+            let first = submit_all(&world).await;
+            let count = mail_count(&world).await;
             let app = world.config.producers.all()[0].name.clone();
             let rules = format!("{app}: {after}");
             world.config = config_with(&[
@@ -124,6 +129,11 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
 
 #[tokio::test]
 async fn held_mails_go_out_when_the_daily_limit_is_lifted_but_not_when_the_app_is_removed() {
+    struct Case {
+        apps: &'static str,
+        rules: &'static str,
+        total_sent: usize,
+    }
     // A placeholder keeps an app's name in `PRODUCER_TOKENS`, but matches no token.
     let placeholder = format!("shop:abcdef12{}", "0".repeat(56));
     for tokens in ["", &placeholder] {
@@ -137,17 +147,38 @@ async fn held_mails_go_out_when_the_daily_limit_is_lifted_but_not_when_the_app_i
         let mut world = TestWorld::with(config("shop", "shop: per_day=1")).await;
         send(&world, "shop", "a").await;
         send(&world, "shop", "b").await;
-        // Successive deployments: the bound apps, the rules, and the total sent. The second mail is over the daily
-        // limit.
-        for (apps, rules, sent) in [
-            ("shop", "shop: per_day=1", 1),
-            ("", "shop: per_day=9", 1),
-            ("", "", 1),
-            ("shop", "", 2),
-        ] {
+        // The cases are successive deployments. The second mail is over the daily limit.
+        let cases = [
+            Case {
+                apps: "shop",
+                rules: "shop: per_day=1",
+                total_sent: 1,
+            },
+            Case {
+                apps: "",
+                rules: "shop: per_day=9",
+                total_sent: 1,
+            },
+            Case {
+                apps: "",
+                rules: "",
+                total_sent: 1,
+            },
+            Case {
+                apps: "shop",
+                rules: "",
+                total_sent: 2,
+            },
+        ];
+        for Case {
+            apps,
+            rules,
+            total_sent,
+        } in cases
+        {
             world.config = config(apps, rules);
             world.run_queue_for(2 * MINUTE, MINUTE).await;
-            assert_eq!(world.mailer.accepted(), sent, "{apps}; {rules}");
+            assert_eq!(world.mailer.accepted(), total_sent, "{apps}; {rules}");
         }
     }
 }

@@ -58,7 +58,8 @@ impl<'a> Browser<'a> {
                 self.cookies.insert(name.to_owned(), value.to_owned());
             }
             let Some((_, location)) = header("location") else {
-                (self.status, self.page) = (response.status, String::from_utf8(response.bytes()).unwrap());
+                self.status = response.status;
+                self.page = String::from_utf8(response.bytes()).unwrap();
                 return &self.page;
             };
             // No URL may contain an email address.
@@ -86,10 +87,8 @@ impl<'a> Browser<'a> {
         for input in form.split("<input type=\"hidden\"").skip(1) {
             fields.append_pair(&attributes(input, " name")[0], &attributes(input, " value")[0]);
         }
-        let (action, fields) = (
-            attributes(form, " action").remove(0),
-            fields.extend_pairs(typed).finish(),
-        );
+        let action = attributes(form, " action").remove(0);
+        let fields = fields.extend_pairs(typed).finish();
         self.send(&action, Some(&fields)).await
     }
 }

@@ -7,8 +7,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, MINUTE, TestWorld, message_ids, notice_with_key, operator_get, operator_post, pipeline_dead_letters,
-    post_provider_event, status_and_code, unknown_mail,
+    APP, DAY, HOUR, MINUTE, TestWorld, message_ids, notice_with_key, operator_get, operator_post,
+    pipeline_dead_letters, post_provider_event, status_and_code, unknown_mail,
 };
 
 #[tokio::test]
@@ -23,11 +23,12 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
         ("sent", "slow"),
     ] {
         ids.extend(world.record(&[notice_with_key(key)]).await);
-        world.mailer.fault(fault, 1);
+        world.mailer.fault_once(fault);
         world.deliver().await;
     }
     ids.extend(world.record(&[notice_with_key("waits")]).await);
-    let (path, before) = (format!("/v1/intents/{}/cancel", ids[4]), world.status(&ids[4]).await);
+    let path = format!("/v1/intents/{}/cancel", ids[4]);
+    let before = world.status(&ids[4]).await;
     let dry_run = world.post(&path, APP, &json!({ "dryRun": true })).await;
     assert_eq!((dry_run.status, &dry_run.body["dryRun"]), (200, &json!(true)));
     assert_eq!(world.status(&ids[4]).await, before);
@@ -39,7 +40,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
             (&ids[2], false, "unknown"),
             (&ids[4], true, "canceled"),
         ] {
-            world.transport.take_requests();
+            world.transport.reset_round_trips();
             let response = world.cancel(id).await;
             assert_eq!(world.transport.take_requests(), 1, "one transaction");
             let reported = (response.status, &response.body["canceled"], &response.body["status"]);
@@ -49,7 +50,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
         world.clock.advance(MINUTE);
     }
     world.deliver().await;
-    world.run_for(60 * MINUTE, 10 * MINUTE).await;
+    world.run_for(HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.statuses(&ids).await,
         ["canceled", "canceled", "unknown", "sent", "canceled"]
@@ -62,7 +63,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
 #[tokio::test]
 async fn a_mail_that_is_being_sent_cannot_be_canceled() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // Hold back the provider's response, and cancel while the call is in flight.
     world.mailer.hold_next_response.set(true);
     let meanwhile = async {
@@ -91,7 +92,7 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
         "the first one may have gone out"
     );
     world.deliver().await;
-    world.run_for(60 * MINUTE, 10 * MINUTE).await;
+    world.run_for(HOUR, 10 * MINUTE).await;
     assert_eq!(world.statuses(&[id, copy_id]).await, ["unknown", "canceled"]);
     assert_eq!(world.mailer.calls(), 1);
 }
@@ -115,7 +116,7 @@ async fn a_discarded_dead_letter_is_not_retried_automatically() {
         operator_post(&world, "/v1/parking/discard", &next).await.body["discarded"],
         1
     );
-    world.clock.advance(1_440 * MINUTE);
+    world.clock.advance(DAY);
     world.run_for(10 * MINUTE, MINUTE).await;
     // The other two dead letters have the same timestamp, so either may have been discarded.
     let mut final_statuses = world.statuses(&ids).await;

@@ -2,7 +2,9 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{MINUTE, TestWorld, list_items, notice_with_key, operator_get, operator_post, status_and_code, unknown_mail};
+use sealpost_testkit::{
+    MINUTE, SECOND, TestWorld, list_items, notice_with_key, operator_get, operator_post, status_and_code, unknown_mail,
+};
 
 /// Returns the class, the cause and the number of mails of each listed group.
 async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
@@ -29,8 +31,8 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let world = TestWorld::new().await;
     let since = world.clock.now().to_string();
     let ids = world.record_notices(3).await;
-    // Every call (`-1`) gets a 503.
-    world.mailer.fault("service_unavailable", -1);
+    // Every call gets a 503.
+    world.mailer.fault_always("service_unavailable");
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
     let outage = list_items(&world, "/v1/causes").await.remove(0);
@@ -50,7 +52,7 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     // The three mails fail once more. A second later a new mail succeeds, which shows that the provider has recovered.
     world.deliver().await;
     world.mailer.clear_faults();
-    world.clock.advance(MINUTE / 60);
+    world.clock.advance(SECOND);
     world.record(&[notice_with_key("well")]).await;
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("recovering", "service_unavailable", 3)]);
@@ -71,7 +73,7 @@ async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() 
     // No consumer runs, so the three queued (`published`) mails become overdue.
     world.clock.advance(3 * MINUTE);
     assert_eq!(causes(&world).await, [cause("queue", "published", 3)]);
-    world.mailer.fault("invalid_key", -1);
+    world.mailer.fault_always("invalid_key");
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("paused", "paused", 3)]);
     let pause = list_items(&world, "/v1/causes").await.remove(0);
@@ -92,8 +94,8 @@ async fn a_cause_that_needs_an_operator_lists_the_possible_operations() {
     let world = TestWorld::new().await;
     // Create a mail whose outcome is unknown, and one that cannot be sent because its content is missing.
     let unknown = unknown_mail(&world).await;
-    let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
-    world.corrupt_content(&dead, None).await;
+    let dead = world.record_one(notice_with_key("dead")).await;
+    world.lose_content(&dead).await;
     world.deliver_ids(&[&dead]).await;
     let found = list_items(&world, "/v1/causes").await;
     // `may` lists the operations that can help. The class `ours` means a problem in Sealpost's own data.

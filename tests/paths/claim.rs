@@ -10,7 +10,8 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, DatabaseFault, SECOND, TestWorld, all_pages, config_with, crash_when, queue_message_for, notice_with_key,
+    AckOrRetry, DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, all_pages, config_with, crash_when, notice_with_key,
+    queue_message_for, state,
 };
 
 /// Long enough for any claim in these tests to expire.
@@ -19,7 +20,7 @@ const CLAIM_EXPIRY: Duration = Duration::from_secs(300);
 #[tokio::test]
 async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     assert_eq!(crash_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
     world.clock.advance(30 * SECOND);
     let decisions = world.deliver_ids(&[&id]).await;
@@ -52,7 +53,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             DatabaseFault::Truncate,
         ] {
             let world = TestWorld::new().await;
-            let id = world.record_notices(1).await.remove(0);
+            let id = world.record_notice().await;
             // Let the earlier round trips pass, so that the fault hits this step.
             for _ in 0..step {
                 world.transport.fault_next(DatabaseFault::Pass);
@@ -64,10 +65,14 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             assert_eq!(world.mailer.calls(), 1, "{name}, {fault:?}");
         }
     }
+}
+
+#[tokio::test]
+async fn failing_to_write_the_result_causes_no_second_mail() {
     // The first two transactions succeed, but all three attempts to write the result fail.
     for fault in [DatabaseFault::LoseResponse, DatabaseFault::Refuse] {
         let world = TestWorld::new().await;
-        let id = world.record_notices(1).await.remove(0);
+        let id = world.record_notice().await;
         for fault in [
             DatabaseFault::Pass,
             DatabaseFault::Pass,
@@ -104,7 +109,8 @@ async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     for _ in 0..3 {
         world.transport.fault_next(DatabaseFault::Refuse);
     }
-    let (ack, retry) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
+    let ack = AckOrRetry::Acknowledge;
+    let retry = AckOrRetry::Retry { delay_seconds: 5 };
     let decisions = world.deliver_bodies(&bodies).await;
     assert_eq!(decisions, [ack, retry, retry, retry, ack, ack]);
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
@@ -126,7 +132,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let world = TestWorld::new().await;
     let ids = world.record_notices(100).await;
     world.suppress("n0@example.com").await;
-    world.corrupt_content(&ids[50], Some("{}")).await;
+    world.corrupt_content(&ids[50], "{}").await;
     // Ten mails are delivered twice, and the last ten not at all.
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
@@ -134,7 +140,6 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     assert_eq!(world.transport.take_requests(), 3);
     // Of the 90 distinct mails, one is suppressed and one is corrupt.
     assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (88, 88));
-    let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());
     assert_eq!(world.state(&ids[0]).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(world.state(&ids[50]).await, state("dead_letter", "letter_unreadable"));
 }
@@ -145,7 +150,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
     for lost_responses in [0, 1] {
         let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "50")])).await;
         world.record_notices(100).await;
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         for _ in 0..lost_responses {
             world.transport.fault_next(DatabaseFault::LoseResponse);
         }
@@ -163,30 +168,29 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
     let mut world = TestWorld::new().await;
     let ids = world.record_notices(2).await;
     // The provider declines the first mail. It accepts the second, but that response is lost.
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
+    world.mailer.fault_once_for("n0@", "security_error");
+    world.mailer.fault_once_for("n1@", "accept_then_drop");
     world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
     // `PROVIDER_SCOPE` names the provider account, so this switches to another account.
     world.config = config_with(&[("PROVIDER_SCOPE", "other"), ("MAIL_FROM", "New <mail@new.example>")]);
-    world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
+    world.run_queue_for(2 * HOUR, 5 * MINUTE).await;
     assert_eq!(
         world.status(&ids[0]).await,
         "sent",
         "its request was rebuilt for the new account"
     );
-    let waiting_state = ("retry".to_owned(), "provider_scope_changed".to_owned());
+    let waiting_state = state("retry", "provider_scope_changed");
     assert_eq!(world.state(&ids[1]).await, waiting_state, "the old account may have it");
     assert_eq!(world.mailer.calls(), 3);
     world.config = config_with(&[]);
-    world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
+    world.run_queue_for(2 * HOUR, 5 * MINUTE).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
     // The first mail got a new idempotency key with its new request, so there are three keys.
-    assert_eq!((world.mailer.accepted(), world.mailer.body_hashes_by_key().len()), (2, 3));
+    assert_eq!(
+        (world.mailer.accepted(), world.mailer.body_hashes_by_key().len()),
+        (2, 3)
+    );
 }
 
 #[tokio::test]
@@ -195,16 +199,17 @@ async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
     let ids = world.record_notices(10).await;
     for number in 0..6 {
         let to = format!("n{number}@");
-        world
-            .mailer
-            .add_fault_rule(&json!({ "kind": "accept_then_stall", "match": { "to": to } }));
+        world.mailer.fault_once_for(&to, "accept_then_stall");
     }
     let began = world.clock.now();
     world.deliver_due().await;
     let took = world.clock.now().since(began);
     assert!(took <= 21 * SECOND, "at most two timeouts of 10 s in a row: {took:?}");
-    assert_eq!((world.count_in_state("sent").await, world.count_in_state("retry").await), (4, 6));
-    world.run_queue_for(120 * SECOND, 5 * SECOND).await;
+    assert_eq!(
+        (world.count_in_state("sent").await, world.count_in_state("retry").await),
+        (4, 6)
+    );
+    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 10]);
     assert_eq!(world.mailer.accepted(), 10);
 }
@@ -235,14 +240,17 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
     world.mailer.latency.set(10 * SECOND);
     world.deliver_due().await;
     let calls_within_claim = world.mailer.calls();
-    assert!((4..=5).contains(&calls_within_claim), "calls within a lease: {calls_within_claim}");
+    assert!(
+        (4..=5).contains(&calls_within_claim),
+        "calls within a lease: {calls_within_claim}"
+    );
     let last = world.mail_details(&ids[9]).await;
     assert_eq!(
         (&last["attempts"][0]["code"], &last["attemptCount"]),
         (&json!("lease_too_short"), &json!(0))
     );
     world.mailer.latency.set(SECOND);
-    world.run_queue_for(600 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(10 * MINUTE, 10 * SECOND).await;
     assert_eq!(
         (world.statuses(&ids).await, world.mailer.calls()),
         (vec!["sent".to_owned(); 10], 10)
@@ -251,15 +259,36 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
 
 #[tokio::test]
 async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance() {
-    // Columns: the fault of the first consumer's delayed call, the fault of the second consumer's call, the final
-    // state, and how often `claim_lost` is logged.
-    for (first, second, status, lost) in [
-        ("slow", "in_progress", "sent", 0),
-        ("refuse", "service_unavailable", "retry", 1),
-    ] {
+    struct Case {
+        delayed_call_fault: &'static str,
+        second_call_fault: &'static str,
+        final_status: &'static str,
+        claim_lost_logs: usize,
+    }
+    let cases = [
+        Case {
+            delayed_call_fault: "slow",
+            second_call_fault: "in_progress",
+            final_status: "sent",
+            claim_lost_logs: 0,
+        },
+        Case {
+            delayed_call_fault: "refuse",
+            second_call_fault: "service_unavailable",
+            final_status: "retry",
+            claim_lost_logs: 1,
+        },
+    ];
+    for Case {
+        delayed_call_fault,
+        second_call_fault,
+        final_status,
+        claim_lost_logs,
+    } in cases
+    {
         let world = TestWorld::new().await;
-        let id = world.record(&[notice_with_key("n0")]).await.remove(0);
-        world.mailer.fault(first, 1);
+        let id = world.record_one(notice_with_key("n0")).await;
+        world.mailer.fault_once(delayed_call_fault);
         // The first consumer's response is held back until its claim has expired and a second consumer has tried.
         world.mailer.hold_next_response.set(true);
         let second_consumer = async {
@@ -267,14 +296,24 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
                 tokio::task::yield_now().await;
             }
             world.clock.advance(CLAIM_EXPIRY + SECOND);
-            world.mailer.fault(second, 1);
+            world.mailer.fault_once(second_call_fault);
             world.deliver_ids(&[&id]).await;
-            assert_eq!(world.status(&id).await, "retry", "{first}");
+            assert_eq!(world.status(&id).await, "retry", "{delayed_call_fault}");
             world.mailer.release_held_response.set(true);
         };
         tokio::join!(world.deliver(), second_consumer);
-        assert_eq!(world.status(&id).await, status, "{first}: {}", world.logs.text());
-        assert_eq!(world.logs.count("claim_lost"), lost, "{first}: {}", world.logs.text());
+        assert_eq!(
+            world.status(&id).await,
+            final_status,
+            "{delayed_call_fault}: {}",
+            world.logs.text()
+        );
+        assert_eq!(
+            world.logs.count("claim_lost"),
+            claim_lost_logs,
+            "{delayed_call_fault}: {}",
+            world.logs.text()
+        );
     }
 }
 
@@ -295,5 +334,8 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
     // The rate limit spaces calls 10 s apart. The claim lasts 53 s. Less 10 s for the call's timeout and 2 s for clock
     // skew, the last call must start by 41 s.
     assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);
-    assert_eq!((world.count_in_state("sent").await, world.count_in_state("retry").await), (5, 3));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.count_in_state("retry").await),
+        (5, 3)
+    );
 }

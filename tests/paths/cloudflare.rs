@@ -9,8 +9,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, message_ids, notice_to, notice_with_key, operator_get,
-    queue_provider_event, status_and_code, state, with_provider,
+    APP, AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, message_ids, notice_to, notice_with_key,
+    operator_get, operator_post, queue_provider_event, resolve, state, status_and_code, with_provider,
 };
 
 async fn delivery(world: &TestWorld, id: &str) -> Json {
@@ -20,7 +20,7 @@ async fn delivery(world: &TestWorld, id: &str) -> Json {
 #[tokio::test]
 async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_queue() {
     let world = with_provider("cloudflare").await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.paths()),
@@ -33,10 +33,10 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     );
     assert_eq!(delivery(&world, &id).await, "delivered");
     // This provider has no API to look a mail up, and the operation reports that.
-    world.mailer.fault("accept_then_drop", 1);
-    let lost = world.record(&[notice_with_key("lost")]).await.remove(0);
+    world.mailer.fault_once("accept_then_drop");
+    let lost = world.record_one(notice_with_key("lost")).await;
     world.deliver().await;
-    let response = sealpost_testkit::operator_post(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
+    let response = operator_post(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
     assert_eq!(response.body["result"], "not_offered");
 }
 
@@ -50,7 +50,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
         mail
     };
     let ids = world.record(&[identical_mail("a"), identical_mail("b")]).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver_ids(&[&ids[0]]).await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
     // Sending pauses briefly, because each further mail could become unknown too.
@@ -75,13 +75,16 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
 #[tokio::test]
 async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // The consumer crashes just after the provider accepts, so the call still seems to be running.
-    let crash = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
+    let crash = crash_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(crash.await, None);
     let message = message_ids(&world).remove(0);
     let redelivery = AckOrRetry::Retry { delay_seconds: 60 };
-    assert_eq!(queue_provider_event(&world, &message, "email.delivered").await, redelivery);
+    assert_eq!(
+        queue_provider_event(&world, &message, "email.delivered").await,
+        redelivery
+    );
     world.run_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
     assert_eq!(
@@ -96,11 +99,9 @@ async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
 async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fails() {
     let world = with_provider("resend, notice:cloudflare").await;
     let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
-    let (report, notice) = (
-        world.record(&[report]).await.remove(0),
-        world.record_notices(1).await.remove(0),
-    );
-    world.mailer.fault("invalid_key", 1);
+    let report = world.record_one(report).await;
+    let notice = world.record_notice().await;
+    world.mailer.fault_once("invalid_key");
     world.deliver_ids(&[&report]).await;
     world.deliver_ids(&[&notice]).await;
     assert_eq!(world.state(&report).await, state("retry", "paused"));
@@ -111,11 +112,11 @@ async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fail
 #[tokio::test]
 async fn a_possibly_accepted_mail_is_retried_with_its_original_provider() {
     let mut world = with_provider("resend").await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let id = world.record_notice().await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-    let next = world.record(&[notice_with_key("next")]).await.remove(0);
+    let next = world.record_one(notice_with_key("next")).await;
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&[id, next]).await, ["sent"; 2]);
     let mut paths = world.mailer.paths();
@@ -130,7 +131,7 @@ async fn an_unsupported_header_is_refused_at_intake() {
     let mut mail = notice_with_key("a");
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
-    let response = world.post("/v1/intents", sealpost_testkit::APP, &body).await;
+    let response = world.post("/v1/intents", APP, &body).await;
     assert_eq!(status_and_code(&response), (422, "intents_invalid"));
     assert_eq!(response.body["errors"][0]["code"], "header_not_taken");
     assert_eq!(
@@ -169,7 +170,7 @@ async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_
         // Resend has no such limits.
         world.record(std::slice::from_ref(&mail)).await;
         mail["family"] = json!("announcement");
-        let response = world.submit(sealpost_testkit::APP, std::slice::from_ref(&mail)).await;
+        let response = world.submit(APP, std::slice::from_ref(&mail)).await;
         let error = &response.body["errors"][0];
         assert_eq!(error["code"], "header_not_taken");
         let path = error["path"].as_str().expect("a path");
@@ -186,28 +187,54 @@ async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_
 
 #[tokio::test]
 async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
-    // Columns: Cloudflare's error code, Sealpost's reason, and part of the advice for operators.
-    for (code, reason, advice) in [
-        (
-            "E_SENDER_DOMAIN_NOT_CONFIGURED",
-            "domain_not_verified",
-            "Onboard the domain",
-        ),
-        ("E_EMAIL_SENDING_NOT_READY", "sending_not_ready", "still onboarding"),
-        ("E_ACCOUNT_SUSPENDED", "account_suspended", "Cloudflare's support"),
-        ("E_RECIPIENT_NOT_ALLOWED", "testing_recipient", "is onboarded"),
-        ("E_RECIPIENT_PLAN_RESTRICTED", "testing_recipient", "Workers Free plan"),
-    ] {
+    struct Case {
+        cloudflare_code: &'static str,
+        reason: &'static str,
+        advice: &'static str,
+    }
+    let cases = [
+        Case {
+            cloudflare_code: "E_SENDER_DOMAIN_NOT_CONFIGURED",
+            reason: "domain_not_verified",
+            advice: "Onboard the domain",
+        },
+        Case {
+            cloudflare_code: "E_EMAIL_SENDING_NOT_READY",
+            reason: "sending_not_ready",
+            advice: "still onboarding",
+        },
+        Case {
+            cloudflare_code: "E_ACCOUNT_SUSPENDED",
+            reason: "account_suspended",
+            advice: "Cloudflare's support",
+        },
+        Case {
+            cloudflare_code: "E_RECIPIENT_NOT_ALLOWED",
+            reason: "testing_recipient",
+            advice: "is onboarded",
+        },
+        Case {
+            cloudflare_code: "E_RECIPIENT_PLAN_RESTRICTED",
+            reason: "testing_recipient",
+            advice: "Workers Free plan",
+        },
+    ];
+    for Case {
+        cloudflare_code,
+        reason,
+        advice,
+    } in cases
+    {
         let world = with_provider("resend, notice:cloudflare").await;
-        let id = world.record_notices(1).await.remove(0);
-        world.mailer.fail_binding_once(code);
+        let id = world.record_notice().await;
+        world.mailer.fail_binding_once(cloudflare_code);
         world.deliver().await;
         // An error about one recipient delays only that mail. The others pause sending.
         let is_paused = reason != "testing_recipient";
         assert_eq!(
             world.state(&id).await,
             state("retry", if is_paused { "paused" } else { reason }),
-            "{code}"
+            "{cloudflare_code}"
         );
         let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(cause[if is_paused { "pauseReason" } else { "cause" }], reason);
@@ -216,7 +243,7 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         assert_eq!(
             (world.status(&id).await.as_str(), world.mailer.accepted()),
             ("sent", 1),
-            "{code}"
+            "{cloudflare_code}"
         );
     }
 }
@@ -224,34 +251,67 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
 #[tokio::test]
 async fn a_complaint_suppresses_after_the_account_has_changed() {
     let mut world = with_provider("cloudflare").await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     world.deliver().await;
     // Switch to another account at the provider.
     "second".clone_into(&mut world.config.provider_scope);
     queue_provider_event(&world, &message_ids(&world)[0], "email.complained").await;
     assert_eq!(delivery(&world, &id).await, "complained");
     let next = notice_to("next", "n0@example.com");
-    let next = world.record(&[next]).await.remove(0);
+    let next = world.record_one(next).await;
     world.deliver().await;
     assert_eq!(world.status(&next).await, "suppressed");
 }
 
 #[tokio::test]
 async fn health_reports_a_provider_whose_events_are_not_set_up() {
+    struct Case {
+        provider: &'static str,
+        webhook_secret: &'static str,
+        events_queue: &'static str,
+        receives_events: bool,
+    }
     // This code means that a provider's events cannot be received. Resend needs a webhook secret, and Cloudflare a
     // queue.
     let no_events_code = "receipt_door_closed";
-    for (provider, webhook, queue, receives_events) in [
-        ("cloudflare", "", "events", true),
-        ("cloudflare", "whsec_c2VjcmV0c2VjcmV0c2VjcmV0", "", false),
-        ("resend", "", "events", false),
-        ("resend, notice:cloudflare", "", "events", false),
-    ] {
+    let cases = [
+        Case {
+            provider: "cloudflare",
+            webhook_secret: "",
+            events_queue: "events",
+            receives_events: true,
+        },
+        Case {
+            provider: "cloudflare",
+            webhook_secret: "whsec_c2VjcmV0c2VjcmV0c2VjcmV0",
+            events_queue: "",
+            receives_events: false,
+        },
+        Case {
+            provider: "resend",
+            webhook_secret: "",
+            events_queue: "events",
+            receives_events: false,
+        },
+        Case {
+            provider: "resend, notice:cloudflare",
+            webhook_secret: "",
+            events_queue: "events",
+            receives_events: false,
+        },
+    ];
+    for Case {
+        provider,
+        webhook_secret,
+        events_queue,
+        receives_events,
+    } in cases
+    {
         let settings = [
             ("PROVIDER", provider),
             ("EMAIL", "a binding"),
-            ("WEBHOOK_SECRETS", webhook),
-            ("EVENTS_QUEUE_NAME", queue),
+            ("WEBHOOK_SECRETS", webhook_secret),
+            ("EVENTS_QUEUE_NAME", events_queue),
         ];
         let world = TestWorld::with(config_with(&settings)).await;
         let troubles = world.get("/health", None).await.body["troubles"].clone();
@@ -266,13 +326,13 @@ async fn health_reports_a_provider_whose_events_are_not_set_up() {
 #[tokio::test]
 async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
     let mut world = with_provider("resend").await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("invalid_key", 1);
+    let id = world.record_notice().await;
+    world.mailer.fault_once("invalid_key");
     world.deliver().await;
     assert_eq!(world.mail_details(&id).await["cause"], "paused");
     // Resend's settings remain after the switch.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-    let lifted = sealpost_testkit::operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
+    let lifted = operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(lifted.status, 200);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
@@ -282,8 +342,8 @@ async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
 #[tokio::test]
 async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let mut world = with_provider("resend").await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let id = world.record_notice().await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     // The first mail must stay with Resend, which refuses the API key on the next three retries.
     world
@@ -296,7 +356,7 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
         (&intent["status"], &intent["cause"]),
         (&json!("retry"), &json!("invalid_api_key"))
     );
-    let next = world.record(&[notice_with_key("next")]).await.remove(0);
+    let next = world.record_one(notice_with_key("next")).await;
     world.deliver_ids(&[&next]).await;
     assert_eq!(world.status(&next).await, "sent");
     world.run_for(10 * MINUTE, MINUTE).await;
@@ -306,19 +366,17 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
 #[tokio::test]
 async fn a_failing_mail_at_the_old_provider_does_not_prolong_the_new_providers_pause() {
     let mut world = with_provider("resend").await;
-    let old = world.record_notices(1).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let old = world.record_notice().await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     // The new provider's account fails once, and everything is paused.
-    world.mailer.fault("unverified_domain", 1);
-    let new = world.record(&[notice_with_key("new")]).await.remove(0);
+    world.mailer.fault_once("unverified_domain");
+    let new = world.record_one(notice_with_key("new")).await;
     world.deliver_ids(&[&new]).await;
     assert_eq!(world.mail_details(&new).await["cause"], "paused");
     // Resend refuses the API key from here on, and its mail is first in line to test whether the pause can end.
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "invalid_key", "count": -1, "match": { "to": "n0@" } }));
+    world.mailer.fault_always_for("n0@", "invalid_key");
     world.run_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&new).await, "sent");
     assert_eq!(world.status(&old).await, "retry");
@@ -328,19 +386,16 @@ async fn a_failing_mail_at_the_old_provider_does_not_prolong_the_new_providers_p
 async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
     for provider in ["cloudflare", "resend"] {
         let world = with_provider(provider).await;
-        // An account in testing mode may send only to certain addresses. The provider refuses this one every time
-        // (`-1`).
-        world
-            .mailer
-            .add_fault_rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));
+        // An account in testing mode may send only to certain addresses. The provider refuses this one every time.
+        world.mailer.fault_always_for("barred@", "testing_address");
         let to_barred = |number| notice_to(&format!("barred{number}"), "barred@example.com");
         let barred = world.record(&(0..12).map(to_barred).collect::<Vec<_>>()).await;
         world.deliver().await;
-        let other = world.record_notices(1).await.remove(0);
+        let other = world.record_notice().await;
         world.deliver().await;
         assert_eq!(world.status(&other).await, "sent", "{provider}");
         // Thirteen hours would normally use up the family's attempts.
-        world.run_for(13 * 60 * MINUTE, 60 * MINUTE).await;
+        world.run_for(13 * HOUR, HOUR).await;
         assert_eq!(world.statuses(&barred).await, ["retry"; 12], "{provider}");
         assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
         let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
@@ -361,8 +416,8 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
 #[tokio::test]
 async fn a_mail_refused_for_resends_test_sender_goes_out_after_the_sender_changes() {
     let mut world = TestWorld::with(config_with(&[("MAIL_FROM", "onboarding@resend.dev")])).await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("testing_address", -1);
+    let id = world.record_notice().await;
+    world.mailer.fault_always("testing_address");
     world.deliver().await;
     world.run_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
@@ -381,29 +436,59 @@ async fn a_mail_refused_for_resends_test_sender_goes_out_after_the_sender_change
 
 #[tokio::test]
 async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_others() {
+    struct Case {
+        to: &'static [&'static str],
+        refusals: usize,
+        status: &'static str,
+        cause: &'static str,
+    }
     // Cloudflare refuses the whole call without naming the suppressed recipient, so the second call omits `cc` and
     // `bcc`. `refusals` is the number of calls that it refuses.
-    for (to, refusals, status, cause) in [
-        (&["a@example.com"][..], 1, "sent", "accepted"),
-        (&["a@example.com"], 2, "failed", "suppressed_by_provider"),
-        (&["a@example.com", "b@example.com"], 1, "sent", "accepted"),
-        (
-            &["a@example.com", "b@example.com"],
-            2,
-            "dead_letter",
-            "suppressed_recipient_unclear",
-        ),
-    ] {
+    let cases = [
+        Case {
+            to: &["a@example.com"],
+            refusals: 1,
+            status: "sent",
+            cause: "accepted",
+        },
+        Case {
+            to: &["a@example.com"],
+            refusals: 2,
+            status: "failed",
+            cause: "suppressed_by_provider",
+        },
+        Case {
+            to: &["a@example.com", "b@example.com"],
+            refusals: 1,
+            status: "sent",
+            cause: "accepted",
+        },
+        Case {
+            to: &["a@example.com", "b@example.com"],
+            refusals: 2,
+            status: "dead_letter",
+            cause: "suppressed_recipient_unclear",
+        },
+    ];
+    for Case {
+        to,
+        refusals,
+        status,
+        cause,
+    } in cases
+    {
         let world = with_provider("cloudflare").await;
         let mut invoice = notice_with_key("invoice");
         invoice["to"] = json!(to);
         invoice["cc"] = json!("sales@example.com");
         invoice["bcc"] = json!("archive@example.com");
-        let id = world.record(&[invoice]).await.remove(0);
-        (0..refusals).for_each(|_| world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED"));
+        let id = world.record_one(invoice).await;
+        for _ in 0..refusals {
+            world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
+        }
         world.deliver().await;
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
-        assert_eq!(world.state(&id).await, (status.to_owned(), cause.to_owned()));
+        assert_eq!(world.state(&id).await, state(status, cause));
         assert_eq!((world.mailer.calls(), world.logs.count("copies_left_out")), (2, 1));
         let sent_recipients = || {
             let mail = world.mailer.messages().remove(0);
@@ -416,8 +501,7 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
             assert_eq!(world.logs.alarms(), ["dead_lettered", "alarm_raised"]);
             // An operator has found out which recipient Cloudflare suppresses.
             world.suppress("b@example.com").await;
-            sealpost_testkit::operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" }))
-                .await;
+            operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;
             world.run_for(MINUTE, MINUTE).await;
             assert_eq!(
                 sent_recipients(),
@@ -430,11 +514,11 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
 #[tokio::test]
 async fn a_message_id_is_found_as_cloudflares_dashboard_or_a_mail_header_shows_it() {
     let world = with_provider("cloudflare").await;
-    world.mailer.fault("accept_then_drop", 1);
-    let id = world.record_notices(1).await.remove(0);
+    world.mailer.fault_once("accept_then_drop");
+    let id = world.record_notice().await;
     world.deliver().await;
     let verdict = json!({ "verdict": "sent", "messageId": "<Ab3+x@mail.example.com>", "note": "found" });
-    assert_eq!(sealpost_testkit::resolve(&world, &id, &verdict).await.status, 200);
+    assert_eq!(resolve(&world, &id, &verdict).await.status, 200);
     for query in [
         "<Ab3+x@mail.example.com>",
         "Ab3+x@mail.example.com",
@@ -442,7 +526,7 @@ async fn a_message_id_is_found_as_cloudflares_dashboard_or_a_mail_header_shows_i
         "In-Reply-To:\r\n <Ab3+x@mail.example.com>",
         "Ab3_x_mail.example.com",
     ] {
-        let found = sealpost_testkit::operator_post(&world, "/v1/mails/search", &json!({ "q": query }))
+        let found = operator_post(&world, "/v1/mails/search", &json!({ "q": query }))
             .await
             .body;
         assert_eq!(

@@ -3,15 +3,15 @@
 //! They cover dead letters with several copies, and data from release 0.3.0, which left the original open after copying
 //! it. The app has only the original's id, so the status and events of that id must reflect the copies.
 //!
-//! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `only_to(..)` replaces them.
-
-use std::time::Duration;
+//! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `only_to(..)` replaces
+//! them.
 
 use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, retry_dead_letter, run_half_an_hour, send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
-    APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, status_and_code,
+    APP, SECOND, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters,
+    status_and_code,
 };
 
 /// Returns the arguments that send the copy to `name` only.
@@ -29,7 +29,7 @@ async fn world_with_dead_letter_for_two() -> (TestWorld, String) {
     let mut world = TestWorld::new().await;
     let mut intent = notice_with_key("n0");
     intent["to"] = json!(["ada@example.com", "bo@example.com"]);
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     dead_letter_queued_notices(&mut world).await;
     (world, id)
 }
@@ -53,7 +53,7 @@ async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
 
 /// Sends the mail again and has the provider refuse the copy. Returns the copy's id.
 async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
-    world.mailer.fault("refuse", 1);
+    world.mailer.fault_once("refuse");
     let copy = send_copy_and_deliver(world, id, arguments).await;
     assert_eq!(world.status(&copy).await, "failed");
     copy
@@ -64,7 +64,7 @@ pub async fn reopen_as_dead_letter(world: &TestWorld) {
     let reopen = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
     world.sql(reopen, vec![]).await;
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
 }
 
 async fn status_for_app(world: &TestWorld, id: &str) -> Json {
@@ -164,7 +164,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
         run_half_an_hour(&world).await;
         assert_eq!(world.mail_details(&id).await["events"], events, "it is left alone");
         assert_eq!(status_for_app(&world, &id).await, "sent");
-        assert_eq!(world.state(&id).await.1, "partly_sent_again");
+        assert_eq!(world.cause(&id).await, "partly_sent_again");
         send_copy_and_deliver(&world, &id, only_to("bo")).await;
         // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
         assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
@@ -208,7 +208,7 @@ async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
     failed_copy(&world, &id, only_to("eve")).await;
     for _ in ["at first", "repeated"] {
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
-        world.clock.advance(Duration::from_secs(1));
+        world.clock.advance(SECOND);
     }
     assert_eq!(world.status(&first).await, "canceled");
 }

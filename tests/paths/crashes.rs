@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post};
+use sealpost_testkit::{
+    HOUR, MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post, state,
+};
 
 /// Longer than a claim lasts.
 const CLAIM_EXPIRY: Duration = Duration::from_secs(302);
@@ -25,24 +27,50 @@ async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
 
 #[tokio::test]
 async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
-    // `first` and `alone` are the database requests before the first crash and before each later one.
-    for (case, first, alone, end, alarm) in [
-        ("before its attempt", 1, 2, "dead_letter", "dead_lettered"),
-        ("after its attempt was opened", 2, 3, "unknown", "outcome_unknown"),
-    ] {
+    struct Case {
+        label: &'static str,
+        round_trips_before_first_crash: usize,
+        round_trips_before_later_crashes: usize,
+        final_status: &'static str,
+        alarm: &'static str,
+    }
+    let cases = [
+        Case {
+            label: "before its attempt",
+            round_trips_before_first_crash: 1,
+            round_trips_before_later_crashes: 2,
+            final_status: "dead_letter",
+            alarm: "dead_lettered",
+        },
+        Case {
+            label: "after its attempt was opened",
+            round_trips_before_first_crash: 2,
+            round_trips_before_later_crashes: 3,
+            final_status: "unknown",
+            alarm: "outcome_unknown",
+        },
+    ];
+    for Case {
+        label,
+        round_trips_before_first_crash,
+        round_trips_before_later_crashes,
+        final_status,
+        alarm,
+    } in cases
+    {
         let world = TestWorld::new().await;
-        let id = world.record_notices(1).await.remove(0);
-        crash_after(&world, &[&id], first).await;
+        let id = world.record_notice().await;
+        crash_after(&world, &[&id], round_trips_before_first_crash).await;
         // The mail is given up after five crashes on its own. If an attempt was open, it may have been sent: `unknown`.
         for _ in 0..5 {
             world.clock.advance(CLAIM_EXPIRY);
-            crash_after(&world, &[&id], alone).await;
-            assert_eq!(world.status(&id).await, "processing", "{case}");
+            crash_after(&world, &[&id], round_trips_before_later_crashes).await;
+            assert_eq!(world.status(&id).await, "processing", "{label}");
         }
-        world.run_for(60 * MINUTE, 5 * MINUTE).await;
-        let final_state = (end.to_owned(), "claims_exhausted".to_owned());
-        assert_eq!(world.state(&id).await, final_state, "{case}");
-        assert_eq!((world.mailer.calls(), world.logs.count(alarm)), (0, 1), "{case}");
+        world.run_for(HOUR, 5 * MINUTE).await;
+        let final_state = state(final_status, "claims_exhausted");
+        assert_eq!(world.state(&id).await, final_state, "{label}");
+        assert_eq!((world.mailer.calls(), world.logs.count(alarm)), (0, 1), "{label}");
     }
 }
 
@@ -63,32 +91,60 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     for _ in 0..15 {
         world.clock.advance(CLAIM_EXPIRY);
         world.tick().await;
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         world.crash_in_batch_when(crash_condition, MINUTE).await;
     }
-    assert_eq!(world.state(&ids[4]).await.1, "claims_exhausted");
+    assert_eq!(world.cause(&ids[4]).await, "claims_exhausted");
     assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (10, 10));
 }
 
 #[tokio::test]
 async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_pause() {
-    // Columns: the subrequest budget, the healthy mails in each batch, and whether sending is paused for a while.
-    for (budget, others, pause) in [("9", 0, false), ("50", 99, false), ("1000", 0, true)] {
-        let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", budget)])).await;
-        let id = world.record_notices(1).await.remove(0);
+    struct Case {
+        subrequest_budget: &'static str,
+        healthy_mails_per_batch: usize,
+        is_paused_first: bool,
+    }
+    let cases = [
+        Case {
+            subrequest_budget: "9",
+            healthy_mails_per_batch: 0,
+            is_paused_first: false,
+        },
+        Case {
+            subrequest_budget: "50",
+            healthy_mails_per_batch: 99,
+            is_paused_first: false,
+        },
+        Case {
+            subrequest_budget: "1000",
+            healthy_mails_per_batch: 0,
+            is_paused_first: true,
+        },
+    ];
+    for Case {
+        subrequest_budget,
+        healthy_mails_per_batch,
+        is_paused_first,
+    } in cases
+    {
+        let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", subrequest_budget)])).await;
+        let id = world.record_notice().await;
         crash_after(&world, &[&id], 1).await;
         world.clock.advance(CLAIM_EXPIRY);
-        if pause {
+        if is_paused_first {
             let until = world.clock.now().plus(10 * MINUTE).to_string();
             let body = json!({ "scope": "*", "until": until, "reason": "maintenance" });
             assert_eq!(operator_post(&world, "/v1/pauses", &body).await.status, 200);
             world.deliver_ids(&[&id]).await;
-            assert_eq!(world.state(&id).await.1, "paused");
+            assert_eq!(world.cause(&id).await, "paused");
             world.run_for(15 * MINUTE, 5 * MINUTE).await;
             assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
         }
         for round in 0..3 {
-            let healthy: Vec<_> = (0..others).map(|n| notice_with_key(&format!("r{round}-{n}"))).collect();
+            let healthy: Vec<_> = (0..healthy_mails_per_batch)
+                .map(|n| notice_with_key(&format!("r{round}-{n}")))
+                .collect();
             let mut batch = vec![id.clone()];
             if !healthy.is_empty() {
                 batch.extend(world.record(&healthy).await);
@@ -101,7 +157,7 @@ async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_p
         assert_eq!(
             world.status(&id).await,
             "sent",
-            "with {budget} requests and {others} others"
+            "with {subrequest_budget} requests and {healthy_mails_per_batch} others"
         );
     }
 }
@@ -119,7 +175,7 @@ async fn retrying_crashed_mails_singly_stays_within_the_subrequest_budget() {
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
     crash_after(&world, &ids[..4], 1).await;
     world.clock.advance(CLAIM_EXPIRY);
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     world.deliver_ids(&ids).await;
     let used = world.transport.take_requests() + world.mailer.calls();
     // More than 19 calls means that some of the four crashed mails went out beside the 19 healthy ones.
@@ -134,8 +190,9 @@ async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown
     // Crash during the second round of five calls. `crash_when` returns `None` if the crash happened.
     let decisions = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
     assert!(decisions.is_none());
-    world.run_for(60 * MINUTE, 10 * MINUTE).await;
-    let (sent, unknown) = (world.count_in_state("sent").await, world.count_in_state("unknown").await);
+    world.run_for(HOUR, 10 * MINUTE).await;
+    let sent = world.count_in_state("sent").await;
+    let unknown = world.count_in_state("unknown").await;
     assert!(
         (1..=5).contains(&unknown) && sent + unknown == 12,
         "{sent} sent, {unknown} unknown"

@@ -13,7 +13,7 @@ use std::time::Duration;
 use sealpost::config::Config;
 use sealpost_testkit::{
     DAY, DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, ok,
-    operator_get, operator_post, policy_with, status_and_code, state, tokens_of,
+    operator_get, operator_post, policy_with, state, status_and_code, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -145,30 +145,66 @@ async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never(
 
 #[tokio::test]
 async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is_in_doubt() {
-    // Columns: the fault of the first call, the rules before and after it, and how many of the four mails are sent.
-    for (fault, before, after, sent) in [
-        ("rate_limit", "shop: per_day=3", "shop: per_day=3", 4),
-        ("rate_limit", "shop: per_day=3", "shop: per_day=1", 2),
-        ("rate_limit", "", "shop: per_day=2", 3),
-        ("accept_then_drop", "shop: per_day=3", "shop: per_day=0", 4),
-    ] {
+    struct Case {
+        first_call_fault: &'static str,
+        rules_before: &'static str,
+        rules_after: &'static str,
+        sent: i64,
+    }
+    let cases = [
+        Case {
+            first_call_fault: "rate_limit",
+            rules_before: "shop: per_day=3",
+            rules_after: "shop: per_day=3",
+            sent: 4,
+        },
+        Case {
+            first_call_fault: "rate_limit",
+            rules_before: "shop: per_day=3",
+            rules_after: "shop: per_day=1",
+            sent: 2,
+        },
+        Case {
+            first_call_fault: "rate_limit",
+            rules_before: "",
+            rules_after: "shop: per_day=2",
+            sent: 3,
+        },
+        Case {
+            first_call_fault: "accept_then_drop",
+            rules_before: "shop: per_day=3",
+            rules_after: "shop: per_day=0",
+            sent: 4,
+        },
+    ];
+    for Case {
+        first_call_fault,
+        rules_before,
+        rules_after,
+        sent,
+    } in cases
+    {
         let policy = policy_with(|family| family.batch = true);
         let mut world = TestWorld::with(Config {
             policy,
-            ..config(before)
+            ..config(rules_before)
         })
         .await;
         submit(&world, "shop", 0..3).await;
         let other = submit(&world, "blog", 0..1).await.remove(0);
-        world.mailer.fault(fault, 1);
+        world.mailer.fault_once(first_call_fault);
         world.deliver_due().await;
         assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (1, 4));
         world.config = Config {
             policy,
-            ..config(after)
+            ..config(rules_after)
         };
         world.run_queue_for(10 * MINUTE, MINUTE).await;
-        assert_eq!(world.count_in_state("sent").await, sent, "{fault}, {before}, {after}");
+        assert_eq!(
+            world.count_in_state("sent").await,
+            sent,
+            "{first_call_fault}, {rules_before}, {rules_after}"
+        );
         assert_eq!(world.status(&other).await, "sent");
     }
 }
@@ -178,7 +214,7 @@ async fn held_mails_that_were_already_counted_use_no_more_quota() {
     let mut world = TestWorld::with(config("shop: per_day=1")).await;
     submit(&world, "shop", 0..1).await;
     // The first mail is counted, but the provider declines it. Its retry must leave the second place to another mail.
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     world.deliver_due().await;
     world.config = config("shop: per_day=0");
     submit(&world, "shop", 1..3).await;
@@ -255,12 +291,29 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
 
 #[tokio::test]
 async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doubt() {
-    for (fault, purged, sent) in [("rate_limit", 3, 1), ("accept_then_drop", 0, 4)] {
+    struct Case {
+        fault: &'static str,
+        purged: i32,
+        sent: usize,
+    }
+    let cases = [
+        Case {
+            fault: "rate_limit",
+            purged: 3,
+            sent: 1,
+        },
+        Case {
+            fault: "accept_then_drop",
+            purged: 0,
+            sent: 4,
+        },
+    ];
+    for Case { fault, purged, sent } in cases {
         let mut world = TestWorld::with(config("")).await;
         world.config.policy = policy_with(|family| family.batch = true);
         submit(&world, "shop", 0..3).await;
         let other = submit(&world, "blog", 0..1).await.remove(0);
-        world.mailer.fault(fault, 1);
+        world.mailer.fault_once(fault);
         world.deliver_due().await;
         world.pause("*", HOUR).await;
         let response = purge(&world, "shop").await;

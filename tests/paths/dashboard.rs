@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
-    MINUTE, TestWorld, config_without_family, file, message_ids, notice_with_key, operator_get, post_event,
+    HOUR, MINUTE, TestWorld, config_without_family, file, message_ids, notice_with_key, operator_get, post_event,
     post_provider_event, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
@@ -25,7 +25,9 @@ pub async fn world_with_problems() -> TestWorld {
     // A mail whose outcome is unknown, and three sent ones: without any event, delivered, and bounced.
     unknown_mail(&world).await;
     let notices_with_keys = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
-    world.record(&notices_with_keys(&["silent", "delivered", "bounced"])).await;
+    world
+        .record(&notices_with_keys(&["silent", "delivered", "bounced"]))
+        .await;
     world.deliver().await;
     let mut messages = message_ids(&world);
     let bounce = json!({ "bounce": { "type": "Permanent" } });
@@ -34,7 +36,7 @@ pub async fn world_with_problems() -> TestWorld {
     // An unreadable provider event, and a vanished row that the next day's check finds.
     post_event(&world, "e3", "not an event").await;
     world.skip_sequence_numbers(1).await;
-    world.clock.advance(25 * 60 * MINUTE);
+    world.clock.advance(25 * HOUR);
     world.tick().await;
     // A mail that cannot be sent because its family (kind of mail) is not configured.
     let original_config = world.config.clone();
@@ -44,10 +46,10 @@ pub async fn world_with_problems() -> TestWorld {
     world.config = original_config;
     // A provider outage, a queued mail, a pause, and a failing webhook.
     world.record(&notices_with_keys(&["failing"])).await;
-    world.mailer.fault("service_unavailable", 1);
+    world.mailer.fault_once("service_unavailable");
     world.deliver().await;
     world.record(&notices_with_keys(&["due"])).await;
-    world.pause("campaign", 60 * MINUTE).await;
+    world.pause("campaign", HOUR).await;
     world.app.responds(|_| Ok(500));
     world.run_webhook().await;
     world
@@ -72,7 +74,8 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
     browser.open("/dashboard/mails").await;
     browser.submit("Show recipients and subjects", &[]).await;
     // Crawl the whole dashboard. `offered` collects the operations whose confirmation form was reached.
-    let (mut visited, mut offered) = (BTreeSet::new(), BTreeSet::new());
+    let mut visited = BTreeSet::new();
+    let mut offered = BTreeSet::new();
     let mut to_visit = vec!["/dashboard".to_owned()];
     while let Some(url) = to_visit.pop() {
         if !url.starts_with("/dashboard") || url.ends_with(".css") || !visited.insert(url.clone()) {
@@ -129,7 +132,7 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
         },
         "attachments": [file(&format!("{}.pdf", with_markup("file")), 10)],
     });
-    let id = world.record(&[mail]).await.remove(0);
+    let id = world.record_one(mail).await;
     world.deliver().await;
     post_event(&world, "e1", &with_markup("event")).await;
     let mut browser = Browser::sign_in(&world).await;
@@ -309,10 +312,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
 async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
     let world = TestWorld::new().await;
     world.suppress("d@three.example.com").await;
-    let id = world
-        .record(&[crate::recipients::mail_to_four_recipients("1")])
-        .await
-        .remove(0);
+    let id = world.record_one(crate::recipients::mail_to_four_recipients("1")).await;
     world.deliver().await;
     for (name, kind) in [("a", "email.delivered"), ("b", "email.bounced")] {
         let to = json!({ "to": [format!("{name}@one.example.com")] });

@@ -11,8 +11,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, DatabaseFault, HOUR, MINUTE, Mode, TestWorld, config_with, config_without_family, notice_with_key,
-    operator_get, operator_post, policy_with, state, unknown_mail,
+    APP, DatabaseFault, HOUR, MINUTE, Mode, TestWorld, config_with, config_without_family, lift_suppression,
+    notice_with_key, operator_get, operator_post, policy_with, state, unknown_mail,
 };
 
 fn link(number: u32) -> String {
@@ -72,8 +72,8 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         let first = send(&world, &renewal(0, "ada@example.com")).await;
         let id = first["id"].as_str().expect("an id");
         match first_mail {
-            "retry" => world.mailer.fault("accept_then_drop", 1),
-            "failed" => world.mailer.fault("refuse", 1),
+            "retry" => world.mailer.fault_once("accept_then_drop"),
+            "failed" => world.mailer.fault_once("refuse"),
             "canceled" => assert_eq!(world.cancel(id).await.status, 200),
             "suppressed" => world.suppress("ada@example.com").await,
             "dead_letter" => world.config = config_without_family("renewal_notice", &original_config),
@@ -83,12 +83,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         assert_eq!(world.status(id).await, first_mail);
         // Undo the set-up, so that the revisions can go out.
         world.config = original_config;
-        operator_post(
-            &world,
-            "/v1/suppressions/lift",
-            &json!({ "address": "ada@example.com" }),
-        )
-        .await;
+        lift_suppression(&world, "ada@example.com").await;
         // The transaction is retried after a lost response, which must not change the result.
         world.transport.fault_next(DatabaseFault::LoseResponse);
         let second = send(&world, &renewal(1, "ada@example.com")).await;
@@ -193,7 +188,7 @@ async fn a_backfill_stops_mails_that_another_system_has_sent() {
     let resend = resend.body["id"].as_str().expect("a new mail").to_owned();
     let [waiting, in_doubt, never_seen] = ["waits", "may_have_gone", "never-seen"].map(notice_with_key);
     let ids = world.record(&[waiting.clone(), in_doubt.clone()]).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver_ids(&[&ids[1]]).await;
     // `n0` is the key of the unknown mail.
     let intents = json!([notice_with_key("n0"), waiting, in_doubt, never_seen]);
@@ -232,10 +227,10 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
     for (mode, recorded_meanwhile) in [(Mode::Shadow, "shadowed"), (Mode::Hold, "sent")] {
         let mut world = TestWorld::new().await;
         let ids = world.record_notices(2).await;
-        world.mailer.fault("service_unavailable", 1);
+        world.mailer.fault_once("service_unavailable");
         world.deliver_ids(&[&ids[0]]).await;
         set_notice_mode(&mut world, mode);
-        let meanwhile = world.record(&[notice_with_key("meanwhile")]).await.remove(0);
+        let meanwhile = world.record_one(notice_with_key("meanwhile")).await;
         world.run_for(24 * HOUR, 2 * HOUR).await;
         assert_eq!(world.mailer.calls(), 1, "{mode:?}");
         assert_eq!(
@@ -254,9 +249,9 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
 async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
     let mut world = TestWorld::new().await;
     let original_config = world.config.clone();
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // The provider accepts the mail but the response is lost ("in doubt"). Another account would not recognise its key.
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     world.config = config_with(&[("PROVIDER_SCOPE", "other")]);
     world.run_for(5 * MINUTE, MINUTE).await;

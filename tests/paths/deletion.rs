@@ -10,7 +10,8 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-pub const SETTINGS: &[(&str, &str)] = &[("DELETE_AFTER_DAYS", "10")];
+const DELETE_AFTER_TEN_DAYS: (&str, &str) = ("DELETE_AFTER_DAYS", "10");
+pub const SETTINGS: &[(&str, &str)] = &[DELETE_AFTER_TEN_DAYS];
 
 async fn world_with_deletion() -> TestWorld {
     TestWorld::with(config_with(SETTINGS)).await
@@ -32,13 +33,14 @@ async fn advance_days_and_tick(world: &TestWorld, days: u32) {
 
 fn announcement(key: &str, to: &str) -> Json {
     let mut intent = notice_to(key, to);
-    (intent["family"], intent["locale"]) = (json!("announcement"), json!("en"));
+    intent["family"] = json!("announcement");
+    intent["locale"] = json!("en");
     intent
 }
 
 /// Sends a mail, and returns its state.
 async fn send(world: &TestWorld, intent: Json) -> String {
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.run_for(MINUTE, MINUTE).await;
     world.status(&id).await
 }
@@ -47,7 +49,8 @@ async fn send(world: &TestWorld, intent: Json) -> String {
 async fn the_database_does_not_grow_over_200_days_of_steady_traffic() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.timing = config_with(SETTINGS).timing;
-    let mut sizes = Vec::new();
+    let mut row_counts = Vec::new();
+    let mut page_counts = Vec::new();
     // Each day sends five mails, by the API, the letterbox table and a replay.
     for day in 0..200 {
         let key = |kind: &str| format!("{kind}-{day:03}");
@@ -77,13 +80,14 @@ async fn the_database_does_not_grow_over_200_days_of_steady_traffic() {
                 .into_iter()
                 .filter(|row| !is_daily(row))
                 .count();
-            sizes.push((rows, query_integer(&world, "SELECT * FROM pragma_page_count").await));
+            row_counts.push(rows);
+            page_counts.push(query_integer(&world, "SELECT * FROM pragma_page_count").await);
         }
     }
-    assert_eq!(sizes[0].0, sizes[1].0, "rows, but for the daily counts");
+    assert_eq!(row_counts[0], row_counts[1], "rows, but for the daily counts");
     assert!(
-        sizes[1].1 <= sizes[0].1 + 12,
-        "the daily counts take a few pages: {sizes:?}"
+        page_counts[1] <= page_counts[0] + 12,
+        "the daily counts take a few pages: {page_counts:?}"
     );
     // The statistics still count all 1,000 mails (the day -1 holds totals, and is skipped). The daily check for lost
     // rows, the reconciliation, has never found a difference.
@@ -118,7 +122,7 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
     );
     // Seven days are too few, and a longer retention (30 days here) postpones deletion.
     assert!(try_config(&[("DELETE_AFTER_DAYS", "7")]).is_err());
-    let longer = config_with(&[SETTINGS[0], ("RETENTION_MS", "2592000000")]);
+    let longer = config_with(&[DELETE_AFTER_TEN_DAYS, ("RETENTION_MS", "2592000000")]);
     assert_eq!(longer.timing.delete_after, Some(30 * DAY));
 }
 
@@ -170,9 +174,27 @@ async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
 
 #[tokio::test]
 async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
-    // A link whose query identifies the recipient (`has_subject`) needs no stored row. An older link has no query, so
-    // one row is kept for it in `outbox_links`.
-    for (has_subject, kept) in [(true, 0), (false, 1)] {
+    struct Case {
+        link_has_query: bool,
+        stored_links: i64,
+    }
+    // A link whose query identifies the recipient (`link_has_query`) needs no stored row. An older link has no query,
+    // so one row is kept for it in `outbox_links`.
+    let cases = [
+        Case {
+            link_has_query: true,
+            stored_links: 0,
+        },
+        Case {
+            link_has_query: false,
+            stored_links: 1,
+        },
+    ];
+    for Case {
+        link_has_query,
+        stored_links,
+    } in cases
+    {
         let mut world = TestWorld::new().await;
         let newsletter = |key| announcement(key, "ada@example.com");
         send(&world, newsletter("first")).await;
@@ -182,7 +204,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
             .trim_start_matches("https://mail.example.com")
             .split_once('?')
             .unwrap();
-        if !has_subject {
+        if !link_has_query {
             // Make the mail look as if an earlier release had sent it.
             world.sql("UPDATE outbox SET standalone_request = NULL", vec![]).await;
         }
@@ -193,20 +215,20 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
                 mail_count(&world).await,
                 query_integer(&world, "SELECT count(*) FROM outbox_links").await
             ),
-            (0, kept)
+            (0, stored_links)
         );
-        let waiting = world.record(&[newsletter("waits")]).await.remove(0);
+        let waiting = world.record_one(newsletter("waits")).await;
         // Unsubscribe, and then resubscribe. Columns: the form's body, and the key and state of the next newsletter.
         for (body, key, status) in [("", "unwanted", "suppressed"), ("again=yes", "wanted", "sent")] {
             let request = Request {
                 method: "POST",
                 path,
-                query: has_subject.then_some(query),
+                query: link_has_query.then_some(query),
                 body: Some(body.as_bytes()),
                 ..Request::default()
             };
             assert_eq!(world.handle(&request).await.status, 200);
-            assert_eq!(world.state(&waiting).await.1, "unsubscribed");
+            assert_eq!(world.cause(&waiting).await, "unsubscribed");
             assert_eq!(send(&world, newsletter(key)).await, status);
         }
     }
@@ -217,7 +239,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
 async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
     for provider in ["resend", "cloudflare"] {
         let world = TestWorld::with(config_with(&[
-            SETTINGS[0],
+            DELETE_AFTER_TEN_DAYS,
             ("PROVIDER", provider),
             ("EMAIL", "a binding"),
         ]))
@@ -269,7 +291,7 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         ])
         .await;
     ok(world.cancel(&ids[0]).await);
-    world.corrupt_content(&ids[1], None).await;
+    world.lose_content(&ids[1]).await;
     let deadline = "UPDATE outbox SET not_after = 9e12 WHERE id = ?1";
     world.sql(deadline, vec![ids[3].as_str().into()]).await;
     for (flow, body) in [
@@ -327,6 +349,11 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
 /// The test inserts 24,000 old sent mails, in the form in which an earlier release stored them.
 #[tokio::test]
 async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
+    struct Case {
+        delete_after_days: &'static str,
+        unpruned_mails: i64,
+        remaining_mails: i64,
+    }
     let mut world = TestWorld::new().await;
     let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 24000)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
@@ -339,19 +366,45 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
             vec![],
         )
         .await;
-    // Each row is one run of the relay: `DELETE_AFTER_DAYS`, then the unpruned and the total mails left afterwards.
-    for (days, not_pruned, left) in [
-        ("", 2_900, 24_000),
-        ("", 0, 24_000),
-        ("10", 0, 12_750),
-        ("10", 0, 1_500),
-        ("10", 0, 0),
-    ] {
-        world.config = config_with(&[("SUBREQUEST_BUDGET", ""), ("DELETE_AFTER_DAYS", days)]);
+    // The cases are successive runs of the relay.
+    let cases = [
+        Case {
+            delete_after_days: "",
+            unpruned_mails: 2_900,
+            remaining_mails: 24_000,
+        },
+        Case {
+            delete_after_days: "",
+            unpruned_mails: 0,
+            remaining_mails: 24_000,
+        },
+        Case {
+            delete_after_days: "10",
+            unpruned_mails: 0,
+            remaining_mails: 12_750,
+        },
+        Case {
+            delete_after_days: "10",
+            unpruned_mails: 0,
+            remaining_mails: 1_500,
+        },
+        Case {
+            delete_after_days: "10",
+            unpruned_mails: 0,
+            remaining_mails: 0,
+        },
+    ];
+    for Case {
+        delete_after_days,
+        unpruned_mails,
+        remaining_mails,
+    } in cases
+    {
+        world.config = config_with(&[("SUBREQUEST_BUDGET", ""), ("DELETE_AFTER_DAYS", delete_after_days)]);
         world.tick().await;
         assert!(world.transport.take_requests() < 50);
         let found = query_integer(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
-        assert_eq!((found, mail_count(&world).await), (not_pruned, left));
+        assert_eq!((found, mail_count(&world).await), (unpruned_mails, remaining_mails));
     }
     // A deleted mail's unsubscribe link still works. Then skip a million sequence numbers, as if those were deleted
     // too.

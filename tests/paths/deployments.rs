@@ -8,8 +8,8 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, status_and_code,
-    report, tokens_of,
+    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, report,
+    status_and_code, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -26,12 +26,16 @@ const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-valid
 pub fn config_with_shop(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
-    // Rules refer to an unnamed token by the first 8 digits of its hash. If there are no rules, this text ends with a
-    // space, and the setting is left empty.
-    let rules = format!("{}: {rules}", name.unwrap_or(&hash[..8]));
+    // Rules refer to an unnamed token by the first 8 digits of its hash.
+    let app = name.unwrap_or(&hash[..8]);
+    let rules = if rules.is_empty() {
+        String::new()
+    } else {
+        format!("{app}: {rules}")
+    };
     config_with(&[
         ("PRODUCER_TOKENS", &format!("{token},{}", tokens_of(&["blog"]))),
-        ("PRODUCER_RULES", if rules.ends_with(' ') { "" } else { &rules }),
+        ("PRODUCER_RULES", &rules),
         ("FORM_ORIGINS", FORM_ORIGIN),
     ])
 }
@@ -76,7 +80,8 @@ pub fn ids(body: &Json) -> Vec<String> {
         Json::Array(items) => items.iter().flat_map(ids).collect(),
         Json::Object(members) => {
             let direct_ids = ["id", "invitationId"].map(|name| members.get(name).and_then(Json::as_str));
-            direct_ids.into_iter()
+            direct_ids
+                .into_iter()
                 .flatten()
                 .map(str::to_owned)
                 .chain(members.values().flat_map(ids))
@@ -118,7 +123,9 @@ pub async fn mail_count(world: &TestWorld) -> usize {
 ///
 /// Each case gets a new database, because a repeated request stores keys that would help the next case pass.
 async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
-    let (shop, store, isolated) = (Some("shop"), Some("store"), "mails=own");
+    let shop = Some("shop");
+    let store = Some("store");
+    let isolated = "mails=own";
     for change in [
         [(shop, ""), (shop, isolated)],
         [(shop, isolated), (shop, "")],
@@ -186,7 +193,9 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
     // none.
     let changed = policy_with(|family| {
         family.template = family.template.xor(Some("invitation"));
-        (family.attachments, family.unsubscribe, family.window_hours) = (false, true, Some((0, 1)));
+        family.attachments = false;
+        family.unsubscribe = true;
+        family.window_hours = Some((0, 1));
         family.key_fields = &["other"];
     });
     let tokens = tokens_of(&["shop"]);

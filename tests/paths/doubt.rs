@@ -6,10 +6,8 @@
 //!
 //! The relay is the cron job that queues due mails. The test mails go to `n0@example.com`, `n1@example.com` and so on.
 
-use serde_json::json;
-
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, queue_message_for, notice_with_key, state,
+    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, notice_with_key, queue_message_for, state,
 };
 
 fn window_closed() -> (String, String) {
@@ -19,7 +17,9 @@ fn window_closed() -> (String, String) {
 /// Creates `count` mails that the provider accepted but whose responses were lost.
 async fn create_mails_in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.record_notices(count).await;
-    world.mailer.fault("accept_then_drop", i64::try_from(count).unwrap());
+    world
+        .mailer
+        .fault_times("accept_then_drop", i64::try_from(count).unwrap());
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, vec!["retry"; count]);
     ids
@@ -34,7 +34,9 @@ async fn a_mail_in_doubt_is_not_retried_after_its_idempotency_key_expires() {
     // relay.
     assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(
-        world.deliver_from_dead_letter_queue(&[queue_message_for(&ids[1])]).await,
+        world
+            .deliver_from_dead_letter_queue(&[queue_message_for(&ids[1])])
+            .await,
         [AckOrRetry::Acknowledge]
     );
     world.run_for(48 * HOUR, 8 * HOUR).await;
@@ -48,9 +50,9 @@ async fn a_mail_in_doubt_is_not_retried_after_its_idempotency_key_expires() {
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_closes() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
-    // Every call (`-1`) gets a 503, which does not prove that nothing was sent.
-    world.mailer.fault("service_unavailable", -1);
+    let id = world.record_notice().await;
+    // Every call gets a 503, which does not prove that nothing was sent.
+    world.mailer.fault_always("service_unavailable");
     let began = world.clock.now();
     world.deliver_all_due().await;
     world.run_queue_for(26 * HOUR, 10 * MINUTE).await;
@@ -95,14 +97,14 @@ async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_c
 #[tokio::test]
 async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
-    let lost = world.record_notices(1).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let lost = world.record_notice().await;
+    world.mailer.fault_once("accept_then_drop");
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
     assert_eq!(world.logs.count("outcome_unknown"), 1);
     // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
     world.clock.advance(10 * SECOND);
-    let crashed = world.record(&[notice_with_key("dead")]).await.remove(0);
+    let crashed = world.record_one(notice_with_key("dead")).await;
     assert_eq!(crash_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);
     world.run_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.state(&crashed).await, window_closed());
@@ -114,7 +116,7 @@ async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed()
     let world = TestWorld::new().await;
     let ids = create_mails_in_doubt(&world, 3).await;
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
-        world.mailer.add_fault_rule(&json!({ "kind": kind, "match": { "to": to } }));
+        world.mailer.fault_once_for(to, kind);
     }
     world.run_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["unknown"; 3]);
@@ -128,7 +130,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         let mut intents: Vec<_> = (0..4).map(|number| notice_with_key(&format!("n{number}"))).collect();
         intents[1]["notAfter"] = "2026-01-01T00:01:00Z".into();
         let ids = world.record(&intents).await;
-        world.mailer.fault("accept_then_drop", 4);
+        world.mailer.fault_times("accept_then_drop", 4);
         world.deliver().await;
         // Each mail meets one obstacle: a suppression, the `notAfter` above (`window_missed`), or the loss or
         // corruption of its frozen request. That is the provider request stored for retries, which the causes call a
@@ -148,7 +150,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
             .iter()
             .zip(["recipient_suppressed", "window_missed", "seal_missing", "seal_corrupt"])
         {
-            let unknown = ("unknown".to_owned(), cause.to_owned());
+            let unknown = state("unknown", cause);
             assert_eq!(world.state(id).await, unknown, "by the relay: {by_relay}");
         }
         assert_eq!(world.mailer.calls(), 4);

@@ -21,21 +21,39 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
         "only {:.3} of the rate limit was used",
         measured.rate_limit_usage()
     );
-    // These four fields are peaks: the most calls in any second or minute, overall and for one kind of mail or domain.
-    assert!(measured.peak_per_second <= PER_SECOND, "{} calls within a second", measured.peak_per_second);
-    assert!(measured.peak_per_minute <= 60 * PER_SECOND, "{} within a minute", measured.peak_per_minute);
-    assert!(measured.peak_family_per_minute <= FAMILY_PER_MINUTE, "{} of the family", measured.peak_family_per_minute);
-    assert!(measured.peak_domain_per_minute <= DOMAIN_PER_MINUTE, "{} of a domain", measured.peak_domain_per_minute);
-    assert!(measured.longest_urgent_wait <= Duration::from_secs(20), "waited {:?}", measured.longest_urgent_wait);
+    assert!(
+        measured.peak_per_second <= PER_SECOND,
+        "{} calls within a second",
+        measured.peak_per_second
+    );
+    assert!(
+        measured.peak_per_minute <= 60 * PER_SECOND,
+        "{} within a minute",
+        measured.peak_per_minute
+    );
+    assert!(
+        measured.peak_family_per_minute <= FAMILY_PER_MINUTE,
+        "{} of the family",
+        measured.peak_family_per_minute
+    );
+    assert!(
+        measured.peak_domain_per_minute <= DOMAIN_PER_MINUTE,
+        "{} of a domain",
+        measured.peak_domain_per_minute
+    );
+    assert!(
+        measured.longest_urgent_wait <= Duration::from_secs(20),
+        "waited {:?}",
+        measured.longest_urgent_wait
+    );
     // The queue holds only about two minutes of mails.
     assert!(
         measured.most_queued <= 2 * 60 * PER_SECOND + 20,
         "{} queued",
         measured.most_queued
     );
-    // Each part measures a tenth of the mails.
     for tenth in &measured.tenths {
-        let per_100 = measured.consumer_per_100(tenth);
+        let per_100 = measured.round_trips_per_100_mails(tenth);
         assert!(per_100 <= 6.0, "{per_100} round trips per 100 rows: {tenth:?}");
     }
     let [first, .., last] = measured.tenths.as_slice() else {
@@ -43,5 +61,8 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
     };
     // Compare the rows read, and the size of the largest database request, which may grow by 10%.
     assert!(last.rows_read <= first.rows_read, "{last:?} after {first:?}");
-    assert!(last.largest_round_trip_bytes * 10 <= first.largest_round_trip_bytes * 11, "{last:?} after {first:?}");
+    assert!(
+        last.largest_round_trip_bytes * 10 <= first.largest_round_trip_bytes * 11,
+        "{last:?} after {first:?}"
+    );
 }

@@ -12,25 +12,32 @@ const REQUEST_BYTES: usize = 20_000_000;
 async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
     let world = TestWorld::new().await;
     let ids = world.record_notices(40).await;
+    let refused_index = 16;
     // A trigger makes the database refuse to mark this one mail as sent.
-    world.refuse_sent_update(&ids[16], true).await;
+    world.refuse_sent_update(&ids[refused_index]).await;
     let decisions = world.deliver().await;
     for (number, decision) in decisions.iter().enumerate() {
         assert_eq!(
             *decision == AckOrRetry::Acknowledge,
-            number != 16,
+            number != refused_index,
             "{number}: {decision:?}"
         );
     }
     assert_eq!(
-        (world.count_in_state("sent").await, world.status(&ids[16]).await.as_str()),
+        (
+            world.count_in_state("sent").await,
+            world.status(&ids[refused_index]).await.as_str()
+        ),
         (39, "processing")
     );
     // Remove the trigger. The retry has the same idempotency key, so the provider sends no second mail.
-    world.refuse_sent_update(&ids[16], false).await;
+    world.allow_sent_updates().await;
     world.run_for(15 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
-        (world.status(&ids[16]).await.as_str(), world.mailer.accepted()),
+        (
+            world.status(&ids[refused_index]).await.as_str(),
+            world.mailer.accepted()
+        ),
         ("sent", 40)
     );
 }
@@ -65,7 +72,7 @@ async fn heavily_escaped_content_stays_within_the_database_request_limit() {
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_early_despite_a_retry_after_of_a_day() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     world
         .mailer
         .add_fault_rule(&json!({ "kind": "service_unavailable", "retryAfter": 86_400 }));

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    APP, HOUR, MINUTE, Response, TestWorld, config_with, queue_message_for, id_of, message_ids, post_provider_event,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, id_of, message_ids, post_provider_event, queue_message_for,
 };
 use serde_json::{Value as Json, json};
 
@@ -94,7 +94,9 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
     let other = id_of(&world.post("/emails", APP, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     // The queue message of any one member sends the whole batch.
-    world.deliver_bodies(&[bodies[57].clone(), queue_message_for(&other)]).await;
+    world
+        .deliver_bodies(&[bodies[57].clone(), queue_message_for(&other)])
+        .await;
     assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (101, 2));
     world.deliver_bodies(&bodies[..100]).await;
     assert_eq!(world.mailer.calls(), 2);
@@ -107,17 +109,47 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
 
 #[tokio::test]
 async fn every_mail_of_a_batch_is_sent_even_if_it_needs_several_calls() {
+    struct Case {
+        provider: &'static str,
+        fault: Option<&'static str>,
+        batch: Json,
+        calls: usize,
+    }
     let mut with_file = emails(3);
     with_file[0]["attachments"] = json!([{ "filename": "a.txt", "content": [104, 105] }]);
     // Cloudflare has no batches, so it gets 3 calls. If Resend refuses the batch, 3 single calls follow. A mail with a
     // file goes alone, and the other two share a second call.
-    for (provider, fault, batch, calls) in [
-        ("cloudflare", None, emails(3), 3),
-        ("resend", Some("refuse"), emails(3), 4),
-        ("resend", None, with_file, 2),
-    ] {
+    let cases = [
+        Case {
+            provider: "cloudflare",
+            fault: None,
+            batch: emails(3),
+            calls: 3,
+        },
+        Case {
+            provider: "resend",
+            fault: Some("refuse"),
+            batch: emails(3),
+            calls: 4,
+        },
+        Case {
+            provider: "resend",
+            fault: None,
+            batch: with_file,
+            calls: 2,
+        },
+    ];
+    for Case {
+        provider,
+        fault,
+        batch,
+        calls,
+    } in cases
+    {
         let world = TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await;
-        fault.inspect(|fault| world.mailer.fault(fault, 1));
+        if let Some(fault) = fault {
+            world.mailer.fault_once(fault);
+        }
         world.post("/emails/batch", APP, &batch).await;
         world.run_for(3 * MINUTE, MINUTE).await;
         assert_eq!(
@@ -188,7 +220,7 @@ async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
 async fn last_event_follows_the_mails_state_and_provider_events() {
     let world = TestWorld::new().await;
     // The immediate first attempt is declined, so the mail stays queued.
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     let sent = id_of(&world.post("/emails", APP, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
     world.clock.advance(MINUTE);
@@ -206,7 +238,7 @@ async fn last_event_follows_the_mails_state_and_provider_events() {
         assert_eq!(last_event(&world, &sent).await, kind);
     }
     // The provider's responses are lost. The mail may have gone out, so canceling makes it `unknown`.
-    world.mailer.fault("accept_then_drop", -1);
+    world.mailer.fault_always("accept_then_drop");
     let lost = id_of(&world.post("/emails", APP, &email("eve")).await);
     let cancel = world.post(&format!("/emails/{lost}/cancel"), APP, &Json::Null).await;
     assert_eq!(
@@ -215,7 +247,10 @@ async fn last_event_follows_the_mails_state_and_provider_events() {
     );
     // Resend's Rust SDK is given `queued` instead of `unknown`, which is not one of Resend's values.
     let rust_sdk_headers = [("user-agent", "resend-rs/0.35.1")];
-    let list = world.call("GET", "/emails", APP, &rust_sdk_headers, &Json::Null).await.body;
+    let list = world
+        .call("GET", "/emails", APP, &rust_sdk_headers, &Json::Null)
+        .await
+        .body;
     assert_eq!(list["data"][0]["last_event"], "queued");
 }
 
@@ -248,7 +283,8 @@ async fn a_list_is_paged_in_both_directions() {
 #[tokio::test]
 async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
     let world = TestWorld::new().await;
-    let (mut mail, value) = (email("ada"), "a--b".repeat(64));
+    let mut mail = email("ada");
+    let value = "a--b".repeat(64);
     mail["tags"] = json!([{ "name": "token", "value": value }]);
     mail["headers"] = json!({ "Message-Id": "<own@example.com>" });
     // A base URL with a trailing slash produces this double slash.

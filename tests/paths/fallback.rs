@@ -10,7 +10,8 @@
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
-    Config, MINUTE, SECOND, TestWorld, config_with, list_items, notice_with_key, operator_get, policy_with, report, state,
+    Config, Lifted, MINUTE, SECOND, TestWorld, config_with, integer, list_items, notice_with_key, operator_get,
+    policy_with, report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -22,13 +23,20 @@ pub const SETTINGS: &[(&str, &str)] = &[
 
 /// Returns a world that falls back from Resend to Cloudflare. Notices are urgent in it, and reports are not.
 async fn world_with_fallback(settings: &[(&str, &str)]) -> TestWorld {
-    world_with_at_least_once(settings, false).await
+    build_world(settings, false).await
 }
 
-/// Like `world_with_fallback`, and sets `at_least_once` for every family.
-async fn world_with_at_least_once(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
+/// Like `world_with_fallback`, but every family allows a second copy.
+async fn world_with_at_least_once(settings: &[(&str, &str)]) -> TestWorld {
+    build_world(settings, true).await
+}
+
+async fn build_world(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
     let config = config_with(&[settings, SETTINGS].concat());
-    let policy = policy_with(|family| (family.urgent, family.at_least_once) = (family.name == "notice", at_least_once));
+    let policy = policy_with(|family| {
+        family.urgent = family.name == "notice";
+        family.at_least_once = at_least_once;
+    });
     let timing = config.timing.for_families(policy);
     TestWorld::with(Config {
         policy,
@@ -45,7 +53,7 @@ fn start_outage(world: &TestWorld, provider: &'static str, fault: &'static str) 
 
 /// Submits an urgent mail, such as a sign-in code, whose first attempt is made at once. Returns its id.
 async fn send_urgent(world: &TestWorld, key: &str) -> String {
-    world.record(&[notice_with_key(key)]).await.remove(0)
+    world.record_one(notice_with_key(key)).await
 }
 
 fn ordinary_mail(key: &str) -> Json {
@@ -63,7 +71,11 @@ fn sent_by(provider: &str) -> (Json, Json) {
 
 /// Returns the field `name` of each item in the list at `path`.
 async fn listed_field(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
-    list_items(world, path).await.iter().map(|item| item[name].clone()).collect()
+    list_items(world, path)
+        .await
+        .iter()
+        .map(|item| item[name].clone())
+        .collect()
 }
 
 #[tokio::test]
@@ -79,7 +91,10 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
         // The alarm is raised once the pause has lasted 30 s.
         world.run_queue_for(40 * SECOND, 40 * SECOND).await;
         assert_eq!(listed_field(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
-        assert_eq!(listed_field(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
+        assert_eq!(
+            listed_field(&world, "/v1/causes", "pausedFor").await,
+            ["provider:resend"]
+        );
         assert_eq!(operator_get(&world, "/health").await.status, 200, "mail goes out");
     }
 }
@@ -88,7 +103,8 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
 async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() {
     let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "accept_then_drop");
-    let (first, second) = (send_urgent(&world, "a").await, send_urgent(&world, "b").await);
+    let first = send_urgent(&world, "a").await;
+    let second = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &second).await, sent_by("cloudflare"));
     world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(
@@ -96,7 +112,7 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
         (json!("retry"), json!("resend"))
     );
     // End the outage.
-    world.mailer.outages.take();
+    world.mailer.outages.borrow_mut().clear();
     world.run_queue_for(5 * MINUTE, 10 * SECOND).await;
     assert_eq!(status_and_provider(&world, &first).await, sent_by("resend"));
     assert_eq!(
@@ -115,7 +131,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     world.run_queue_for(40 * MINUTE, MINUTE).await;
     let id = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
-    world.mailer.outages.take();
+    world.mailer.outages.borrow_mut().clear();
     world.run_queue_for(16 * MINUTE, 4 * MINUTE).await;
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
     assert_eq!(world.mailer.accepted(), 2);
@@ -123,7 +139,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
 
 #[tokio::test]
 async fn one_good_response_among_errors_ends_no_pause() {
-    let world = world_with_at_least_once(&[], true).await;
+    let world = world_with_at_least_once(&[]).await;
     start_outage(&world, "resend", "service_unavailable");
     send_urgent(&world, "a").await;
     world.run_without_ticks(MINUTE).await;
@@ -150,8 +166,8 @@ async fn one_good_response_among_errors_ends_no_pause() {
 async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
     // `minutes` is roughly how long it takes until an urgent mail may be the probe.
     for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
-        let world = world_with_at_least_once(&[], true).await;
-        world.mailer.fault(fault, 1);
+        let world = world_with_at_least_once(&[]).await;
+        world.mailer.fault_once(fault);
         send_urgent(&world, "a").await;
         world.run_queue_for((minutes - 2) * MINUTE, MINUTE).await;
         assert_eq!(
@@ -174,7 +190,7 @@ async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
 async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
     let world = world_with_fallback(&[]).await;
     // The fault hits two calls: one to each provider.
-    world.mailer.fault("unverified_domain", 2);
+    world.mailer.fault_times("unverified_domain", 2);
     let id = send_urgent(&world, "a").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(list_items(&world, "/v1/pauses").await.len(), 2);
@@ -191,8 +207,10 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(5 * SECOND).await;
     let before = world.mailer.calls();
-    // The lift wakes three mails and leaves none waiting.
-    assert_eq!(world.lift_pause("provider%3Aresend").await, (3, 0));
+    assert_eq!(
+        world.lift_pause("provider%3Aresend").await,
+        Lifted { woken: 3, remaining: 0 }
+    );
     let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
     tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
     assert_eq!(world.mailer.calls(), before + 1);
@@ -203,11 +221,11 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
 async fn a_failed_second_copy_leaves_the_mail_unknown_and_causes_no_third() {
     // Columns: the fault of the fallback's call, and how many copies the providers accept in total.
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
-        let world = world_with_at_least_once(&[], true).await;
-        world.mailer.fault("accept_then_drop", 1);
+        let world = world_with_at_least_once(&[]).await;
+        world.mailer.fault_once("accept_then_drop");
         let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "second_copy"));
-        world.mailer.fault(fault, -1);
+        world.mailer.fault_always(fault);
         world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
         assert_eq!(
             (world.status(&id).await.as_str(), world.mailer.accepted()),
@@ -221,7 +239,7 @@ async fn a_failed_second_copy_leaves_the_mail_unknown_and_causes_no_third() {
 async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
     for [primary, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
         for (fault, responded_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
-            let world = world_with_at_least_once(&[("PROVIDER", primary), ("FALLBACK_PROVIDER", fallback)], true).await;
+            let world = world_with_at_least_once(&[("PROVIDER", primary), ("FALLBACK_PROVIDER", fallback)]).await;
             start_outage(&world, primary, fault);
             for number in 0..10 {
                 let id = send_urgent(&world, &format!("code{number}")).await;
@@ -248,13 +266,13 @@ async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
 async fn urgent_mail_delays(world: &TestWorld) -> Vec<i64> {
     let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
     let rows = world.sql(waits, vec![]).await;
-    rows.iter().map(|row| sealpost_testkit::integer(&row[0])).collect()
+    rows.iter().map(|row| integer(&row[0])).collect()
 }
 
 #[tokio::test]
 async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itself() {
     let mut world = world_with_fallback(&[]).await;
-    world.mailer.fault("daily_quota", 1);
+    world.mailer.fault_once("daily_quota");
     send_urgent(&world, "a").await;
     // Date the pause 30 s ahead, as if a newer deployment that has a fallback had created it during the tick.
     world
@@ -263,7 +281,10 @@ async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itse
     world.config = config_with(&[]);
     for remaining_pauses in [1, 0] {
         world.tick().await;
-        assert_eq!(world.sql("SELECT scope FROM pauses", vec![]).await.len(), remaining_pauses);
+        assert_eq!(
+            world.sql("SELECT scope FROM pauses", vec![]).await.len(),
+            remaining_pauses
+        );
         world.clock.advance(MINUTE);
     }
 }
@@ -271,7 +292,7 @@ async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itse
 #[tokio::test]
 async fn an_operator_can_end_the_pause_of_a_provider() {
     let world = world_with_fallback(&[]).await;
-    world.mailer.fault("daily_quota", 1);
+    world.mailer.fault_once("daily_quota");
     send_urgent(&world, "a").await;
     world.lift_pause("provider%3Aresend").await;
     world.tick().await;
@@ -300,7 +321,7 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
         world.mailer.paths().iter().filter(|path| *path == "/binding").count(),
         1
     );
-    world.mailer.outages.take();
+    world.mailer.outages.borrow_mut().clear();
     world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
     for id in &ids {
         assert_eq!(status_and_provider(&world, id).await, sent_by("resend"));
@@ -327,7 +348,7 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
 #[tokio::test]
 async fn no_mail_waits_behind_a_probe_that_hangs() {
     let world = world_with_fallback(&[]).await;
-    world.mailer.fault("invalid_key", 1);
+    world.mailer.fault_once("invalid_key");
     send_urgent(&world, "a").await;
     world.run_without_ticks(3 * MINUTE).await;
     start_outage(&world, "resend", "stall");
@@ -336,7 +357,13 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     world.deliver_all_due().await;
     // The first mail is the probe, and times out. The others go through the fallback at once.
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
-    assert!(world.mailer.sends().iter().all(|request| request.at.since(start) < SECOND));
+    assert!(
+        world
+            .mailer
+            .sends()
+            .iter()
+            .all(|request| request.at.since(start) < SECOND)
+    );
 }
 
 #[tokio::test]
@@ -346,7 +373,7 @@ async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     let policy = policy_with(|family| family.rate_per_minute = u32::from(family.name == "report"));
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
-    world.mailer.fault("invalid_key", 1);
+    world.mailer.fault_once("invalid_key");
     send_urgent(&world, "a").await;
     // Wait until a mail may probe Resend. The first report becomes that probe.
     world.run_without_ticks(185 * SECOND).await;
@@ -365,7 +392,8 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
     for (fault, delayed_codes) in [("service_unavailable", 1), ("invalid_key", 0)] {
         let world = world_with_fallback(&[("PACE_PER_SECOND", "8")]).await;
         start_outage(&world, "resend", fault);
-        let (start, mut codes) = (world.clock.now(), Vec::new());
+        let start = world.clock.now();
+        let mut codes = Vec::new();
         for step in 0..100 {
             codes.push(send_urgent(&world, &format!("code{step}")).await);
             let mails = Vec::from_iter((0..10).map(|number| ordinary_mail(&format!("r{step}-{number}"))));
@@ -381,7 +409,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             world.clock.advance(next.since(world.clock.now()));
         }
         let sent_during_outage = world.count_in_state("sent").await;
-        world.mailer.outages.take();
+        world.mailer.outages.borrow_mut().clear();
         world.run_queue_for(20 * MINUTE, MINUTE).await;
         let distinct_mails: BTreeSet<String> = world
             .mailer
@@ -390,7 +418,11 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             .map(|mail| format!("{}{}", mail["subject"], mail["headers"]))
             .collect();
         assert_eq!(
-            (world.count_in_state("sent").await, world.mailer.accepted(), distinct_mails.len()),
+            (
+                world.count_in_state("sent").await,
+                world.mailer.accepted(),
+                distinct_mails.len()
+            ),
             (1_100, 1_100, 1_100)
         );
         let waits = urgent_mail_delays(&world).await;
@@ -402,7 +434,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
         );
         // Nearly all of the 1,100 mails went out before the outage ended.
         assert!(sent_during_outage > 1_070, "{sent_during_outage}");
-        let last = world.record(&[ordinary_mail("last")]).await.remove(0);
+        let last = world.record_one(ordinary_mail("last")).await;
         world.deliver_all_due().await;
         assert_eq!(status_and_provider(&world, &last).await, sent_by("resend"));
     }

@@ -1,17 +1,17 @@
 //! Tests of the event feed, `GET /v1/events`, which an app polls to find out what happened to its mails: the events'
 //! format, paging, and which app may read which events.
 
-use std::time::Duration;
-
 use sealpost_testkit::{
-    APP, DAY, TestWorld, click_unsubscribe_link, config_with, message_ids, notice_with_key, operator_post, pipeline_dead_letters,
-    post_provider_event, queue_provider_event, status_and_code, tokens_of, unknown_mail, world_with_sent_mail,
+    APP, DAY, MINUTE, SECOND, TestWorld, click_unsubscribe_link, config_with, forget_address, message_ids,
+    notice_with_key, operator_post, pipeline_dead_letters, post_provider_event, queue_provider_event, status_and_code,
+    tokens_of, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
 /// Reads the feed from the cursor `after` to its end, in pages of `limit`. Returns the events and the last cursor.
 async fn read_feed(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
-    let (mut events, mut after) = (Vec::new(), after.to_owned());
+    let mut events = Vec::new();
+    let mut after = after.to_owned();
     loop {
         let response = world
             .get(&format!("/v1/events?limit={limit}&after={after}"), token)
@@ -47,7 +47,8 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let response = world.post("/emails", APP, &mail).await;
     world.run_background_work(&response).await;
     world.deliver().await;
-    let (id, message_id) = (response.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
+    let id = response.body["id"].as_str().unwrap();
+    let message_id = message_ids(&world).remove(0);
     let click =
         json!({ "link": "https://shop.example/7", "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
     let open = json!({ "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
@@ -91,12 +92,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     assert!(!history.contains(r#""cause":"opened""#), "{history}");
 
     // Erasing the person removes personal data from the events. The bounce (the seventh event) keeps its type.
-    operator_post(
-        &world,
-        "/v1/recipients/forget",
-        &json!({ "address": "ada@example.com" }),
-    )
-    .await;
+    forget_address(&world, "ada@example.com").await;
     let remaining_data = format!("{:?} {:?}", all_events(&world).await, world.dump_database().await);
     for personal in ["ada@", "192.0.2.1", "Full.", "Hello"] {
         assert!(!remaining_data.contains(personal), "{personal}");
@@ -125,13 +121,13 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     // Create one mail for each outcome: unsendable (a dead letter), canceled, suppressed and expired.
     pipeline_dead_letters(&mut world, 1).await;
     let mut late = notice_with_key("late");
-    late["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(60)).to_string());
+    late["notAfter"] = json!(world.clock.now().plus(MINUTE).to_string());
     let ids = world
         .record(&[notice_with_key("off"), notice_with_key("eve"), late])
         .await;
     world.cancel(&ids[0]).await;
     world.suppress("eve@example.com").await;
-    world.clock.advance(Duration::from_secs(61));
+    world.clock.advance(61 * SECOND);
     world.deliver().await;
     let (events, end) = read_feed(&world, APP, "", 100).await;
     let mut found = types(&events);
@@ -158,7 +154,8 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
     let world = TestWorld::new().await;
     let id = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "asked for" });
-    world.run_background_work(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
+    world
+        .run_background_work(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
         .await;
     world.deliver().await;
     let events = all_events(&world).await;
@@ -207,7 +204,11 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     let page_after = async |after: &str| world.get(&format!("/v1/events?after={after}"), APP).await;
     assert_eq!(status_and_code(&page_after(&first).await), (410, "cursor_expired"));
     for wrong in ["x", "-1", "99999"] {
-        assert_eq!(status_and_code(&page_after(wrong).await), (422, "query_invalid"), "{wrong}");
+        assert_eq!(
+            status_and_code(&page_after(wrong).await),
+            (422, "query_invalid"),
+            "{wrong}"
+        );
     }
     assert_eq!(types(&read_feed(&world, APP, &end, 2).await.0), ["email.opened"]);
     assert_eq!(types(&all_events(&world).await), ["email.opened"]);

@@ -4,7 +4,7 @@
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
 use sealpost_testkit::{
-    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, status_and_code, report, state, text,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, report, state, status_and_code, text,
 };
 use serde_json::json;
 
@@ -30,7 +30,7 @@ async fn record(world: &TestWorld, run: &str) -> String {
 async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_bytes() {
     let world = world_with_file_store().await;
     let sizes = [400_000, 10, LARGE];
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     let id = post(&world, "1", &sizes).await.body["intents"][0]["id"]
         .as_str()
         .unwrap()
@@ -40,7 +40,7 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
     // stays in the database.
     assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
     // The first call gets a 502, so the mail needs two attempts.
-    world.mailer.fault("bad_gateway_html", 1);
+    world.mailer.fault_once("bad_gateway_html");
     world.deliver().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
     world.run_for(MINUTE, MINUTE).await;
@@ -97,8 +97,11 @@ async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded(
     let world = world_with_file_store().await;
     let id = record(&world, "1").await;
     world.files().is_down.set(true);
-    assert_eq!(status_and_code(&post(&world, "2", &[LARGE]).await), (503, "files_unavailable"));
-    let plain = world.record_notices(1).await.remove(0);
+    assert_eq!(
+        status_and_code(&post(&world, "2", &[LARGE]).await),
+        (503, "files_unavailable")
+    );
+    let plain = world.record_notice().await;
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("retry", "files_unavailable"));
     assert_eq!(
@@ -116,7 +119,8 @@ async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded(
 #[tokio::test]
 async fn a_mail_never_goes_out_with_a_file_that_is_gone_or_changed() {
     let world = world_with_file_store().await;
-    let (gone, changed) = (record(&world, "1").await, record(&world, "2").await);
+    let gone = record(&world, "1").await;
+    let changed = record(&world, "2").await;
     world
         .files
         .as_ref()
@@ -147,7 +151,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         .with_file_store();
     let id = record(&world, "1").await;
     // The response is lost, and an operator sends the mail again. The new mail shares the first one's file.
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     let resend = operator_post(
         &world,
@@ -201,7 +205,7 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
             .await
             .unwrap()
     };
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     world.tick().await;
     let with_an_empty_store = world.transport.take_requests();
     put("production/em_1/0".to_owned()).await;
@@ -218,7 +222,7 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
 
     // Sweeping an empty store costs no database request.
     let plain = TestWorld::new().await;
-    plain.transport.take_requests();
+    plain.transport.reset_round_trips();
     plain.tick().await;
     assert_eq!(plain.transport.take_requests(), with_an_empty_store);
 }

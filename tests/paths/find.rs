@@ -1,14 +1,16 @@
 //! Tests of `POST /v1/mails/find`, which searches mails by part of an address, a name or a subject. It uses each mail's
 //! `search_text` column, and fills that in where it is missing.
 
-use sealpost_testkit::{DAY, TestWorld, copy_rows, list_items, notice_to, ok, operator_get, operator_post, status_and_code};
+use sealpost_testkit::{
+    DAY, TestWorld, copy_rows, list_items, notice_to, ok, operator_get, operator_post, status_and_code,
+};
 use serde_json::{Value as Json, json};
 
 pub async fn find(world: &TestWorld, arguments: Json) -> Json {
     ok(operator_post(world, "/v1/mails/find", &arguments).await)
 }
 
-/// Returns the ids on the first page of results for the query `query`.
+/// Returns the ids on the first page of results for `query`.
 pub async fn found_ids(world: &TestWorld, query: &str) -> Vec<String> {
     let page = find(world, json!({ "q": query })).await;
     let items = page["items"].as_array().unwrap().iter();
@@ -81,7 +83,8 @@ async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     let world = TestWorld::new().await;
     // This template's subject names the plan "Tea", and the mail's secret link contains "s3cr3t".
     let mut custom_subject = crate::message::mail_with_secret_link();
-    (custom_subject["subject"], custom_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
+    custom_subject["subject"] = json!("Your code is S3CR3T");
+    custom_subject["idempotencyKey"] = json!("own");
     let ids = world
         .record(&[crate::message::mail_with_secret_link(), custom_subject])
         .await;
@@ -126,7 +129,7 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
 #[tokio::test]
 async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing() {
     let world = TestWorld::new().await;
-    let oldest = world.record(&[mail("ada@example.com", "Hello")]).await.remove(0);
+    let oldest = world.record_one(mail("ada@example.com", "Hello")).await;
     // Add 1,200 newer mails with another subject and no search text, which is more than one page fills in.
     copy_rows(&world, "outbox", "'id', 'idempotency_key'", 1_200).await;
     copy_rows(&world, "letters", "'outbox_id'", 1_200).await;
@@ -151,7 +154,8 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
     );
 
     // Page through all 1,201 mails, newest first.
-    let (mut seqs, mut after) = (Vec::new(), Json::Null);
+    let mut seqs = Vec::new();
+    let mut after = Json::Null;
     while seqs.is_empty() || !after.is_null() {
         let page = find(&world, json!({ "q": "ada", "limit": 100, "after": after })).await;
         seqs.extend(

@@ -6,10 +6,10 @@
 //! The helpers come from `deployments.rs`. The settings have two apps, the shop and the blog, and vary the shop's token
 //! name and rules. An invitation and a demo request make two mails each, and a pledge makes one.
 
-use sealpost_testkit::{DAY, Request, TestWorld, operator_post};
+use sealpost_testkit::{HOUR, MINUTE, Request, TestWorld, forget_address};
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{BLOG, SHOP, submit_for_ids, config_with_shop, invitation, mail_count, pledge, submit_all};
+use crate::deployments::{BLOG, SHOP, config_with_shop, invitation, mail_count, pledge, submit_all, submit_for_ids};
 use crate::flows::FORM_ORIGIN;
 
 const INVITATIONS: &str = "/v1/flows/invitations";
@@ -19,8 +19,8 @@ const ISOLATED: &str = "mails=own";
 
 /// Lets an hour pass so that waiting mails go out, and then erases Ada's data.
 async fn forget_ada(world: &TestWorld) {
-    world.run_for(DAY / 24, DAY / 48).await;
-    let response = operator_post(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
+    world.run_for(HOUR, 30 * MINUTE).await;
+    let response = forget_address(world, "ada@example.com").await;
     assert_eq!(response.status, 200, "{}", response.body);
 }
 

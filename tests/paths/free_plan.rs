@@ -1,7 +1,7 @@
 //! Tests that monitoring stays cheap. A dashboard that is open all day and a scrape of `/metrics` each minute must
 //! together use at most a quarter of the daily quotas of Cloudflare's free plan.
 
-use sealpost_testkit::{MINUTE, TestWorld, copy_rows, notice_with_key, operator_get, world_with_sent_mail};
+use sealpost_testkit::{HOUR, MINUTE, TestWorld, copy_rows, notice_with_key, operator_get, world_with_sent_mail};
 use serde_json::json;
 
 use crate::browser::{Browser, attributes};
@@ -14,15 +14,21 @@ const SCRAPES: u64 = 24 * 60;
 /// spends the page's `data-cost-ms`.
 const BUDGET_MS: u64 = 27 * 3_600_000;
 
-/// Returns how many rows `work` reads, and how many database requests it makes.
-async fn cost(world: &TestWorld, work: impl Future) -> [u64; 2] {
+#[derive(Debug)]
+struct Cost {
+    rows_read: u64,
+    round_trips: u64,
+}
+
+/// Measures the database cost of `work`.
+async fn cost(world: &TestWorld, work: impl Future) -> Cost {
     let before = world.transport.rows_read();
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     work.await;
-    [
-        world.transport.rows_read() - before,
-        world.transport.take_requests() as u64,
-    ]
+    Cost {
+        rows_read: world.transport.rows_read() - before,
+        round_trips: world.transport.take_requests() as u64,
+    }
 }
 
 /// Measures one load of the overview and one scrape, and extrapolates both to a day.
@@ -32,7 +38,8 @@ async fn assert_within_a_quarter(world: &TestWorld) {
     let scrape = cost(world, operator_get(world, "/metrics")).await;
     // The page loads of a day: as many refreshes as the budget pays for, and two more.
     let pages = 2 + BUDGET_MS / attributes(&browser.page, "data-cost-ms")[0].parse::<u64>().unwrap();
-    let [rows, requests] = [0, 1].map(|at| pages * page[at] + SCRAPES * scrape[at]);
+    let rows = pages * page.rows_read + SCRAPES * scrape.rows_read;
+    let requests = pages * page.round_trips + SCRAPES * scrape.round_trips;
     println!("{pages} pages of {page:?} and scrapes of {scrape:?}: {rows} rows, {requests} requests");
     assert!(rows <= FREE_ROWS / 4 && requests <= FREE_REQUESTS / 4);
 }
@@ -52,7 +59,7 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     for name in ["a", "b"] {
         world.record(&hundred_mails(name)).await;
     }
-    world.run_for(24 * 60 * MINUTE, 10 * MINUTE).await;
+    world.run_for(24 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.mailer.accepted(), 201);
     assert_within_a_quarter(&world).await;
 

@@ -3,7 +3,7 @@
 
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, SECOND, TestWorld, config_with, notice_with_key, state};
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, notice_with_key, state};
 
 #[tokio::test]
 async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
@@ -19,7 +19,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     });
     let mut ids = world.record(&[notice_with_key("n1"), invitation]).await;
     // Both first calls get a 503, which leaves two frozen requests to retry.
-    world.mailer.fault("service_unavailable", 2);
+    world.mailer.fault_times("service_unavailable", 2);
     world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2], "{}", world.logs.text());
     world.config = config_with(&[
@@ -29,7 +29,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     ]);
     world.change_contents("Ada", "Eve").await;
     ids.extend(world.record(&[notice_with_key("n2")]).await);
-    world.run_queue_for(120 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     // Each idempotency key was always sent with the same body.
     let body_hashes = world.mailer.body_hashes_by_key();
@@ -67,21 +67,15 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     };
     // The rate limit delays the call until after the deadline.
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
-    let id = world
-        .record(&[mail_with_deadline("2026-01-01T00:00:10Z")])
-        .await
-        .remove(0);
+    let id = world.record_one(mail_with_deadline("2026-01-01T00:00:10Z")).await;
     world.exhaust_rate_limit_for(15 * SECOND).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
     // The deadline passes between two attempts.
     let world = TestWorld::new().await;
-    let id = world
-        .record(&[mail_with_deadline("2026-01-01T00:01:00Z")])
-        .await
-        .remove(0);
-    world.mailer.fault("rate_limit", -1);
-    world.run_queue_for(120 * SECOND, 5 * SECOND).await;
+    let id = world.record_one(mail_with_deadline("2026-01-01T00:01:00Z")).await;
+    world.mailer.fault_always("rate_limit");
+    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.state(&id).await, expired);
     let model = world.mailer.model.borrow();
     let last = model.ledger().requests().back().expect("a call").at.to_string();
@@ -93,14 +87,14 @@ async fn a_mail_whose_frozen_request_was_lost_or_changed_is_not_made_anew() {
     let world = TestWorld::new().await;
     let ids = world.record_notices(2).await;
     // The provider declines both first calls.
-    world.mailer.fault("security_error", 2);
+    world.mailer.fault_times("security_error", 2);
     world.deliver().await;
     world.lose_frozen_request(&ids[0]).await;
     world.corrupt_frozen_request(&ids[1]).await;
-    world.run_for(7_200 * SECOND, 600 * SECOND).await;
+    world.run_for(2 * HOUR, 10 * MINUTE).await;
     // Both mails wait for an operator. In these codes, "seal" means the frozen request.
     for (id, cause) in ids.iter().zip(["seal_missing", "seal_corrupt"]) {
-        assert_eq!(world.state(id).await, ("dead_letter".to_owned(), cause.to_owned()));
+        assert_eq!(world.state(id).await, state("dead_letter", cause));
     }
     assert_eq!(world.mailer.calls(), 2, "no second request");
     assert_eq!(world.logs.count("row_unreadable"), 2);

@@ -45,7 +45,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
     world.deliver().await;
     let ids = message_ids(&world);
     for kind in ["email.delivered", "email.bounced"] {
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         let posts = ids.iter().map(async |id| {
             let extra = json!({ "bounce": { "type": "Permanent", "message": id } });
             post_provider_event(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
@@ -78,7 +78,7 @@ async fn a_group_is_bounded_and_a_large_request_runs_alone() {
 #[tokio::test]
 async fn a_group_shares_the_failure_of_an_unreachable_database() {
     let world = TestWorld::new().await.with_groups();
-    world.transport.fault_always(Some(DatabaseFault::Refuse));
+    world.transport.fault_always(DatabaseFault::Refuse);
     for response in join_all(notices(20).map(|intent| record(&world, intent))).await {
         assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
@@ -96,11 +96,11 @@ async fn a_member_reports_an_ambiguous_outcome_after_its_leader_crashed() {
         assert!(crash_when(|| world.transport.executed() == 2, leader).await.is_none());
         world
             .transport
-            .fault_always(Some(DatabaseFault::RespondWith(429, String::new())));
+            .fault_always(DatabaseFault::RespondWith(429, String::new()));
     };
     let (_, response) = join(join(first, leader), member).await;
     assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
-    world.transport.fault_always(None);
+    world.transport.clear_lasting_fault();
     assert_eq!(world.count_in_state("pending").await, 3);
 }
 

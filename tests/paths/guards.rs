@@ -1,19 +1,19 @@
 //! Tests that protective limits (pauses, quotas and `per_day`) stop the mails that they should, let wanted mails
 //! through, and are reported to operators.
 //!
-//! The family `notice` is urgent here, and stands for sign-in codes. "Junk" is a code for an undeliverable address.
+//! The family `notice` is urgent here, and stands for sign-in codes.
 //!
 //! A family is a kind of mail, and `per_day` is an app's daily quota. A mailing is a large number of bulk mails. A tick
 //! is one run of the cron job, which queues due mails and raises alarms.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, record_bulk_mails, config_with, list_items, notice_to, notice_with_key, operator_get,
-    policy_with, report, state, tokens_of,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, integer, list_items, notice_to, notice_with_key, operator_get,
+    policy_with, record_bulk_mails, report, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
-use crate::smtp::{self, script_unexplained_refusals, script_dialogue};
+use crate::smtp::{self, script_acceptance, script_unexplained_refusals};
 
 const CLOUDFLARE: &[(&str, &str)] = &[
     ("PROVIDER", "cloudflare"),
@@ -23,7 +23,10 @@ const CLOUDFLARE: &[(&str, &str)] = &[
 
 /// Returns a world with these settings, urgent notices, and no quiet hours.
 async fn world_with_urgent_notices(settings: &[(&str, &str)]) -> TestWorld {
-    let policy = policy_with(|family| (family.urgent, family.quiet_hours) = (family.name == "notice", None));
+    let policy = policy_with(|family| {
+        family.urgent = family.name == "notice";
+        family.quiet_hours = None;
+    });
     let mut config = Config {
         policy,
         ..config_with(settings)
@@ -37,7 +40,7 @@ async fn world_with_urgent_notices(settings: &[(&str, &str)]) -> TestWorld {
 
 /// Submits an urgent mail, whose first attempt is made at once. Returns its id.
 async fn send_code(world: &TestWorld, key: &str) -> String {
-    world.record(&[notice_with_key(key)]).await.remove(0)
+    world.record_one(notice_with_key(key)).await
 }
 
 /// Sends a code to each of `people` addresses, all of which the SMTP server refuses.
@@ -57,8 +60,7 @@ async fn a_deliverable_code_is_sent_at_once_and_ends_the_pause_that_refusals_cau
     let world = world_with_urgent_notices(smtp::SETTINGS).await;
     send_undeliverable_codes(&world, 15).await;
     assert_eq!(list_items(&world, "/v1/pauses").await.len(), 1);
-    // The SMTP server accepts the next mail, with a 250 at the end of the dialogue.
-    script_dialogue(&world, "End", 250, &[]);
+    script_acceptance(&world);
     assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
     assert!(list_items(&world, "/v1/pauses").await.is_empty() && list_items(&world, "/v1/alarms").await.is_empty());
 }
@@ -72,7 +74,7 @@ async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
         let id = send_code(&world, "good").await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
         world.lift_pause(scope).await;
-        script_dialogue(&world, "End", 250, &[]);
+        script_acceptance(&world);
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.status(&id).await, "sent");
     }
@@ -89,7 +91,9 @@ async fn failed_deliveries_at_cloudflare_pause_bulk_mail_but_not_sign_in_codes()
     }
     assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
     record_bulk_mails(&world, "announcement", "a", 30).await;
-    (0..30).for_each(|_| world.mailer.fail_binding_once("E_DELIVERY_FAILED"));
+    for _ in 0..30 {
+        world.mailer.fail_binding_once("E_DELIVERY_FAILED");
+    }
     world.tick().await;
     world.run_without_ticks(30 * SECOND).await;
     assert!(
@@ -105,7 +109,13 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
         world.mailer.fail_binding_once("E_DELIVERY_FAILED");
         send_code(&world, &format!("k{number}")).await;
     }
-    assert_eq!([world.count_in_state("unknown").await, world.count_in_state("retry").await], [20, 5]);
+    assert_eq!(
+        [
+            world.count_in_state("unknown").await,
+            world.count_in_state("retry").await
+        ],
+        [20, 5]
+    );
     let paused = world
         .sql(
             "SELECT 1 FROM pauses WHERE scope NOT IN (SELECT family FROM outbox)",
@@ -117,6 +127,11 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
 
 #[tokio::test]
 async fn a_refused_code_is_not_reported_as_overdue_just_after_its_deadline() {
+    struct Case {
+        wait: std::time::Duration,
+        health_status: u16,
+        late_alarms: usize,
+    }
     let world = world_with_urgent_notices(smtp::SETTINGS).await;
     let mut mail = notice_with_key("junk");
     mail["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
@@ -124,15 +139,35 @@ async fn a_refused_code_is_not_reported_as_overdue_just_after_its_deadline() {
     world.record(&[mail]).await;
     // Just after its deadline the mail does not count as late. It does two minutes later, if no consumer has expired
     // it.
-    for (time, status, alarms) in [(11 * MINUTE, 200, 0), (2 * MINUTE, 503, 1)] {
-        world.clock.advance(time);
+    let cases = [
+        Case {
+            wait: 11 * MINUTE,
+            health_status: 200,
+            late_alarms: 0,
+        },
+        Case {
+            wait: 2 * MINUTE,
+            health_status: 503,
+            late_alarms: 1,
+        },
+    ];
+    for Case {
+        wait,
+        health_status,
+        late_alarms,
+    } in cases
+    {
+        world.clock.advance(wait);
         world.tick().await;
         let late = list_items(&world, "/v1/alarms")
             .await
             .iter()
             .filter(|alarm| alarm["alarm"] == "rows_late")
             .count();
-        assert_eq!((operator_get(&world, "/health").await.status, late), (status, alarms));
+        assert_eq!(
+            (operator_get(&world, "/health").await.status, late),
+            (health_status, late_alarms)
+        );
     }
 }
 
@@ -142,7 +177,7 @@ async fn a_refused_sender_pauses_only_the_family_that_uses_it() {
     // Only reports have a sender of their own, whose domain the provider refuses.
     world.config.policy = policy_with(|family| family.from = (family.name == "report").then_some("a@new.example"));
     world.record(&[report("a", Json::Null)]).await;
-    world.mailer.fault("unverified_domain", 1);
+    world.mailer.fault_once("unverified_domain");
     world.deliver().await;
     assert_eq!(list_items(&world, "/v1/pauses").await[0]["scope"], "report");
 }
@@ -151,13 +186,13 @@ async fn a_refused_sender_pauses_only_the_family_that_uses_it() {
 async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole_backlog() {
     let world = TestWorld::with(config_with(CLOUDFLARE)).await;
     let ids = world.record_notices(30).await;
-    world.mailer.fault("daily_quota", -1);
+    world.mailer.fault_always("daily_quota");
     world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
     // Only a few mails are woken to test (probe) the quota, so consumers rarely pick up the later half.
     let claims = world
         .sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![])
         .await;
-    assert!(sealpost_testkit::integer(&claims[0][0]) <= 9, "{claims:?}");
+    assert!(integer(&claims[0][0]) <= 9, "{claims:?}");
     world.mailer.clear_faults();
     world.run_queue_for(13 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 30]);
@@ -213,7 +248,10 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
 #[tokio::test]
 async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
     let mut world = world_with_shop_rules("shop: per_day=0").await;
-    world.config.policy = policy_with(|family| (family.priority, family.bulk) = (5, family.name == "report"));
+    world.config.policy = policy_with(|family| {
+        family.priority = 5;
+        family.bulk = family.name == "report";
+    });
     submit(
         &world,
         &Vec::from_iter((0..9).map(|key| report(&format!("r{key}"), Json::Null))),
@@ -286,11 +324,9 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
 async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
     let world = world_with_urgent_notices(CLOUDFLARE).await;
     // The tenth failure in a row raises the alarm, and the fifth success after it clears the alarm.
-    for (number, (fails, alarms)) in [[(true, 0); 9].as_slice(), &[(true, 1)], &[(false, 1); 4], &[(false, 0)]]
-        .concat()
-        .into_iter()
-        .enumerate()
-    {
+    for number in 0..15 {
+        let fails = number < 10;
+        let alarms = usize::from((9..14).contains(&number));
         if fails {
             world.mailer.fail_binding_once("E_CONTENT_TOO_LARGE");
         }

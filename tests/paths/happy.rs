@@ -1,11 +1,9 @@
 //! Tests of the happy path: each intent (an app's request for a mail) becomes one sent mail, in a fixed number of
 //! database round trips.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{APP, AckOrRetry, Request, TestWorld, notice_with_key, respond};
+use sealpost_testkit::{APP, AckOrRetry, Request, SECOND, TestWorld, notice_with_key, respond};
 
 #[tokio::test]
 async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
@@ -31,7 +29,12 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         // The consumer claims the mails, stores their provider requests, and writes the results.
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
-        assert_eq!(world.count_in_state("sent").await, count as i64, "{}", world.logs.text());
+        assert_eq!(
+            world.count_in_state("sent").await,
+            count as i64,
+            "{}",
+            world.logs.text()
+        );
         assert!(world.logs.alarms().is_empty(), "{}", world.logs.text());
     }
 }
@@ -39,12 +42,12 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
 #[tokio::test]
 async fn the_relay_publishes_mails_that_the_queue_refused() {
     let world = TestWorld::new().await;
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     let ids = world.record_notices(3).await;
     assert_eq!(world.count_in_state("pending").await, 3);
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     // The relay (the cron job) picks up mails that have not been queued after 30 s.
-    world.clock.advance(Duration::from_secs(31));
+    world.clock.advance(31 * SECOND);
     assert_eq!(world.tick().await.published, 3, "{}", world.logs.text());
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);

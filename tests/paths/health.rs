@@ -3,11 +3,9 @@
 //! The relay is the cron job that queues due mails, and `tick` runs it once. `broker` is the fake queue, `transport`
 //! the connection to the database, and `mailer` the fake provider.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{DatabaseFault, MINUTE, TestWorld, notice_with_key};
+use sealpost_testkit::{DatabaseFault, MINUTE, SECOND, TestWorld, notice_with_key};
 
 async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
     let response = world.get("/health", None).await;
@@ -36,26 +34,26 @@ async fn health_reports_each_failure_until_it_is_over() {
     assert_eq!(troubles(&world).await, unhealthy("relay_never_ran"));
     world.tick().await;
     assert_eq!(troubles(&world).await, HEALTHY);
-    world.clock.advance(5 * MINUTE + Duration::from_secs(1));
+    world.clock.advance(5 * MINUTE + SECOND);
     assert_eq!(troubles(&world).await, unhealthy("relay_stopped"));
 
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     world.record_notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
     assert_eq!(troubles(&world).await, unhealthy("queue_refuses"));
     // This run of the relay has no mail due and does not use the queue, so the problem stays reported.
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
     world.tick().await;
     assert_eq!(troubles(&world).await, unhealthy("queue_refuses"));
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     world.record(&[notice_with_key("n9")]).await;
     assert_eq!(troubles(&world).await, HEALTHY);
 
-    world.transport.fault_always(Some(DatabaseFault::Refuse));
+    world.transport.fault_always(DatabaseFault::Refuse);
     assert_eq!(troubles(&world).await, unhealthy("database_ambiguous"));
-    world.transport.fault_always(None);
-    world.mailer.fault("invalid_key", 1);
+    world.transport.clear_lasting_fault();
+    world.mailer.fault_once("invalid_key");
     world.deliver().await;
     assert_eq!(troubles(&world).await, unhealthy("sending_paused"));
 }
@@ -80,7 +78,7 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
         assert_eq!(late, minute > 10, "after {minute} minutes");
         world.clock.advance(MINUTE);
     }
-    world.run_queue_for(MINUTE, Duration::from_secs(10)).await;
+    world.run_queue_for(MINUTE, 10 * SECOND).await;
     assert_eq!(world.count_in_state("sent").await, 3);
     assert_eq!(troubles(&world).await, HEALTHY);
 }

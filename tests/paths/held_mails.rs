@@ -4,7 +4,8 @@
 use serde_json::json;
 
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, Mode, ONE_CALL_AT_A_TIME, SECOND, TestWorld, config_with, notice_with_key, policy_with, state,
+    DAY, HOUR, Lifted, MINUTE, Mode, ONE_CALL_AT_A_TIME, SECOND, TestWorld, config_with, notice_with_key, policy_with,
+    state,
 };
 
 #[tokio::test]
@@ -20,17 +21,22 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
         let ids = world.record_notices(3).await;
         // A `Retry-After` of ten minutes is long enough to pause all mail.
         let wait = (kind == "rate_limit").then_some(600);
-        world.mailer.add_fault_rule(&json!({ "kind": kind, "retryAfter": wait }));
+        world
+            .mailer
+            .add_fault_rule(&json!({ "kind": kind, "retryAfter": wait }));
         world.deliver().await;
-        assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (1, 3), "{kind}");
+        assert_eq!(
+            (world.mailer.calls(), world.count_in_state("retry").await),
+            (1, 3),
+            "{kind}"
+        );
         if by_operator {
             world.clock.advance(SECOND);
-            // Lifting the pause of all mail (`*`) wakes three mails, and leaves none waiting.
-            assert_eq!(world.lift_pause("*").await, (3, 0), "{kind}");
+            assert_eq!(world.lift_pause("*").await, Lifted { woken: 3, remaining: 0 }, "{kind}");
         } else {
             // The pause runs out, and a new mail proves that the account works again.
             world.clock.advance(2 * MINUTE);
-            let proof = world.record(&[notice_with_key("proof")]).await.remove(0);
+            let proof = world.record_one(notice_with_key("proof")).await;
             world.deliver().await;
             assert_eq!(world.status(&proof).await, "sent");
         }
@@ -53,8 +59,8 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
 async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
     let mut world = TestWorld::new().await;
     // After a 503 this mail may have been accepted, so it can be retried only while the provider remembers its key.
-    let maybe_accepted = world.record_notices(1).await.remove(0);
-    world.mailer.fault("service_unavailable", 1);
+    let maybe_accepted = world.record_notice().await;
+    world.mailer.fault_once("service_unavailable");
     world.deliver().await;
     // Two more mails have a deadline. One is stopped by a pause, and one because its family (kind of mail) is on hold.
     let deadline = world.clock.now().plus(2 * HOUR).to_string();
@@ -96,7 +102,16 @@ async fn a_lift_wakes_1000_mails_and_the_relay_wakes_the_rest() {
     world.pause("*", 90 * DAY).await;
     world.deliver_all_due().await;
     assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (0, 1_100));
-    assert_eq!(world.lift_pause("*").await, (1_000, 100));
+    assert_eq!(
+        world.lift_pause("*").await,
+        Lifted {
+            woken: 1_000,
+            remaining: 100
+        }
+    );
     world.run_queue_for(3 * MINUTE, MINUTE).await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (1_100, 1_100));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.calls()),
+        (1_100, 1_100)
+    );
 }

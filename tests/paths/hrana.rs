@@ -12,6 +12,10 @@ use sealpost_testkit::internals::{
 };
 use sealpost_testkit::{CannedTransport, TestClock};
 
+const BEGIN_STEP: usize = 0;
+const STATEMENT_STEP: usize = 1;
+const COMMIT_STEP: usize = 2;
+
 fn http(status: u16, body: impl ToString) -> Result<Reply, TransportError> {
     Ok(Reply {
         status,
@@ -101,10 +105,13 @@ async fn only_reads_and_repeatable_writes_are_retried_after_a_lost_response() {
         ] {
             let transport = CannedTransport::of(vec![lost_response.clone(), http(200, committed())]);
             assert!(run(&transport, transaction).await.is_ok(), "{label}");
-            // Each entry of `seen` is a request's base URL and body. A baton would continue an earlier stream.
-            let seen = transport.seen.borrow();
-            assert!(seen.len() == 2 && seen[0] == seen[1], "the very same request: {label}");
-            assert_eq!(seen[1].1.get("baton"), None, "on a stream of its own");
+            // A baton would continue an earlier stream.
+            let received = transport.received.borrow();
+            assert!(
+                received.len() == 2 && received[0] == received[1],
+                "the very same request: {label}"
+            );
+            assert_eq!(received[1].body.get("baton"), None, "on a stream of its own");
         }
     }
     // The client gives up after two retries.
@@ -126,33 +133,53 @@ async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
 /// requests.
 #[tokio::test]
 async fn a_refused_transaction_is_retried_only_if_no_statement_ran() {
-    let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
+    let busy = DatabaseError::Busy;
+    let refused = DatabaseError::Refused { status: 200 };
     for (response, error, requests) in [
         // A busy `BEGIN` or a 429 is retried four times.
-        (http(200, failed_at(0, "SQLITE_BUSY")), busy.clone(), 5),
+        (http(200, failed_at(BEGIN_STEP, "SQLITE_BUSY")), busy.clone(), 5),
         // A replica wraps its primary's error in `PROXY_ERROR`.
         (
-            http(200, failed_with(0, "PROXY_ERROR", "SQLite error: database is locked")),
+            http(
+                200,
+                failed_with(BEGIN_STEP, "PROXY_ERROR", "SQLite error: database is locked"),
+            ),
             busy.clone(),
             5,
         ),
         (
             http(
                 200,
-                failed_with(1, "PROXY_ERROR", "UNIQUE constraint failed: intent_keys.key"),
+                failed_with(
+                    STATEMENT_STEP,
+                    "PROXY_ERROR",
+                    "UNIQUE constraint failed: intent_keys.key",
+                ),
             ),
             DatabaseError::Constraint { guard: None },
             1,
         ),
         (http(429, "too many"), busy.clone(), 5),
-        (http(200, failed_at(1, "SQLITE_BUSY_SNAPSHOT")), busy.clone(), 1),
-        (http(200, failed_at(1, "TRANSACTION_TIMEOUT")), busy, 1),
+        (
+            http(200, failed_at(STATEMENT_STEP, "SQLITE_BUSY_SNAPSHOT")),
+            busy.clone(),
+            1,
+        ),
+        (http(200, failed_at(STATEMENT_STEP, "TRANSACTION_TIMEOUT")), busy, 1),
         // A quota that is used up lets BEGIN pass and refuses the first write.
-        (http(200, failed_at(1, "BLOCKED")), refused, 1),
+        (http(200, failed_at(STATEMENT_STEP, "BLOCKED")), refused, 1),
         (http(200, request_error("SQLITE_FULL")), DatabaseError::Full, 1),
-        (http(200, failed_at(1, "SQLITE_FULL")), DatabaseError::Full, 1),
+        (
+            http(200, failed_at(STATEMENT_STEP, "SQLITE_FULL")),
+            DatabaseError::Full,
+            1,
+        ),
         // If `COMMIT` itself fails in this way, the outcome is ambiguous.
-        (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
+        (
+            http(200, failed_at(COMMIT_STEP, "SQLITE_FULL")),
+            DatabaseError::Ambiguous,
+            1,
+        ),
     ] {
         let label = format!("{response:?}");
         let transport = CannedTransport::of(vec![response; 5]);
@@ -166,10 +193,21 @@ async fn a_failure_has_the_name_of_the_statement_that_failed() {
     /// A guard labels a statement, so that the caller can tell which one failed.
     const NAME: Guard = Guard("a_name");
     for (step, code, error) in [
-        (1, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: Some(NAME) }),
-        (1, "SQLITE_ERROR", DatabaseError::Failed { guard: Some(NAME) }),
-        // This step is COMMIT.
-        (2, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: None }),
+        (
+            STATEMENT_STEP,
+            "SQLITE_CONSTRAINT",
+            DatabaseError::Constraint { guard: Some(NAME) },
+        ),
+        (
+            STATEMENT_STEP,
+            "SQLITE_ERROR",
+            DatabaseError::Failed { guard: Some(NAME) },
+        ),
+        (
+            COMMIT_STEP,
+            "SQLITE_CONSTRAINT",
+            DatabaseError::Constraint { guard: None },
+        ),
     ] {
         let transport = CannedTransport::of(vec![http(200, failed_at(step, code))]);
         let named = one_statement()
@@ -192,7 +230,7 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
                 vec![null(), unique.clone(), null(), null()],
             ),
         ),
-        ("a failed COMMIT", failed_at(2, "SQLITE_CONSTRAINT")),
+        ("a failed COMMIT", failed_at(COMMIT_STEP, "SQLITE_CONSTRAINT")),
         (
             "fewer results than steps",
             batch(vec![step_ok(), step_ok()], vec![null(); 4]),
@@ -233,7 +271,7 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
 async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
     for (open_stream_response, base_url) in [
         (committed(), json!("http://127.0.0.1:9")),
-        (failed_at(1, "SQLITE_CONSTRAINT"), Json::Null),
+        (failed_at(STATEMENT_STEP, "SQLITE_CONSTRAINT"), Json::Null),
     ] {
         let mut response = open_stream_response;
         response["baton"] = json!("b1");
@@ -241,10 +279,16 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         // A baton means that the server kept the stream open. The request that closes it may fail without harm.
         let transport = CannedTransport::of(vec![http(200, response), http(400, "Received an invalid baton")]);
         let _ = run(&transport, Transaction::write(one_statement())).await;
-        let seen = transport.seen.borrow();
-        assert_eq!(seen[0].0, None, "the first request goes to the configured address");
-        assert_eq!(seen[1].0.as_deref(), base_url.as_str());
-        assert_eq!(seen[1].1, json!({ "baton": "b1", "requests": [{ "type": "close" }] }));
+        let received = transport.received.borrow();
+        assert_eq!(
+            received[0].base_url, None,
+            "the first request goes to the configured address"
+        );
+        assert_eq!(received[1].base_url.as_deref(), base_url.as_str());
+        assert_eq!(
+            received[1].body,
+            json!({ "baton": "b1", "requests": [{ "type": "close" }] })
+        );
     }
 }
 

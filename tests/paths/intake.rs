@@ -1,17 +1,20 @@
-//! Tests of the intake, `POST /v1/intents`. Each "fact" (a business event, identified by the intent's key) gets one
+//! Tests of the intake, `POST /v1/intents`. Each business event, identified by the intent's key, gets one
 //! mail, however often the app repeats its request and however the database fails.
 //!
 //! An intent is an app's request for a mail. A known key with the same content is a duplicate. With other content it is
 //! a conflict (`key_known_with_other_meaning`), which is detected by a fingerprint: a keyed hash of the content.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{APP, DatabaseFault, Response, TestWorld, config_with, file, notice_with_key, report};
+use sealpost_testkit::{APP, DatabaseFault, Response, SECOND, TestWorld, config_with, file, notice_with_key, report};
 
-/// Returns the response's status, its error code, and the `duplicate` flag of its first intent.
-fn outcome(response: &Response) -> (u16, Option<&str>, Option<bool>) {
+/// A response's status, its error code, and the `duplicate` flag of its first intent.
+type Outcome<'a> = (u16, Option<&'a str>, Option<bool>);
+
+const RECORDED: Outcome<'static> = (202, None, Some(false));
+const ALREADY_RECORDED: Outcome<'static> = (202, None, Some(true));
+
+fn outcome(response: &Response) -> Outcome<'_> {
     let duplicate = response.body["intents"][0]["duplicate"].as_bool();
     (response.status, response.body["code"].as_str(), duplicate)
 }
@@ -31,11 +34,11 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
         let first = world.submit(APP, &original).await;
         assert_eq!(
             outcome(&first),
-            (202, None, Some(false)),
+            RECORDED,
             "{fault:?}: the retried transaction must not report its own mail as a duplicate"
         );
         let second = world.submit(APP, &original).await;
-        assert_eq!(outcome(&second), (202, None, Some(true)), "{fault:?}");
+        assert_eq!(outcome(&second), ALREADY_RECORDED, "{fault:?}");
         assert_eq!(
             first.body["intents"][0]["id"], second.body["intents"][0]["id"],
             "{fault:?}"
@@ -58,10 +61,7 @@ async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
             world.submit(APP, &[intent_with(first)]).await,
             world.submit(APP, &[intent_with(again)]).await,
         ];
-        assert_eq!(
-            (outcome(&one), outcome(&other)),
-            ((202, None, Some(false)), (202, None, Some(true)))
-        );
+        assert_eq!((outcome(&one), outcome(&other)), (RECORDED, ALREADY_RECORDED));
         assert_eq!(one.body["intents"][0]["id"], other.body["intents"][0]["id"]);
     }
     // In one request, too.
@@ -76,7 +76,7 @@ async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
     let again = world.submit(APP, &[intent_with("D-1 ")]).await;
     assert_eq!(
         (outcome(&again), &again.body["intents"][0]["id"]),
-        ((202, None, Some(true)), &json!(id))
+        (ALREADY_RECORDED, &json!(id))
     );
     world.deliver().await;
     assert_eq!(world.mailer.accepted(), 5);
@@ -119,7 +119,7 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
 
     // A known key outranks a validation error, because the template may have changed since the mail was recorded.
     let original = intent_with(json!({}));
-    assert_eq!(outcome(&world.submit(APP, &[original]).await), (202, None, Some(false)));
+    assert_eq!(outcome(&world.submit(APP, &[original]).await), RECORDED);
     let incomplete = intent_with(json!({ "amount": null }));
     let known = (409, Some("key_known_with_other_meaning"), None);
     assert_eq!(outcome(&world.submit(APP, &[incomplete]).await), known);
@@ -127,21 +127,42 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
 
 #[tokio::test]
 async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_retry() {
+    struct Case {
+        key: &'static str,
+        fault: DatabaseFault,
+        code: &'static str,
+        expected_detail: &'static str,
+        was_written: bool,
+    }
     let world = TestWorld::new().await;
     let busy = DatabaseFault::RespondWith(429, "too many".to_owned());
-    for (key, fault, code, expected_detail, was_written) in [
-        (
-            "n0",
-            DatabaseFault::LoseResponse,
-            "database_ambiguous",
-            "Repeat the very same request",
-            true,
-        ),
-        ("n1", busy, "database_busy", "Nothing was written", false),
-    ] {
-        world.transport.fault_always(Some(fault));
+    let cases = [
+        Case {
+            key: "n0",
+            fault: DatabaseFault::LoseResponse,
+            code: "database_ambiguous",
+            expected_detail: "Repeat the very same request",
+            was_written: true,
+        },
+        Case {
+            key: "n1",
+            fault: busy,
+            code: "database_busy",
+            expected_detail: "Nothing was written",
+            was_written: false,
+        },
+    ];
+    for Case {
+        key,
+        fault,
+        code,
+        expected_detail,
+        was_written,
+    } in cases
+    {
+        world.transport.fault_always(fault);
         let response = world.submit(APP, &[notice_with_key(key)]).await;
-        world.transport.fault_always(None);
+        world.transport.clear_lasting_fault();
         assert_eq!(outcome(&response), (503, Some(code), None));
         assert!(
             response.body["detail"].as_str().unwrap().contains(expected_detail),
@@ -156,7 +177,7 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
     }
     // The first mail was recorded but never queued. The cron job (`tick`) queues it half a minute later.
     assert_eq!(world.broker.len(), 1);
-    world.clock.advance(Duration::from_secs(31));
+    world.clock.advance(31 * SECOND);
     assert_eq!(world.tick().await.published, 1);
     world.deliver().await;
     assert_eq!(world.mailer.accepted(), 2);
@@ -166,7 +187,8 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
 async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
     const K1: &str = "k1:MDEyMzQ1Njc4OWFiY2RlZg==";
     const K2: &str = "k2:YWJjZGVmMDEyMzQ1Njc4OQ==";
-    let (both, old_first) = (format!("{K2},{K1}"), format!("{K1},{K2}"));
+    let both = format!("{K2},{K1}");
+    let old_first = format!("{K1},{K2}");
     // Each row has the values of `KEY_SECRETS` in successive deployments. The first secret of a list hashes new mails.
     let orders: [&[&str]; 4] = [
         &[K1, &both, K2],
@@ -227,14 +249,22 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
             CONFLICT,
         ),
         ("name", |intent| intent["to"]["name"] = json!("Bob"), CONFLICT),
-        ("subject", |intent| intent["content"]["subject"] = json!("Another"), CONFLICT),
+        (
+            "subject",
+            |intent| intent["content"]["subject"] = json!("Another"),
+            CONFLICT,
+        ),
         (
             "html",
             |intent| intent["content"]["html"] = json!("<p>Good news.</p>"),
             CONFLICT,
         ),
         ("tags", |intent| intent["tags"] = json!({ "a": "b" }), CONFLICT),
-        ("window", |intent| intent["notAfter"] = json!("2027-01-01T00:00:00Z"), CONFLICT),
+        (
+            "window",
+            |intent| intent["notAfter"] = json!("2027-01-01T00:00:00Z"),
+            CONFLICT,
+        ),
         ("revision", |intent| intent["revision"] = json!(1), NEW_MAIL),
         ("family", |intent| intent["family"] = json!("announcement"), NEW_MAIL),
         (
@@ -273,8 +303,16 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
             |intent| drop(intent.as_object_mut().unwrap().remove("attachments")),
             CONFLICT,
         ),
-        ("a number in the key", |intent| intent["key"]["period"] = json!(7), NEW_MAIL),
-        ("its digits as text", |intent| intent["key"]["period"] = json!("7"), NEW_MAIL),
+        (
+            "a number in the key",
+            |intent| intent["key"]["period"] = json!(7),
+            NEW_MAIL,
+        ),
+        (
+            "its digits as text",
+            |intent| intent["key"]["period"] = json!("7"),
+            NEW_MAIL,
+        ),
     ];
     let files = json!([file("week.pdf", 100), file("notes.pdf", 10)]);
     let world = TestWorld::new().await;

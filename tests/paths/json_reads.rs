@@ -18,7 +18,8 @@ pub const JSON_COLUMNS: &[(&str, &str)] = &[
     ("suppressions", "grounds"),
 ];
 
-/// A parameter or `table.column`, and then the steps into its JSON, as in `:intents/*/keys/0/key`. `*` is any element or member.
+/// A parameter or `table.column`, and then the steps into its JSON, as in `:intents/*/keys/0/key`. `*` is any element
+/// or member.
 type Path = String;
 
 /// Whether the JSON has something at the end of these steps. A null counts, because its name is right.
@@ -27,7 +28,9 @@ pub fn has_path(json: &Json, steps: &[&str]) -> bool {
         (_, []) => true,
         (Json::Array(items), ["*", rest @ ..]) => items.iter().any(|item| has_path(item, rest)),
         (Json::Object(members), ["*", rest @ ..]) => members.values().any(|member| has_path(member, rest)),
-        (_, [step, rest @ ..]) => json.pointer(&format!("/{step}")).is_some_and(|inner| has_path(inner, rest)),
+        (_, [step, rest @ ..]) => json
+            .pointer(&format!("/{step}"))
+            .is_some_and(|inner| has_path(inner, rest)),
     }
 }
 
@@ -42,9 +45,11 @@ pub fn json_paths_read(sql: &str) -> Result<Vec<Path>, String> {
     Ok(paths)
 }
 
-/// A statement without its comments. A name such as `j.value` is one token, and so is a string. Methods take positions of tokens,
-/// and return `None` for what they do not understand.
-struct Tokens<'a> { tokens: Vec<&'a str> }
+/// A statement without its comments. A name such as `j.value` is one token, and so is a string. Methods take positions
+/// of tokens, and return `None` for what they do not understand.
+struct Tokens<'a> {
+    tokens: Vec<&'a str>,
+}
 
 fn is_name_character(character: char) -> bool {
     character.is_alphanumeric() || "_.:".contains(character)
@@ -52,7 +57,8 @@ fn is_name_character(character: char) -> bool {
 
 impl<'a> Tokens<'a> {
     fn parse(sql: &'a str) -> Self {
-        let (mut tokens, mut rest) = (Vec::new(), sql.trim());
+        let mut tokens = Vec::new();
+        let mut rest = sql.trim();
         while !rest.is_empty() {
             // The token is a comment, an arrow, a string, a name, or else one character.
             let length = match rest.as_bytes() {
@@ -84,7 +90,11 @@ impl<'a> Tokens<'a> {
         positions.find(|at| {
             let token = self.get(*at);
             let is_found = depth == 0 && wanted.contains(&token);
-            depth += i32::from(token == "(") - i32::from(token == ")");
+            match token {
+                "(" => depth += 1,
+                ")" => depth -= 1,
+                _ => {}
+            }
             is_found
         })
     }
@@ -95,7 +105,8 @@ impl<'a> Tokens<'a> {
 
     /// Returns the token range of each argument of the function whose name is at position `name`.
     fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
-        let (mut arguments, mut at) = (Vec::new(), name + 1);
+        let mut arguments = Vec::new();
+        let mut at = name + 1;
         while self.get(at) != ")" {
             let end = self.find_token_after(at, &[",", ")"])?;
             arguments.push(at + 1..end);
@@ -129,7 +140,8 @@ impl<'a> Tokens<'a> {
             "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_patch"
             | "json_quote" | "json_valid" => return Some(Vec::new()),
             // An unknown JSON function cannot be traced. Any other token reads nothing.
-            other => return (!other.starts_with("json")).then(Vec::new),
+            other if other.starts_with("json") => return None,
+            _ => return Some(Vec::new()),
         };
         let arguments = self.arguments(at)?;
         let paths = arguments[1..].iter().step_by(arguments_per_path);
@@ -164,7 +176,9 @@ impl<'a> Tokens<'a> {
         // Extend the expression back to its opening parenthesis, and to the function's name if there is one.
         if self.get(end) == ")" {
             start = self.find_token((0..end).rev(), &["("])?;
-            start -= usize::from(self.get(start - 1).starts_with(is_name_character));
+            if self.get(start - 1).starts_with(is_name_character) {
+                start -= 1;
+            }
         }
         // In `x -> 'a'`, the path is that of `x` followed by `/a`.
         if self.get(start - 1).starts_with("->") {
@@ -186,7 +200,9 @@ impl<'a> Tokens<'a> {
     fn path_of_column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
         let provides_column = |table: &usize| match (alias, self.get(*table)) {
-            ("", name) => JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table, column).is_some(),
+            ("", name) => {
+                JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table, column).is_some()
+            }
             (_, name) => name == alias || self.alias(*table) == Some(alias),
         };
         let tables = (1..self.tokens.len()).filter(|table| self.starts_table_reference(*table));
@@ -245,7 +261,10 @@ impl<'a> Tokens<'a> {
             "(" => self.find_token_after(table, &[")"])?,
             _ => table,
         };
-        Some(self.get(end + 1 + usize::from(self.get(end + 1) == "AS")))
+        match self.get(end + 1) {
+            "AS" => Some(self.get(end + 2)),
+            alias => Some(alias),
+        }
     }
 
     /// Returns the token range of the innermost query that contains `at`.

@@ -5,13 +5,11 @@
 //! provider has forgotten its idempotency key (after a day). The relay is the cron job, and a tick is one run of it.
 //! The fake provider numbers its message ids from `…0001`.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    CallResult, HOUR, Millis, Response, TestWorld, config_with, notice_with_key, operator_get, operator_post, state,
-    unknown_mail, unknown_mails,
+    CallResult, HOUR, Millis, Response, SECOND, TestWorld, config_with, notice_with_key, operator_get, operator_post,
+    state, unknown_mail, unknown_mails,
 };
 
 async fn look_up(world: &TestWorld, id: &str) -> Response {
@@ -179,7 +177,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     world.deliver().await;
     // The provider errs: it gives the first mail's id to a second one.
     *world.mailer.next_id.borrow_mut() = Some("00000000-0000-4000-8000-000000000001".to_owned());
-    let id = world.record(&[notice_with_key("n1")]).await.remove(0);
+    let id = world.record_one(notice_with_key("n1")).await;
     world.deliver().await;
     let conflict = state("unknown", "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);
@@ -192,8 +190,8 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
 #[tokio::test]
 async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let id = world.record_notice().await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     world.clock.advance(HOUR / 2);
     world.record(&[notice_with_key("later")]).await;
@@ -216,12 +214,8 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
     let world = TestWorld::with(config_with(&look_up_settings("0"))).await;
     let ids = world.record_notices(2).await;
     // Both mails become unknown, but the provider has accepted only the second.
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "service_unavailable", "match": { "to": "n0@" } }));
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
+    world.mailer.fault_once_for("n0@", "service_unavailable");
+    world.mailer.fault_once_for("n1@", "accept_then_drop");
     world.deliver().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
@@ -235,10 +229,10 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
         let now = world.clock.now();
         let wait = Millis::parse_rfc3339(&at).expect("a time").since(now);
         let calls = look_up_calls(&world);
-        world.clock.advance(wait - Duration::from_secs(1));
+        world.clock.advance(wait - SECOND);
         world.tick().await;
         assert_eq!(look_up_calls(&world), calls, "not before it is due");
-        world.clock.advance(Duration::from_secs(1));
+        world.clock.advance(SECOND);
         world.tick().await;
         assert!(look_up_calls(&world) > calls);
         waits.push(wait.as_secs().div_ceil(60));
@@ -249,11 +243,11 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
 }
 
 #[tokio::test]
-async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() {
+async fn look_ups_keep_to_the_rate_limit() {
     let world = TestWorld::with(config_with(&look_up_settings("1"))).await;
     let id = unknown_mail(&world).await;
     let began = world.clock.now();
-    world.exhaust_rate_limit_for(Duration::from_secs(7)).await;
+    world.exhaust_rate_limit_for(7 * SECOND).await;
     look_up(&world, &id).await;
     let times: Vec<i64> = world
         .mailer
@@ -267,6 +261,10 @@ async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() 
         [7_000, 8_020],
         "the list and the details each wait for the rate limit"
     );
+}
+
+#[tokio::test]
+async fn look_ups_stay_within_the_subrequest_budget() {
     // Columns: the subrequest budget, and the number of unknown mails.
     for (budget, count) in [("12", 2), ("9", 1)] {
         let mut settings = look_up_settings("0").to_vec();

@@ -84,6 +84,7 @@ mod resend_proxy;
 mod responses;
 mod retry_dead;
 mod roles;
+mod rows_read;
 mod search;
 mod send_again;
 mod sensitive;

@@ -10,7 +10,9 @@ use std::time::Duration;
 
 use futures_util::future::{join, join_all, join3, select};
 use sealpost::ports::memory::Budget;
-use sealpost_testkit::{SECOND, TestWorld, Upload, config_with, file, id_of, operator_get, status_and_code, tokens_of};
+use sealpost_testkit::{
+    MINUTE, SECOND, TestWorld, Upload, config_with, file, id_of, operator_get, status_and_code, tokens_of,
+};
 use serde_json::json;
 
 use crate::emails::email;
@@ -101,7 +103,8 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
 #[tokio::test]
 async fn repeated_stalled_uploads_delay_another_app_by_at_most_five_seconds() {
     let world = world_with_memory_limit().await;
-    let (slow, competitor) = (stalled_file(), chunked(with_file("blog", LARGE)));
+    let slow = stalled_file();
+    let competitor = chunked(with_file("blog", LARGE));
     let stalls = join_all((0..6).map(async |_| {
         loop {
             world.upload(NO_DELAY, &slow).await;
@@ -173,7 +176,7 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
     let competitor = chunked(with_file("blog", LARGE));
     let both = join(world.upload(NO_DELAY, &competitor), check_health);
     let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
-    assert_eq!((status_and_code(&response), waited), ((503, "worker_busy"), 60 * SECOND));
+    assert_eq!((status_and_code(&response), waited), ((503, "worker_busy"), MINUTE));
     // The shortage stays reported for a minute after the refusal.
     assert!(reports_shortage().await);
     world.clock.advance(61 * SECOND);
@@ -194,7 +197,11 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
     ];
     let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
     let slow = join_all(slow.iter().map(|request| world.upload(NO_DELAY, request)));
-    let (_, responses) = join(slow, join_all(plain.iter().map(|request| world.upload(SECOND / 10, request)))).await;
+    let (_, responses) = join(
+        slow,
+        join_all(plain.iter().map(|request| world.upload(SECOND / 10, request))),
+    )
+    .await;
     for (response, waited) in responses {
         assert_eq!((response.status, waited), (200, NO_DELAY));
     }
@@ -216,14 +223,15 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
     world.sql(larger, vec![ids[0].as_str().into()]).await;
     let larger = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
     world.sql(larger, vec![ids[0].as_str().into()]).await;
-    let (slow, batch) = (stalled_file(), [&*ids[0], &*ids[1], &*ids[2]]);
+    let slow = stalled_file();
+    let batch = [&*ids[0], &*ids[1], &*ids[2]];
     let first_batch = async {
         world.clock.sleep(SECOND / 10).await;
         let began = world.clock.now();
         world.deliver_ids(&batch).await;
         assert!(world.clock.now().since(began) < SECOND / 10);
         assert_eq!(world.statuses(&ids).await, ["retry", "pending", "sent"]);
-        assert_eq!(world.state(&ids[0]).await.1, "worker_busy");
+        assert_eq!(world.cause(&ids[0]).await, "worker_busy");
     };
     // The deferred mail keeps its place in line, ahead of an upload that arrives later.
     let later = chunked(with_file("shop", LARGE));
@@ -254,7 +262,7 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     for _ in 0..4 {
         let plain = id_of(&world.upload(NO_DELAY, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;
-        world.clock.advance(60 * SECOND);
+        world.clock.advance(MINUTE);
     }
     assert_eq!(world.status(&with_files).await, "sent");
 }
@@ -268,6 +276,6 @@ async fn a_hanging_file_store_delays_mails_without_files_by_only_a_second() {
     let began = world.clock.now();
     world.deliver_ids(&[&with_files, &plain]).await;
     assert_eq!(world.clock.now().since(began).as_secs(), 1);
-    assert_eq!(world.state(&with_files).await.1, "files_unavailable");
+    assert_eq!(world.cause(&with_files).await, "files_unavailable");
     assert_eq!(world.status(&plain).await, "sent");
 }

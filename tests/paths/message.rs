@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, SECOND, TestWorld, click_unsubscribe_link, file, message_ids, notice_with_key, ok, operator_get, operator_post,
-    post_provider_event, status_and_code, report, world_with_sent_mail,
+    APP, DAY, MINUTE, SECOND, TestWorld, click_unsubscribe_link, file, message_ids, notice_with_key, ok, operator_get,
+    operator_post, post_provider_event, report, status_and_code, world_with_sent_mail,
 };
 
 /// Returns the mail as an operator sees it, with its content and timeline.
@@ -25,7 +25,7 @@ pub fn mail_with_secret_link() -> Json {
 
 /// Records a mail, runs the cron job and the queue's consumer, and asserts that it was sent. Returns its id.
 pub async fn send(world: &TestWorld, intent: Json) -> String {
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.tick().await;
     world.deliver().await;
     assert_eq!(world.status(&id).await, "sent");
@@ -44,11 +44,11 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     intent["cc"] = json!("eve@example.com");
     intent["content"]["html"] = json!("<p>Hello</p>");
     intent["content"]["from"] = json!("Reports <reports@example.com>");
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     let path = format!("/v1/intents/{id}/message");
     assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
     // Count the database round trips of this one request.
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     let mail = message(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 1);
     let pdf = |position, name, bytes| {
@@ -124,9 +124,9 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
     world.run_webhook().await;
     let mut intent = notice_with_key("news");
     intent["family"] = json!("announcement");
-    let id = world.record(&[intent]).await.remove(0);
-    world.mailer.fault("rate_limit", 1);
-    world.run_for(180 * SECOND, 60 * SECOND).await;
+    let id = world.record_one(intent).await;
+    world.mailer.fault_once("rate_limit");
+    world.run_for(3 * MINUTE, MINUTE).await;
     world.run_webhook().await;
     let message_id = message_ids(&world).remove(0);
     world.app.responds(|_| Ok(500));
@@ -168,7 +168,7 @@ async fn after_the_retention_the_content_is_gone_but_the_timeline_remains() {
     let (world, id, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.delivered", json!({})).await;
     // The retention is seven days.
-    world.clock.advance(8 * 86_400 * SECOND);
+    world.clock.advance(8 * DAY);
     world.tick().await;
     let mail = message(&world, &id).await;
     assert_eq!(

@@ -2,11 +2,11 @@
 //! on an incompatible schema.
 
 use sealpost_testkit::{
-    APP, AckOrRetry, DatabaseFault, EngineTransport, TestClock, TestWorld, queue_message_for,
+    APP, AckOrRetry, DatabaseFault, EngineTransport, TestClock, TestWorld,
     internals::{
         Database as _, Hrana, MIGRATIONS, MigrateError, Migration, SCHEMA_VERSION, Statement, Transaction, migrate,
     },
-    one_intent, operator_get, status_and_code, text,
+    one_intent, operator_get, queue_message_for, status_and_code, text,
 };
 
 type Database = Hrana<EngineTransport, TestClock>;
@@ -174,7 +174,7 @@ async fn the_worker_sends_and_acknowledges_nothing_on_an_incompatible_schema() {
         if sql.is_empty() {
             world.transport.replace_database("");
         } else {
-            id = world.record_notices(1).await.remove(0);
+            id = world.record_notice().await;
             world.sql(sql, vec![]).await;
         }
         let refused = world.post("/v1/intents", APP, &one_intent()).await;
@@ -185,12 +185,23 @@ async fn the_worker_sends_and_acknowledges_nothing_on_an_incompatible_schema() {
             "{label}"
         );
         // Neither queue's consumer may drop a message, whether it is valid, for no mail, or unreadable.
-        let batch = [queue_message_for(&id), queue_message_for("ntc_nobody123"), "what?".to_owned()];
-        for decisions in [world.deliver_bodies(&batch).await, world.deliver_from_dead_letter_queue(&batch).await] {
+        let batch = [
+            queue_message_for(&id),
+            queue_message_for("ntc_nobody123"),
+            "what?".to_owned(),
+        ];
+        for decisions in [
+            world.deliver_bodies(&batch).await,
+            world.deliver_from_dead_letter_queue(&batch).await,
+        ] {
             assert!(!decisions.contains(&AckOrRetry::Acknowledge), "{label}: {decisions:?}");
         }
         let tick = world.tick().await;
-        assert_eq!((tick.published, tick.stopped_by), (0, Some("schema_mismatch")), "{label}");
+        assert_eq!(
+            (tick.published, tick.stopped_by),
+            (0, Some("schema_mismatch")),
+            "{label}"
+        );
         assert_eq!(world.mailer.calls(), 0, "{label}");
         if sql.is_empty() {
             continue;

@@ -2,12 +2,11 @@
 //! rows.
 //!
 //! A tick is one run of the cron job, which raises and clears alarms. Several tests cause an alarm with an `unknown`
-//! mail: one that may or may not have gone out. `world.logs.refuses_alarm_posts` makes `ALARM_URL` reject posts. `broker` is the
-//! fake queue and `mailer` the fake provider, where a fault with the count `-1` hits every call.
+//! mail: one that may or may not have gone out. `world.logs.refuses_alarm_posts` makes `ALARM_URL` reject posts.
+//! `broker` is the fake queue and `mailer` the fake provider.
 
 use std::time::Duration;
 
-use sealpost::ports::CallResult;
 use serde_json::json;
 
 use crate::pauses::{dashboard, sign_in};
@@ -15,6 +14,20 @@ use sealpost_testkit::{
     DAY, HOUR, MINUTE, TestWorld, config_with, list_items, notice_with_key, operator_get, operator_post, policy_with,
     post_provider_event, unknown_mail, world_with_sent_mail,
 };
+
+/// How often an alarm has been written to the log, and posted to `ALARM_URL`.
+#[derive(Debug, PartialEq)]
+struct Reports {
+    logged: usize,
+    posted: usize,
+}
+
+fn reports(world: &TestWorld) -> Reports {
+    Reports {
+        logged: world.logs.count("alarm_raised"),
+        posted: world.logs.posted_alarms.borrow().len(),
+    }
+}
 
 async fn alarms(world: &TestWorld) -> Vec<String> {
     let items = list_items(world, "/v1/alarms").await;
@@ -28,21 +41,29 @@ async fn alarms(world: &TestWorld) -> Vec<String> {
 async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_cause() {
     let world = TestWorld::with(config_with(&[("ALARM_URL", "https://pager.example/hook")])).await;
     let id = unknown_mail(&world).await;
-    // Returns how often the alarm has been logged, and how often it has been posted.
     let tick_after = async |time: Duration| {
         world.clock.advance(time);
         world.tick().await;
-        (
-            world.logs.count("alarm_raised"),
-            world.logs.posted_alarms.borrow().len(),
-        )
+        reports(&world)
     };
     world.logs.refuses_alarm_posts.set(true);
-    assert_eq!(tick_after(MINUTE).await, (1, 1));
+    assert_eq!(tick_after(MINUTE).await, Reports { logged: 1, posted: 1 });
     world.logs.refuses_alarm_posts.set(false);
-    assert_eq!(tick_after(HOUR).await, (1, 2), "the refused post is repeated");
-    assert_eq!(tick_after(HOUR).await, (1, 2), "an accepted post is not repeated");
-    assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
+    assert_eq!(
+        tick_after(HOUR).await,
+        Reports { logged: 1, posted: 2 },
+        "the refused post is repeated"
+    );
+    assert_eq!(
+        tick_after(HOUR).await,
+        Reports { logged: 1, posted: 2 },
+        "an accepted post is not repeated"
+    );
+    assert_eq!(
+        tick_after(DAY).await,
+        Reports { logged: 2, posted: 3 },
+        "once more a day later"
+    );
     assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
     // No post may contain the recipient's address.
     assert!(!format!("{:?}", world.logs.posted_alarms.borrow()).contains("example.com"));
@@ -61,8 +82,6 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
 async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     let mut world = TestWorld::new().await;
     unknown_mail(&world).await;
-    // Returns when the alarm was reported, whether its post failed (`unheard`), whether the overview shows that
-    // failure, and the problems in `/health`.
     let after_a_tick = async |world: &TestWorld| {
         world.clock.advance(MINUTE);
         world.tick().await;
@@ -70,9 +89,9 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
         let causes = list_items(world, "/v1/causes").await;
         let in_overview = causes.iter().any(|cause| cause["cause"] == "alarms_unheard");
         let troubles = operator_get(world, "/health").await.body["troubles"].clone();
-        json!([alarm["toldAt"], alarm["unheard"], in_overview, troubles])
+        json!({ "reportedAt": alarm["toldAt"], "postFailed": alarm["unheard"], "inOverview": in_overview, "troubles": troubles })
     };
-    let reported = |world: &TestWorld| json!([world.clock.now().to_string(), false, false, []]);
+    let reported = |world: &TestWorld| json!({ "reportedAt": world.clock.now().to_string(), "postFailed": false, "inOverview": false, "troubles": [] });
     assert_eq!(
         after_a_tick(&world).await,
         reported(&world),
@@ -83,21 +102,14 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     for _ in 0..2 {
         assert_eq!(
             after_a_tick(&world).await,
-            json!([null, true, true, ["alarms_unheard"]])
+            json!({ "reportedAt": null, "postFailed": true, "inOverview": true, "troubles": ["alarms_unheard"] })
         );
     }
     let overview = dashboard(&world, &sign_in(&world).await, "/dashboard", None).await;
     assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
     world.logs.refuses_alarm_posts.set(false);
     assert_eq!(after_a_tick(&world).await, reported(&world));
-    // The alarm was logged once, and posted three times.
-    assert_eq!(
-        (
-            world.logs.count("alarm_raised"),
-            world.logs.posted_alarms.borrow().len()
-        ),
-        (1, 3)
-    );
+    assert_eq!(reports(&world), Reports { logged: 1, posted: 3 });
 }
 
 #[tokio::test]
@@ -110,7 +122,7 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
     ] {
         let world = TestWorld::with(config_with(&[("ALARM_URL", url)])).await;
         world.record_notices(2).await;
-        world.mailer.fault("invalid_key", -1);
+        world.mailer.fault_always("invalid_key");
         world.deliver().await;
         let alarm = list_items(&world, "/v1/alarms").await.remove(0);
         assert_eq!(alarm["alarm"], "sending_paused");
@@ -118,7 +130,7 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
         world.run_for(5 * MINUTE, MINUTE).await;
         let posted = world.logs.posted_alarms.take();
         assert_eq!((posted.len(), world.logs.count("alarm_raised")), (1, 1), "{url}");
-        assert!(posted[0].1.contains("invalid_api_key"), "{}", posted[0].1);
+        assert!(posted[0].body.contains("invalid_api_key"), "{}", posted[0].body);
     }
 }
 
@@ -126,7 +138,9 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
 async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none() {
     let world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.mailer.add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
+    world
+        .mailer
+        .add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
     world.deliver().await;
     world.broker.is_missing.set(true);
     world.record(&[notice_with_key("next")]).await;
@@ -164,7 +178,7 @@ async fn an_alarm_is_raised_again_when_its_count_doubles() {
 async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
     let world = TestWorld::new().await;
     world.record_notices(3).await;
-    world.mailer.fault("invalid_key", -1);
+    world.mailer.fault_always("invalid_key");
     world.deliver_all_due().await;
     world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(alarms(&world).await, ["sending_paused"]);
@@ -178,7 +192,7 @@ async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
     let world = TestWorld::new().await;
     world.record_notices(1).await;
     world.run_for(MINUTE, MINUTE).await;
-    world.mailer.fault("service_unavailable", -1);
+    world.mailer.fault_always("service_unavailable");
     world.record(&[notice_with_key("outage")]).await;
     world.run_for(4 * MINUTE, MINUTE / 4).await;
     assert_eq!(alarms(&world).await, ["provider_fails"]);
@@ -190,7 +204,7 @@ async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
 #[tokio::test]
 async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     let world = TestWorld::new().await;
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     world.record_notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
@@ -198,7 +212,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     world.clock.advance(HOUR);
     world.tick().await;
     assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     world.run_for(2 * HOUR, HOUR).await;
     assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (1, 0));
 }
@@ -225,18 +239,15 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
         world.record(&[notice_with_key("untried")]).await;
         world.clock.advance(HOUR);
         world.run_for(2 * MINUTE, MINUTE).await;
-        assert_eq!((world.count_in_state("expired").await, alarms(&world).await.len()), (1, 0));
+        assert_eq!(
+            (world.count_in_state("expired").await, alarms(&world).await.len()),
+            (1, 0)
+        );
         // The SMTP server refuses every attempt of the second mail.
         let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": text }, "refused": [] });
-        world
-            .mailer
-            .responses
-            .borrow_mut()
-            .extend((0..20).map(|_| CallResult::Response {
-                status: code,
-                headers: Vec::new(),
-                body: Some(report.to_string().into_bytes()),
-            }));
+        for _ in 0..20 {
+            world.mailer.script_response(code, &report);
+        }
         world.record(&[notice_with_key("refused")]).await;
         world.run_for(30 * MINUTE, 2 * MINUTE).await;
         assert_eq!(world.count_in_state("expired").await, 2);
@@ -247,7 +258,7 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
 #[tokio::test]
 async fn lost_rows_raise_an_alarm_until_an_operator_accepts_the_loss() {
     let (world, _, message_id) = world_with_sent_mail().await;
-    let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
+    let silent = world.record_one(notice_with_key("silent")).await;
     world.deliver().await;
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(3 * HOUR);

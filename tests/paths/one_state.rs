@@ -9,7 +9,8 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, run_half_an_hour, send_copy_and_deliver};
 use sealpost_testkit::{
-    APP, TestWorld, id_of, message_ids, ok, operator_get, operator_post, post_provider_event, resolve, unknown_mail,
+    APP, TestWorld, forget_address, id_of, message_ids, ok, operator_get, operator_post, post_provider_event, resolve,
+    unknown_mail,
 };
 
 /// Returns the state of `id`, after asserting that all four endpoints agree on it.
@@ -63,7 +64,7 @@ async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
     for end in ["failed", "suppressed", "expired", "canceled"] {
         let (world, id, resend) = world_with_resend().await;
         match end {
-            "failed" => world.mailer.fault("refuse", 1),
+            "failed" => world.mailer.fault_once("refuse"),
             "suppressed" => world.suppress("n0@example.com").await,
             "expired" => drop(world.sql("UPDATE outbox SET not_after = 1", vec![]).await),
             _ => assert_eq!(
@@ -97,7 +98,7 @@ async fn an_event_about_the_original_cancels_its_resend_but_allows_a_deliberate_
 async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
     for is_by_app in [true, false] {
         let world = TestWorld::new().await;
-        let id = world.record_notices(1).await.remove(0);
+        let id = world.record_notice().await;
         // A purge cancels all waiting mails.
         ok(operator_post(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
         request_copy(&world, &id, json!({})).await;
@@ -118,19 +119,14 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
 #[tokio::test]
 async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_are_forgotten() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("refuse", 1);
+    let id = world.record_notice().await;
+    world.mailer.fault_once("refuse");
     world.deliver().await;
     send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com" })).await;
     assert_eq!(event_types(&world, &id).await, ["email.failed", "email.sent"]);
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);
     assert_eq!(found["items"][0]["state"], "failed", "nothing went to that address");
-    let forgotten = operator_post(
-        &world,
-        "/v1/recipients/forget",
-        &json!({ "address": "right@example.com" }),
-    )
-    .await;
+    let forgotten = forget_address(&world, "right@example.com").await;
     // Erasing the corrected address removes the content (`letters`) of both mails.
     assert_eq!(forgotten.body["removed"]["letters"], 2);
 }

@@ -3,13 +3,11 @@
 //!
 //! A purge cancels waiting mails in bulk, and try-now ends their retry delay. A family is a kind of mail.
 
-use std::time::Duration;
-
 use serde_json::json;
 
 use sealpost_testkit::{
-    DatabaseFault, HOUR, TestWorld, notice_with_key, operator_get, operator_post, pipeline_dead_letters, status_and_code,
-    unknown_mail,
+    DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, notice_with_key, operator_get, operator_post,
+    pipeline_dead_letters, status_and_code, unknown_mail,
 };
 
 const PURGE: &str = "/v1/queues/main/purge";
@@ -23,8 +21,8 @@ async fn a_dry_run_changes_nothing() {
     // First create something for each operation to act on.
     let mut world = TestWorld::new().await;
     // A mail whose response was lost becomes `unknown` after a day.
-    let unknown = world.record(&[notice_with_key("unknown")]).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let unknown = world.record_one(notice_with_key("unknown")).await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&unknown]).await;
@@ -36,7 +34,7 @@ async fn a_dry_run_changes_nothing() {
     let day = day.as_str().expect("a day that is over");
     // An unsendable mail, a waiting one, and an unreadable queue message, which goes to the quarantine (`/v1/parking`).
     let dead = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    let waiting = world.record(&[notice_with_key("waits")]).await.remove(0);
+    let waiting = world.record_one(notice_with_key("waits")).await;
     world.broker.take();
     world.deliver_bodies(&["what?".to_owned()]).await;
     let entries = operator_get(&world, "/v1/parking").await.body["items"].clone();
@@ -49,7 +47,7 @@ async fn a_dry_run_changes_nothing() {
     world.suppress("gone@example.com").await;
     let pause = json!({ "scope": "report", "until": in_an_hour(&world), "reason": "manual" });
     assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
-    let canceled = world.record(&[notice_with_key("canceled")]).await.remove(0);
+    let canceled = world.record_one(notice_with_key("canceled")).await;
     world.cancel(&canceled).await;
     world.broker.take();
     let before = world.dump_database().await;
@@ -140,7 +138,7 @@ async fn an_operation_with_an_id_runs_once_even_if_a_response_is_lost() {
     let pause = json!({ "scope": "notice", "until": in_an_hour(&world), "reason": "manual" });
     assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(operator_post(&world, "/v1/pauses/notice/lift", &lift).await.status, 200);
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
     assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(
         status_and_code(&operator_post(&world, "/v1/pauses/notice/lift", &lift).await),
@@ -155,7 +153,7 @@ async fn an_operation_with_an_id_runs_once_even_if_a_response_is_lost() {
 #[tokio::test]
 async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
     let world = TestWorld::new().await;
-    let id = world.record(&[notice_with_key("old")]).await.remove(0);
+    let id = world.record_one(notice_with_key("old")).await;
     let misspelt = json!({ "family": "notices", "note": "over" });
     assert_eq!(
         status_and_code(&operator_post(&world, PURGE, &misspelt).await),
@@ -180,12 +178,12 @@ async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
 #[tokio::test]
 async fn try_now_skips_the_backoff_after_an_outage() {
     let world = TestWorld::new().await;
-    world.mailer.fault("service_unavailable", -1);
+    world.mailer.fault_always("service_unavailable");
     let ids = world.record_notices(2).await;
     let mut scheduled = notice_with_key("late");
     scheduled["notBefore"] = json!(in_an_hour(&world));
-    let scheduled = world.record(&[scheduled]).await.remove(0);
-    world.run_for(2 * HOUR / 3, Duration::from_secs(60)).await;
+    let scheduled = world.record_one(scheduled).await;
+    world.run_for(2 * HOUR / 3, MINUTE).await;
     world.mailer.clear_faults();
     let explained = operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body;
     assert_eq!(
@@ -199,7 +197,10 @@ async fn try_now_skips_the_backoff_after_an_outage() {
     };
     assert_eq!(try_now(&json!({ "family": "campaign" })).await, [Some(0), Some(0)]);
     // The scheduled mail is never woken, so this call and the next wake one failing mail each.
-    assert_eq!(try_now(&json!({ "ids": [ids[0], scheduled] })).await, [Some(1), Some(0)]);
+    assert_eq!(
+        try_now(&json!({ "ids": [ids[0], scheduled] })).await,
+        [Some(1), Some(0)]
+    );
     assert_eq!(try_now(&json!({})).await, [Some(1), Some(0)]);
     world.tick().await;
     world.deliver().await;
@@ -225,7 +226,7 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
             .map(|item| item["id"].as_str().unwrap_or_default().to_owned())
             .collect::<Vec<_>>()
     };
-    let minutes_ago = |minutes: u32| world.clock.now().minus(HOUR / 60 * minutes).to_string();
+    let minutes_ago = |minutes: u32| world.clock.now().minus(MINUTE * minutes).to_string();
     assert_eq!(
         listed("family=notice".to_owned()).await,
         [ids[2].clone(), ids[1].clone(), ids[0].clone()]
@@ -257,7 +258,7 @@ async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
     let [in_doubt, sent, waiting] = ["may_have_gone", "sent", "waits"].map(notice_with_key);
     let ids = world.record(&[in_doubt, sent, waiting.clone()]).await;
     world.broker.take();
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver_ids(&[&ids[0]]).await;
     world.deliver_ids(&[&ids[1]]).await;
     let purged = operator_post(&world, PURGE, &json!({ "scope": "all", "note": "over" }))
@@ -302,7 +303,7 @@ async fn an_explanation_says_what_will_happen() {
     );
     world.deliver().await;
     assert_eq!(
-        (world.status(&ids[0]).await.as_str(), world.state(&ids[1]).await.1),
+        (world.status(&ids[0]).await.as_str(), world.cause(&ids[1]).await),
         ("sent", prediction[1].clone())
     );
 }
@@ -311,7 +312,7 @@ async fn an_explanation_says_what_will_happen() {
 #[tokio::test]
 async fn revealing_a_recipient_is_recorded_in_the_audit_log() {
     let world = TestWorld::new().await;
-    let id = world.record(&[notice_with_key("needle")]).await.remove(0);
+    let id = world.record_one(notice_with_key("needle")).await;
     let revealed = operator_post(
         &world,
         &format!("/v1/intents/{id}/reveal"),

@@ -7,14 +7,22 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::find::{find, found_ids};
 
-/// For each mail: its recipient, its subject, the search text that release 0.4.0 stored, and queries that must find
-/// only this mail. `ID` in a query is replaced by the mail's id.
-const MAILS: [(&str, &str, &str, &[&str]); 6] = [
-    (
-        "Ada Lovelace <ada@example.com>",
-        "Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
-        "ada lovelace ada@example.com your order #4711 has been shipped and will arrive on monday, 5 january between 9 and 12",
-        &[
+/// A mail, and the queries that must find only this mail.
+struct SearchCase {
+    to: &'static str,
+    subject: &'static str,
+    /// The search text that release 0.4.0 stored.
+    old_search_text: &'static str,
+    /// `ID` in a query is replaced by the mail's id.
+    queries: &'static [&'static str],
+}
+
+const MAILS: [SearchCase; 6] = [
+    SearchCase {
+        to: "Ada Lovelace <ada@example.com>",
+        subject: "Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
+        old_search_text: "ada lovelace ada@example.com your order #4711 has been shipped and will arrive on monday, 5 january between 9 and 12",
+        queries: &[
             "Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
             "Re: Your order #4711 has been shipped and will arrive on Monday, 5 January between 9 and 12",
             "Fwd: RE: Your order #4711",
@@ -53,42 +61,42 @@ const MAILS: [(&str, &str, &str, &[&str]); 6] = [
             "#key-0",
             "\"key-0\"",
         ],
-    ),
-    (
-        "Søren Kjær <sk@example.dk>",
-        "Faktura 9021",
-        "søren kjær sk@example.dk faktura 9021",
-        &["soren", "SØREN", "Søren’s", "soeren kjaer", "#9021"],
-    ),
-    (
-        "Łukasz Đorđević <l@example.pl>",
-        "Rachunek",
-        "łukasz đorđevic l@example.pl rachunek",
-        &["lukasz", "dordevic", "Odp: Rachunek"],
-    ),
-    (
-        "Işık Yıldız <i@example.org>",
-        "İade",
-        "isik yildiz i@example.org iade",
-        &["isik yildiz", "IŞIK", "iade"],
-    ),
-    (
-        "Jürgen Weiß <mueller@example.de>",
-        "Zahlungs\u{ad}erinnerung",
-        "jurgen weiss mueller@example.de zahlungs\u{ad}erinnerung",
-        &["juergen weiss", "Müller", "„Zahlungserinnerung“"],
-    ),
-    (
-        "Sean O’Brien <s@example.ie>",
-        "Booking – 3–7 May 🎉",
-        "sean o'brien s@example.ie booking – 3–7 may 🎉",
-        &["o'brien", "Booking - 3-7 May", "Booking – 3–7 May 🎉", "🎉"],
-    ),
+    },
+    SearchCase {
+        to: "Søren Kjær <sk@example.dk>",
+        subject: "Faktura 9021",
+        old_search_text: "søren kjær sk@example.dk faktura 9021",
+        queries: &["soren", "SØREN", "Søren’s", "soeren kjaer", "#9021"],
+    },
+    SearchCase {
+        to: "Łukasz Đorđević <l@example.pl>",
+        subject: "Rachunek",
+        old_search_text: "łukasz đorđevic l@example.pl rachunek",
+        queries: &["lukasz", "dordevic", "Odp: Rachunek"],
+    },
+    SearchCase {
+        to: "Işık Yıldız <i@example.org>",
+        subject: "İade",
+        old_search_text: "isik yildiz i@example.org iade",
+        queries: &["isik yildiz", "IŞIK", "iade"],
+    },
+    SearchCase {
+        to: "Jürgen Weiß <mueller@example.de>",
+        subject: "Zahlungs\u{ad}erinnerung",
+        old_search_text: "jurgen weiss mueller@example.de zahlungs\u{ad}erinnerung",
+        queries: &["juergen weiss", "Müller", "„Zahlungserinnerung“"],
+    },
+    SearchCase {
+        to: "Sean O’Brien <s@example.ie>",
+        subject: "Booking – 3–7 May 🎉",
+        old_search_text: "sean o'brien s@example.ie booking – 3–7 may 🎉",
+        queries: &["o'brien", "Booking - 3-7 May", "Booking – 3–7 May 🎉", "🎉"],
+    },
 ];
 
 async fn record(world: &TestWorld, key: &str, to: &str, subject: &str) -> String {
     let intent = json!({ "family": "notice", "idempotencyKey": key, "to": to, "content": { "subject": subject, "text": "Hello" } });
-    world.record(&[intent]).await.remove(0)
+    world.record_one(intent).await
 }
 
 /// Overwrites the normalised text in which the search looks for this mail.
@@ -103,24 +111,24 @@ async fn store_text(world: &TestWorld, id: &str, text: &str) {
 async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it() {
     let world = TestWorld::new().await;
     let mut ids = Vec::new();
-    for (at, (to, subject, ..)) in MAILS.iter().enumerate() {
-        ids.push(record(&world, &format!("key-{at}"), to, subject).await);
+    for (at, mail) in MAILS.iter().enumerate() {
+        ids.push(record(&world, &format!("key-{at}"), mail.to, mail.subject).await);
     }
     let mut browser = Browser::sign_in(&world).await;
     for is_old in [false, true] {
-        for (id, (_, _, old, queries)) in ids.iter().zip(MAILS) {
-            for q in queries.iter().map(|q| q.replace("ID", id)) {
+        for (id, mail) in ids.iter().zip(MAILS) {
+            for query in mail.queries.iter().map(|query| query.replace("ID", id)) {
                 if is_old {
-                    store_text(&world, id, old).await;
+                    store_text(&world, id, mail.old_search_text).await;
                 }
-                assert_eq!(found_ids(&world, &q).await, [id.as_str()], "{q}");
-                let page = browser.submit("Search", &[("q", &q)]).await;
-                assert!(page.contains(id) && !page.contains("No mail"), "{q}");
+                assert_eq!(found_ids(&world, &query).await, [id.as_str()], "{query}");
+                let page = browser.submit("Search", &[("q", &query)]).await;
+                assert!(page.contains(id) && !page.contains("No mail"), "{query}");
             }
         }
     }
     // These resemble the queries above, but have a part that must not be ignored, so they find nothing.
-    for q in [
+    for query in [
         "ada@example.com faktura",
         "Rachunek: Your order",
         "[9021] Your order",
@@ -128,7 +136,7 @@ async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it()
         "inv:key-0",
         "soe",
     ] {
-        assert_eq!(found_ids(&world, q).await, [] as [String; 0], "{q}");
+        assert_eq!(found_ids(&world, query).await, [] as [String; 0], "{query}");
     }
 }
 
@@ -174,14 +182,14 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
         ] {
             let mut responses = Vec::new();
             // Compare the response and the number of database requests for the right guess and a wrong one.
-            for q in [guess.to_owned(), guess.replace("48", "49")] {
+            for query in [guess.to_owned(), guess.replace("48", "49")] {
                 // Restore search texts that still contain the code, because a search removes it from them. A leading
                 // U+001F marks a text that was built while its mail was not sensitive.
                 store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
                 store_text(&world, &ids[1], "ada@example.com code 481516").await;
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;
-                world.transport.take_requests();
-                let response = ok(operator_post(&world, path, &json!({ "q": q, "limit": 1 })).await);
+                world.transport.reset_round_trips();
+                let response = ok(operator_post(&world, path, &json!({ "q": query, "limit": 1 })).await);
                 responses.push((response, world.transport.take_requests()));
             }
             assert_eq!(responses[0], responses[1], "{path} {guess}");
@@ -220,7 +228,8 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
     );
     ids.sort();
     for limit in 1..=7 {
-        let (mut listed, mut after) = (Vec::new(), Json::Null);
+        let mut listed = Vec::new();
+        let mut after = Json::Null;
         while listed.is_empty() || !after.is_null() {
             let page = find(
                 &world,
@@ -245,16 +254,16 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
 async fn both_searches_and_their_pages_filter_by_app() {
     let world = TestWorld::with(config_with(&[("PRODUCER_TOKENS", &tokens_of(&["shop", "blog"]))])).await;
     for token in ["Bearer shop", "Bearer blog"] {
-        // The app's name, without "Bearer ", serves as the key.
-        let intents = json!({ "intents": [notice_to(&token[7..], "ada@example.com")] });
+        let app = token.trim_start_matches("Bearer ");
+        let intents = json!({ "intents": [notice_to(app, "ada@example.com")] });
         assert_eq!(world.post("/v1/intents", token, &intents).await.status, 202);
     }
-    for (verb, q) in [("search", ""), ("search", "ada@example.com"), ("find", "ada")] {
+    for (verb, query) in [("search", ""), ("search", "ada@example.com"), ("find", "ada")] {
         let path = format!("/v1/mails/{verb}");
-        let page = ok(operator_post(&world, &path, &json!({ "q": q, "app": "shop" })).await);
+        let page = ok(operator_post(&world, &path, &json!({ "q": query, "app": "shop" })).await);
         // Only the first mail, the shop's, is listed.
         assert_eq!(json!([page["items"][0]["seq"], page["items"][1]]), json!([1, null]));
-        let mistyped = operator_post(&world, &path, &json!({ "q": q, "app": "shpo" })).await;
+        let mistyped = operator_post(&world, &path, &json!({ "q": query, "app": "shpo" })).await;
         assert_eq!(status_and_code(&mistyped), (422, "query_invalid"));
     }
     let mut browser = Browser::sign_in(&world).await;

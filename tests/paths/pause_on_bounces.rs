@@ -11,12 +11,10 @@ use sealpost::config::Config;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, DatabaseFault, TestWorld, config_with, list_items, message_ids, notice_to, notice_with_key, ok, operator_get,
-    operator_post, policy_with, post_provider_event, status_and_code, report, state, unknown_mails,
+    DAY, DatabaseFault, HOUR, Lifted, SECOND, TestWorld, config_with, list_items, message_ids, notice_to,
+    notice_with_key, ok, operator_get, operator_post, policy_with, post_provider_event, report, state, status_and_code,
+    unknown_mails,
 };
-
-const HOUR: Duration = Duration::from_secs(3_600);
-const SECOND: Duration = Duration::from_secs(1);
 
 /// Returns settings in which every family has `pause_on_bounces`.
 pub fn config_with_bounce_pause() -> Config {
@@ -70,20 +68,76 @@ async fn world_with_bounces() -> (TestWorld, Vec<String>) {
 
 #[tokio::test]
 async fn a_family_is_paused_only_with_enough_mails_and_a_high_enough_rate() {
-    // Columns: mails sent, how many of them bounce or get a complaint, the kind of event, and the expected pause.
-    for (sent, bad, kind, expected) in [
-        (49, 9, "Permanent", ""),
-        (50, 4, "Permanent", ""),
-        (50, 5, "Undetermined", "notice bounces_high"),
-        (50, 9, "Transient", ""),
-        (200, 6, "Permanent", "notice bounces_high"),
-        (201, 6, "Permanent", ""),
-        (50, 2, "Complaint", ""),
-        (50, 3, "Complaint", "notice complaints_high"),
-    ] {
+    struct Case {
+        sent: usize,
+        events: usize,
+        kind: &'static str,
+        expected_pause: &'static str,
+    }
+    let cases = [
+        Case {
+            sent: 49,
+            events: 9,
+            kind: "Permanent",
+            expected_pause: "",
+        },
+        Case {
+            sent: 50,
+            events: 4,
+            kind: "Permanent",
+            expected_pause: "",
+        },
+        Case {
+            sent: 50,
+            events: 5,
+            kind: "Undetermined",
+            expected_pause: "notice bounces_high",
+        },
+        Case {
+            sent: 50,
+            events: 9,
+            kind: "Transient",
+            expected_pause: "",
+        },
+        Case {
+            sent: 200,
+            events: 6,
+            kind: "Permanent",
+            expected_pause: "notice bounces_high",
+        },
+        Case {
+            sent: 201,
+            events: 6,
+            kind: "Permanent",
+            expected_pause: "",
+        },
+        Case {
+            sent: 50,
+            events: 2,
+            kind: "Complaint",
+            expected_pause: "",
+        },
+        Case {
+            sent: 50,
+            events: 3,
+            kind: "Complaint",
+            expected_pause: "notice complaints_high",
+        },
+    ];
+    for Case {
+        sent,
+        events,
+        kind,
+        expected_pause,
+    } in cases
+    {
         let world = TestWorld::with(config_with_bounce_pause()).await;
-        report_bounces(&world, &send(&world, sent).await[..bad], kind).await;
-        assert_eq!(tick_and_list_pauses(&world).await, expected, "{bad} {kind} of {sent}");
+        report_bounces(&world, &send(&world, sent).await[..events], kind).await;
+        assert_eq!(
+            tick_and_list_pauses(&world).await,
+            expected_pause,
+            "{events} {kind} of {sent}"
+        );
     }
 }
 
@@ -135,7 +189,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     // Without the setting, a tick does not even run the statements that pause a family. They are recognised by the
     // table `pauses_behind`, which they use.
     world.config = config_with(&[]);
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     world.tick().await;
     assert!(!world.transport.bodies().concat().contains("pauses_behind"));
 }
@@ -144,7 +198,9 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifted() {
     let (mut world, _) = world_with_bounces().await;
     // Lose the response to the transaction that creates the pause, whose SQL contains this word.
-    world.transport.fault_next_containing("suspects", DatabaseFault::LoseResponse);
+    world
+        .transport
+        .fault_next_containing("suspects", DatabaseFault::LoseResponse);
     assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
@@ -176,8 +232,7 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     world.config = config_with(&[]);
     world.run_for(200 * DAY, 50 * DAY).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
-    // The lift wakes one mail, and leaves none waiting.
-    assert_eq!(world.lift_pause("notice").await, (1, 0));
+    assert_eq!(world.lift_pause("notice").await, Lifted { woken: 1, remaining: 0 });
     world.run_for(10 * SECOND, SECOND).await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "accepted"));
 }
@@ -241,20 +296,48 @@ async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_a
 /// Reports quote the provider's own bounce limit, which is higher than the 3% at which Sealpost pauses a family.
 #[tokio::test]
 async fn the_limits_are_those_of_the_provider_in_use() {
+    struct Case {
+        provider: &'static str,
+        display_name: Option<&'static str>,
+        bounce_percent: f64,
+        alarm_ending: &'static str,
+    }
     let (mut world, _) = world_with_bounces().await;
     world.tick().await;
-    for (provider, name, percent, end) in [
-        ("resend", Some("Resend"), 4.0, "come from. Resend's limit is 4%."),
-        ("ses", Some("Amazon SES"), 5.0, "come from. Amazon SES's limit is 5%."),
-        ("smtp", None, 4.0, "come from."),
-    ] {
+    let cases = [
+        Case {
+            provider: "resend",
+            display_name: Some("Resend"),
+            bounce_percent: 4.0,
+            alarm_ending: "come from. Resend's limit is 4%.",
+        },
+        Case {
+            provider: "ses",
+            display_name: Some("Amazon SES"),
+            bounce_percent: 5.0,
+            alarm_ending: "come from. Amazon SES's limit is 5%.",
+        },
+        Case {
+            provider: "smtp",
+            display_name: None,
+            bounce_percent: 4.0,
+            alarm_ending: "come from.",
+        },
+    ];
+    for Case {
+        provider,
+        display_name,
+        bounce_percent,
+        alarm_ending,
+    } in cases
+    {
         world.config.providers.usual = provider;
         let limits = &ok(operator_get(&world, "/v1/rates").await)["limits"];
         assert_eq!(
             (limits["provider"].as_str(), limits["bouncePercent"].as_f64()),
-            (name, Some(percent))
+            (display_name, Some(bounce_percent))
         );
         let alarm = list_items(&world, "/v1/alarms").await.remove(0);
-        assert!(alarm["text"].as_str().unwrap().ends_with(end), "{alarm}");
+        assert!(alarm["text"].as_str().unwrap().ends_with(alarm_ending), "{alarm}");
     }
 }

@@ -11,7 +11,8 @@ use serde_json::{Value as Json, json};
 
 use crate::access::send;
 use sealpost_testkit::{
-    HOUR, MINUTE, SECOND, TestWorld, record_bulk_mails, config_with, notice_with_key, ok, operator_get, operator_post,
+    HOUR, Lifted, MINUTE, SECOND, TestWorld, config_with, notice_with_key, ok, operator_get, operator_post,
+    record_bulk_mails,
 };
 
 async fn pause(world: &TestWorld, reason: &str, time: Duration) {
@@ -101,49 +102,83 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
 /// A problem with the account or the provider pauses all mail. A problem with one mail does not.
 #[tokio::test]
 async fn only_an_account_or_provider_error_pauses_all_mail() {
-    // Columns: the fault, whether the mail sets its own sender, the expected reason of the pause, and the mail's final
-    // state.
-    for (rule, own_sender, reason, end) in [
-        (
-            json!({ "kind": "rate_limit", "retryAfter": 60 }),
-            false,
-            Some("provider_rate_limited"),
-            "sent",
-        ),
-        (json!({ "kind": "invalid_key" }), false, Some("invalid_api_key"), "sent"),
-        (
-            json!({ "kind": "unverified_domain" }),
-            false,
-            Some("domain_not_verified"),
-            "sent",
-        ),
-        (json!({ "kind": "unverified_domain" }), true, None, "failed"),
-        (json!({ "kind": "security_error" }), false, None, "sent"),
-        (json!({ "kind": "refuse" }), false, None, "failed"),
-    ] {
+    struct Case {
+        fault: Json,
+        has_custom_sender: bool,
+        pause_reason: Option<&'static str>,
+        final_status: &'static str,
+    }
+    let cases = [
+        Case {
+            fault: json!({ "kind": "rate_limit", "retryAfter": 60 }),
+            has_custom_sender: false,
+            pause_reason: Some("provider_rate_limited"),
+            final_status: "sent",
+        },
+        Case {
+            fault: json!({ "kind": "invalid_key" }),
+            has_custom_sender: false,
+            pause_reason: Some("invalid_api_key"),
+            final_status: "sent",
+        },
+        Case {
+            fault: json!({ "kind": "unverified_domain" }),
+            has_custom_sender: false,
+            pause_reason: Some("domain_not_verified"),
+            final_status: "sent",
+        },
+        Case {
+            fault: json!({ "kind": "unverified_domain" }),
+            has_custom_sender: true,
+            pause_reason: None,
+            final_status: "failed",
+        },
+        Case {
+            fault: json!({ "kind": "security_error" }),
+            has_custom_sender: false,
+            pause_reason: None,
+            final_status: "sent",
+        },
+        Case {
+            fault: json!({ "kind": "refuse" }),
+            has_custom_sender: false,
+            pause_reason: None,
+            final_status: "failed",
+        },
+    ];
+    for Case {
+        fault,
+        has_custom_sender,
+        pause_reason,
+        final_status,
+    } in cases
+    {
         let world = TestWorld::new().await;
         let mut first = notice_with_key("first");
-        if own_sender {
+        if has_custom_sender {
             first["content"]["from"] = json!("Stranger <mail@stranger.example>");
         }
-        let first = world.record(&[first]).await.remove(0);
-        world.mailer.add_fault_rule(&rule);
+        let first = world.record_one(first).await;
+        world.mailer.add_fault_rule(&fault);
         world.deliver_due().await;
         world.record_notices(3).await;
         world.deliver_due().await;
-        let expected: Vec<String> = reason.iter().map(|reason| format!("{reason} in_force")).collect();
-        assert_eq!(pauses(&world).await, expected, "{rule}");
-        let calls = if reason.is_some() { 1 } else { 4 };
-        assert_eq!(world.mailer.calls(), calls, "{rule}");
+        let expected: Vec<String> = pause_reason
+            .iter()
+            .map(|pause_reason| format!("{pause_reason} in_force"))
+            .collect();
+        assert_eq!(pauses(&world).await, expected, "{fault}");
+        let calls = if pause_reason.is_some() { 1 } else { 4 };
+        assert_eq!(world.mailer.calls(), calls, "{fault}");
         world.run_queue_for(2 * HOUR, 20 * MINUTE).await;
-        assert_eq!(world.status(&first).await, end, "{rule}");
-        let sent = if end == "sent" { 4 } else { 3 };
+        assert_eq!(world.status(&first).await, final_status, "{fault}");
+        let sent = if final_status == "sent" { 4 } else { 3 };
         assert_eq!(
             (world.count_in_state("sent").await, world.mailer.accepted()),
             (sent, sent as usize),
-            "{rule}"
+            "{fault}"
         );
-        assert_eq!(pauses(&world).await, Vec::<String>::new(), "{rule}");
+        assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault}");
     }
 }
 
@@ -151,8 +186,8 @@ async fn only_an_account_or_provider_error_pauses_all_mail() {
 #[tokio::test]
 async fn a_request_stored_with_an_old_sender_is_rebuilt_with_the_new_one() {
     let mut world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
-    world.mailer.fault("unverified_domain", 2);
+    let id = world.record_notice().await;
+    world.mailer.fault_times("unverified_domain", 2);
     world.deliver_due().await;
     world.config = config_with(&[("MAIL_FROM", "Sealpost <mail@new.example>")]);
     world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
@@ -182,7 +217,7 @@ async fn a_repeated_claim_returns_only_the_mails_of_its_first_run() {
 async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause() {
     let world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.mailer.fault("invalid_key", 1);
+    world.mailer.fault_once("invalid_key");
     world.deliver_due().await;
     let mut requests = world.transport.bodies();
     while world.count_in_state("sent").await == 0 {
@@ -195,7 +230,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
         let request = requests.iter().find(|request| request.contains(late)).expect(late);
         world.transport.execute_delayed(request);
     }
-    let second = world.record(&[notice_with_key("second")]).await.remove(0);
+    let second = world.record_one(notice_with_key("second")).await;
     world.deliver_due().await;
     assert_eq!(world.status(&second).await, "sent");
 }
@@ -204,8 +239,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
 /// and the queue is empty.
 async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.record_notices(mails).await;
-    // A count of -1 fails every call until the faults are cleared.
-    world.mailer.fault("invalid_key", -1);
+    world.mailer.fault_always("invalid_key");
     world.deliver_all_due().await;
     world.run_queue_for(HOUR, 10 * MINUTE).await;
     world.run_without_ticks(5 * SECOND).await;
@@ -226,32 +260,88 @@ async fn reports_api_key_problem(world: &TestWorld) -> bool {
 
 #[tokio::test]
 async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_probe() {
-    // Columns: the probe's fault, the waiting mails, the seconds allowed after the lift, and the mails sent by then.
-    for (fault, mails, seconds, sent) in [
-        (None, 5, 2, 5),
-        (Some("service_unavailable"), 5, 8, 5),
-        (Some("service_unavailable"), 1, 5, 1),
-        (Some("rate_limit"), 5, 10, 5),
-        (Some("rate_limit"), 1, 6, 1),
-        (Some("stall"), 5, 18, 5),
-        (Some("refuse_connection"), 5, 8, 5),
-        (Some("refuse"), 5, 2, 4),
-    ] {
+    struct Case {
+        probe_fault: Option<&'static str>,
+        waiting_mails: usize,
+        seconds_allowed: u32,
+        sent: i64,
+    }
+    let cases = [
+        Case {
+            probe_fault: None,
+            waiting_mails: 5,
+            seconds_allowed: 2,
+            sent: 5,
+        },
+        Case {
+            probe_fault: Some("service_unavailable"),
+            waiting_mails: 5,
+            seconds_allowed: 8,
+            sent: 5,
+        },
+        Case {
+            probe_fault: Some("service_unavailable"),
+            waiting_mails: 1,
+            seconds_allowed: 5,
+            sent: 1,
+        },
+        Case {
+            probe_fault: Some("rate_limit"),
+            waiting_mails: 5,
+            seconds_allowed: 10,
+            sent: 5,
+        },
+        Case {
+            probe_fault: Some("rate_limit"),
+            waiting_mails: 1,
+            seconds_allowed: 6,
+            sent: 1,
+        },
+        Case {
+            probe_fault: Some("stall"),
+            waiting_mails: 5,
+            seconds_allowed: 18,
+            sent: 5,
+        },
+        Case {
+            probe_fault: Some("refuse_connection"),
+            waiting_mails: 5,
+            seconds_allowed: 8,
+            sent: 5,
+        },
+        Case {
+            probe_fault: Some("refuse"),
+            waiting_mails: 5,
+            seconds_allowed: 2,
+            sent: 4,
+        },
+    ];
+    for Case {
+        probe_fault,
+        waiting_mails,
+        seconds_allowed,
+        sent,
+    } in cases
+    {
         let world = TestWorld::new().await;
-        pause_by_wrong_key(&world, mails).await;
+        pause_by_wrong_key(&world, waiting_mails).await;
         assert!(reports_api_key_problem(&world).await);
-        if let Some(fault) = fault {
-            world.mailer.fault(fault, 1);
+        if let Some(probe_fault) = probe_fault {
+            world.mailer.fault_once(probe_fault);
         }
         let began = world.clock.now();
         world.lift_pause("*").await;
         assert!(!reports_api_key_problem(&world).await, "lifted");
         world.deliver_due().await;
-        assert!(!reports_api_key_problem(&world).await, "{fault:?}");
-        let remaining = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
+        assert!(!reports_api_key_problem(&world).await, "{probe_fault:?}");
+        let remaining = (seconds_allowed * SECOND).saturating_sub(world.clock.now().since(began));
         world.run_without_ticks(remaining).await;
-        assert_eq!(world.count_in_state("sent").await, sent, "{fault:?} with {mails}");
-        assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault:?}");
+        assert_eq!(
+            world.count_in_state("sent").await,
+            sent,
+            "{probe_fault:?} with {waiting_mails}"
+        );
+        assert_eq!(pauses(&world).await, Vec::<String>::new(), "{probe_fault:?}");
     }
 }
 
@@ -263,10 +353,16 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     pause_by_wrong_key(&world, 5).await;
-    world.mailer.fault("service_unavailable", 1);
+    world.mailer.fault_once("service_unavailable");
     world.lift_pause("*").await;
     world.run_without_ticks(8 * SECOND).await;
-    assert_eq!((world.count_in_state("sent").await, world.count_in_state("unknown").await), (4, 1));
+    assert_eq!(
+        (
+            world.count_in_state("sent").await,
+            world.count_in_state("unknown").await
+        ),
+        (4, 1)
+    );
 }
 
 #[tokio::test]
@@ -274,7 +370,7 @@ async fn an_outage_after_a_lift_is_probed_with_backoff_and_updates_the_pause_rea
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 30).await;
     let before = world.mailer.calls();
-    world.mailer.fault("service_unavailable", -1);
+    world.mailer.fault_always("service_unavailable");
     world.lift_pause("*").await;
     world.run_without_ticks(MINUTE).await;
     assert_eq!(world.mailer.calls() - before, 5, "after 0, 2, 6, 14 and 30 seconds");
@@ -294,7 +390,7 @@ async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 3).await;
     let before = world.mailer.calls();
-    world.mailer.fault("invalid_key", -1);
+    world.mailer.fault_always("invalid_key");
     world.lift_pause("*").await;
     world.run_without_ticks(30 * SECOND).await;
     assert_eq!(world.mailer.calls() - before, 1);
@@ -328,8 +424,7 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
         if operator_lifts {
-            // The lift wakes the three other mails, and leaves none waiting.
-            assert_eq!(world.lift_pause("*").await, (3, 0));
+            assert_eq!(world.lift_pause("*").await, Lifted { woken: 3, remaining: 0 });
         } else {
             world.run_without_ticks(10 * SECOND).await;
             assert_eq!(world.mailer.calls(), before + 1, "the probe's response may still come");
@@ -345,7 +440,7 @@ async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 4).await;
     let before = world.mailer.calls();
-    world.mailer.fault("invalid_key", 1);
+    world.mailer.fault_once("invalid_key");
     world.lift_pause("*").await;
     // The operator lifts again while the failing probe's response is held back.
     world.mailer.hold_next_response.set(true);

@@ -2,8 +2,7 @@
 //!
 //! A "tour" exercises the Worker until it has run every statement in `src/db/queries` but the backup's. No query plan
 //! may scan a table that grows, and each JSON member that SQL reads must really have been sent or stored. If you add a
-//! statement, extend the tour to run it. A second test checks that the rows read do not grow with the number of stored
-//! mails.
+//! statement, extend the tour to run it.
 //!
 //! Most steps of the tour assert nothing: they only cause statements to be sent. A tick is one run of the cron job, a
 //! family is a kind of mail, and the letterbox is a table into which apps write mail requests.
@@ -20,10 +19,10 @@ use serde_json::{Value as Json, json};
 use crate::flows::FORM_ORIGIN;
 use crate::json_reads::{JSON_COLUMNS, has_path, json_paths_read};
 use sealpost_testkit::{
-    APP, Request, TestWorld, record_bulk_mails, click_unsubscribe_link, config_with, queue_message_for, event, file,
+    APP, DAY, HOUR, MINUTE, Request, TestWorld, click_unsubscribe_link, config_with, event, file,
     internals::{once, prune_early, samples, statements},
-    message_ids, notice_with_key, operator_get, operator_post, policy_with, post_event, queue_provider_event, report,
-    text,
+    message_ids, notice_with_key, operator_get, operator_post, policy_with, post_event, queue_message_for,
+    queue_provider_event, record_bulk_mails, report, text,
 };
 
 /// The tables that may be scanned, because they stay small.
@@ -85,9 +84,14 @@ impl Tour {
                     let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
                     let parameter_count = args.map_or(0, Vec::len);
                     self.seen_statements.insert(sql.to_owned(), parameter_count);
-                    let arguments = self.arguments_by_statement.entry(sql.trim_end().to_owned()).or_default();
+                    let arguments = self
+                        .arguments_by_statement
+                        .entry(sql.trim_end().to_owned())
+                        .or_default();
                     for arg in stmt["named_args"].as_array().into_iter().flatten() {
-                        let texts = arguments.entry(format!(":{}", arg["name"].as_str().unwrap())).or_default();
+                        let texts = arguments
+                            .entry(format!(":{}", arg["name"].as_str().unwrap()))
+                            .or_default();
                         texts.extend(arg["value"]["value"].as_str().map(str::to_owned));
                     }
                 }
@@ -99,7 +103,7 @@ impl Tour {
             let texts = self.stored_json.entry(format!("{table}.{column}")).or_default();
             texts.extend(rows.iter().map(|row| text(&row[0])));
         }
-        self.world.transport.take_requests();
+        self.world.transport.reset_round_trips();
     }
 
     /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
@@ -120,13 +124,17 @@ impl Tour {
             "deploy".into(),
         );
 
-        let (mut unmatched, mut count) = (BTreeSet::new(), 0);
+        let mut unmatched = BTreeSet::new();
+        let mut count = 0;
         for (sql, name) in &names {
             let paths = json_paths_read(&sql.replace(COMPRESSED, "''"));
             for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads.rs cannot trace `{read}`")) {
                 // The first step is a stored column or one of this statement's parameters.
                 let steps = Vec::from_iter(path.split('/'));
-                let texts = self.stored_json.get(steps[0]).or_else(|| self.arguments_by_statement.get(sql)?.get(steps[0]));
+                let texts = self
+                    .stored_json
+                    .get(steps[0])
+                    .or_else(|| self.arguments_by_statement.get(sql)?.get(steps[0]));
                 let mut values = texts.into_iter().flatten().filter_map(|text| text.parse().ok());
                 if !values.any(|json| has_path(&json, &steps[1..])) {
                     unmatched.insert(format!("{name} {path}"));
@@ -237,11 +245,11 @@ impl Tour {
         );
         mail["cc"] = json!("sales@example.com");
         mail["timeZone"] = json!("Asia/Tokyo");
-        let id = self.world.record(&[mail]).await.remove(0);
+        let id = self.world.record_one(mail).await;
         self.world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
         for _ in 0..2 {
             self.world.deliver_ids(&[&id]).await;
-            self.world.clock.advance(Duration::from_secs(60));
+            self.world.clock.advance(MINUTE);
         }
         // With `max_per_recipient` set, submit a mail that has its own sender and secret link, and a corrected renewal
         // notice. Then remove a field from the first mail's data, so that its template fails.
@@ -249,13 +257,13 @@ impl Tour {
         let mail = json!({
             "family": "renewal_notice", "idempotencyKey": "fails", "to": "bo@example.com",
             "from": self.world.config.sender.from,
-            "businessAt": self.world.clock.now().plus(Duration::from_secs(48 * 3_600)).to_string(),
+            "businessAt": self.world.clock.now().plus(2 * DAY).to_string(),
             "data": {
                 "customerName": "Bo", "plan": "Pro", "renewsOn": "1 May", "amount": "EUR 5", "manageUrl": "https://example.com/",
                 "secret": { "cancelUrl": "https://example.com/c" },
             },
         });
-        let id = self.world.record(&[mail]).await.remove(0);
+        let id = self.world.record_one(mail).await;
         let corrected = crate::flows::renewals::notice(2, 20);
         self.post_as_app("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
             .await;
@@ -290,7 +298,8 @@ impl Tour {
     /// Sends the statement that a restore puts together. The database refuses it, because no restore has begun.
     async fn cover_restore(&mut self) {
         let contents = TABLES.iter().find(|table| table.name == "letters").unwrap();
-        let (columns, row) = (["outbox_id", "body"].map(String::from), vec![json!("id"), json!("{}")]);
+        let columns = ["outbox_id", "body"].map(String::from);
+        let row = vec![json!("id"), json!("{}")];
         let loaded = load::insert(self.world.database(), "bkp_1", contents, &columns, vec![row], false).await;
         assert_eq!(loaded.unwrap_err().refused_by(), Some(REPLACED));
         self.collect_statements().await;
@@ -300,12 +309,12 @@ impl Tour {
     async fn cover_providers(&mut self) {
         let original_config = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
         crate::smtp::script_unexplained_refusals(&self.world, 1);
-        let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
+        let id = self.world.record_one(notice_with_key("moves")).await;
         self.world.deliver_ids(&[&id]).await;
         crate::smtp::send_partly_refused_mail(&self.world).await;
         self.world.config = config_with(crate::fallback::SETTINGS);
-        self.world.mailer.fault("invalid_key", 1);
-        self.world.clock.advance(Duration::from_secs(120));
+        self.world.mailer.fault_once("invalid_key");
+        self.world.clock.advance(2 * MINUTE);
         self.world.deliver_ids(&[&id]).await;
         self.world.lift_pause("provider%3Aresend").await;
         self.world.tick().await;
@@ -337,11 +346,11 @@ impl Tour {
         let ids = self.world.record_notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
         self.collect_statements().await;
-        self.world.mailer.fault("invalid_key", 1);
+        self.world.mailer.fault_once("invalid_key");
         self.world.deliver().await;
         self.collect_statements().await;
         // After the pause, the first round sends one mail as a test, and the second sends the rest.
-        self.world.clock.advance(Duration::from_secs(3_600));
+        self.world.clock.advance(HOUR);
         for _ in 0..2 {
             self.tick_and_deliver().await;
         }
@@ -349,7 +358,11 @@ impl Tour {
         other["content"]["text"] = json!("Bad news.");
         self.post_as_app("/v1/intents", json!({ "intents": [other] }), 409)
             .await;
-        let unusual_input = [queue_message_for(&ids[0]), queue_message_for("ntc_nobody123"), "what?".to_owned()];
+        let unusual_input = [
+            queue_message_for(&ids[0]),
+            queue_message_for("ntc_nobody123"),
+            "what?".to_owned(),
+        ];
         self.world.deliver_from_dead_letter_queue(&unusual_input).await;
         self.world.deliver_bodies(&unusual_input).await;
         self.collect_statements().await;
@@ -365,14 +378,14 @@ impl Tour {
         self.advance_to_hour(10);
         record_bulk_mails(&self.world, "campaign", "c", 2).await;
         // A refused batch is split, and its mails are sent singly.
-        self.world.mailer.fault("refuse", 1);
+        self.world.mailer.fault_once("refuse");
         self.tick_and_deliver().await;
         self.advance_to_hour(11);
         self.tick_and_deliver().await;
         // A refusal of the retry shows that the ambiguous first call was not accepted either.
         self.world.record(&[notice_with_key("bad")]).await;
-        self.world.mailer.fault("internal_error", 1);
-        self.world.mailer.fault("refuse", 1);
+        self.world.mailer.fault_once("internal_error");
+        self.world.mailer.fault_once("refuse");
         self.world.deliver().await;
         self.advance_to_hour(12);
         self.tick_and_deliver().await;
@@ -383,9 +396,9 @@ impl Tour {
         self.world.sql(due, vec![night_mail.as_str().into()]).await;
         self.world.deliver_ids(&[&night_mail]).await;
         self.collect_statements().await;
-        assert_eq!(self.world.state(&night_mail).await.1, "outside_hours");
+        assert_eq!(self.world.cause(&night_mail).await, "outside_hours");
         self.advance_to_hour(8);
-        let waiting_id = self.world.record(&[notice_with_key("waits")]).await.remove(0);
+        let waiting_id = self.world.record_one(notice_with_key("waits")).await;
         self.post_as_app(&format!("/v1/intents/{waiting_id}/cancel"), json!({}), 200)
             .await;
     }
@@ -454,7 +467,7 @@ impl Tour {
         named["id"] = json!("r");
         let with_code = json!({
             "family": "renewal_notice", "idempotencyKey": "renewal", "to": "ada@example.com",
-            "businessAt": self.world.clock.now().plus(Duration::from_secs(48 * 3_600)).to_string(),
+            "businessAt": self.world.clock.now().plus(2 * DAY).to_string(),
             "data": { "customerName": "Ada", "plan": "Pro", "renewsOn": "1 May", "amount": "EUR 5", "manageUrl": "https://example.com/" },
             "secret": { "cancelUrl": "https://example.com/c" },
         });
@@ -470,10 +483,10 @@ impl Tour {
     async fn cover_unknown_mails(&mut self) {
         let intents: Vec<Json> = (0..4).map(|number| notice_with_key(&format!("u{number}"))).collect();
         let ids = self.world.record(&intents).await;
-        self.world.mailer.fault("accept_then_drop", -1);
+        self.world.mailer.fault_always("accept_then_drop");
         self.world.deliver().await;
         self.world.mailer.clear_faults();
-        self.world.clock.advance(Duration::from_secs(90_000));
+        self.world.clock.advance(25 * HOUR);
         self.world
             .deliver_ids(&ids.iter().map(String::as_str).collect::<Vec<_>>())
             .await;
@@ -506,8 +519,7 @@ impl Tour {
         self.world.sql(later, vec![]).await;
     }
 
-    /// Covers the operators' lists and operations.
-    async fn cover_operations(&mut self) {
+    async fn cover_suppressions_and_pauses(&mut self) {
         let recipient = json!({ "address": "ada@example.com" });
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.operator_post(path, recipient.clone()).await;
@@ -517,20 +529,24 @@ impl Tour {
                 json!({ "addresses": ["bo@example.com"], "reason": "bounced", "importId": "the-list", "undo": undo });
             self.operator_post("/v1/suppressions/import", list).await;
         }
-        let until = self.world.clock.now().plus(Duration::from_secs(60)).to_string();
+        let until = self.world.clock.now().plus(MINUTE).to_string();
         let pause = json!({ "scope": "announcement", "until": until, "reason": "manual" });
         self.operator_post("/v1/pauses", pause).await;
         self.operator_post("/v1/pauses/announcement/lift", json!({})).await;
+    }
+
+    /// Covers mails that cannot be sent, and input that cannot be read.
+    async fn cover_dead_letters_and_quarantine(&mut self) {
         // Two mails cannot be rendered: one is refused at intake, and the other loses its stored content.
         let invalid_data =
             json!({ "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com", "data": {} });
         self.post_as_app("/v1/intents", json!({ "intents": [invalid_data] }), 422)
             .await;
-        let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
-        self.world.corrupt_content(&dead, None).await;
+        let dead = self.world.record_one(notice_with_key("dead")).await;
+        self.world.lose_content(&dead).await;
         self.world.deliver_ids(&[&dead]).await;
         // This mail is given up for crashing its consumer too often, and an operator sends a copy of it.
-        let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
+        let replaced = self.world.record_one(notice_with_key("replaced")).await;
         let mark_as_crashing = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
         self.world.sql(mark_as_crashing, vec![replaced.as_str().into()]).await;
         self.world.deliver_ids(&[&replaced]).await;
@@ -554,6 +570,10 @@ impl Tour {
         }
         self.operator_post("/v1/parking/discard", json!({ "source": "queue" }))
             .await;
+    }
+
+    /// Covers the operators' lists, and their remaining operations.
+    async fn cover_operations(&mut self) {
         let waiting_id = self.world.record(&["w0", "w1"].map(notice_with_key)).await.remove(0);
         self.collect_statements().await;
         let day = self.operator_get("/v1/reconciliation").await["items"][0]["day"].clone();
@@ -592,7 +612,8 @@ impl Tour {
             .await;
         self.operator_post(&format!("/v1/intents/{waiting_id}/send-again"), json!({}))
             .await;
-        self.operator_post("/v1/mails/reveal", json!({ "ids": [waiting_id] })).await;
+        self.operator_post("/v1/mails/reveal", json!({ "ids": [waiting_id] }))
+            .await;
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
             assert_eq!(
                 operator_post(&self.world, "/v1/mails/search", &search).await.status,
@@ -602,7 +623,7 @@ impl Tour {
         self.collect_statements().await;
         // Clear the mails' search texts, so that the next search also runs the statements that rebuild them.
         self.world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
-        self.world.transport.take_requests();
+        self.world.transport.reset_round_trips();
         self.operator_post("/v1/mails/find", json!({ "q": "w0" })).await;
         let no_file = operator_post(
             &self.world,
@@ -625,9 +646,14 @@ impl Tour {
             .await;
         self.operator_post("/v1/queues/main/purge", json!({ "orderId": "only-once" }))
             .await;
+    }
+
+    /// Covers the statements that no other step reaches.
+    async fn cover_direct_statements(&mut self) {
         // Call the dashboard's statements directly: read its figures, end the session "over", and check that it has
         // ended.
-        let (database, now) = (self.world.database(), self.world.clock.now());
+        let database = self.world.database();
+        let now = self.world.clock.now();
         samples::since(database, now).await.expect("read");
         once::end(database, "over", now).await.expect("written");
         assert_eq!(once::is_over(database, "over").await, Ok(true));
@@ -667,7 +693,7 @@ async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usiz
         .into_iter()
         .filter(|detail| detail.starts_with("SCAN") && !detail.contains("VIRTUAL TABLE"))
         // These scans check foreign keys, by looking for rows that lack a parent. SQLite plans them, but runs them only
-        // while a violation is pending. The last test in this file confirms that they read nothing.
+        // while a violation is pending. `rows_read.rs` confirms that they read nothing.
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN intent_keys"))
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN letter_secrets"))
         // This partial index holds only new entries.
@@ -705,7 +731,10 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     tour.cover_replays().await;
     tour.cover_unknown_mails().await;
     tour.world.logs.refuses_alarm_posts.set(false);
+    tour.cover_suppressions_and_pauses().await;
+    tour.cover_dead_letters_and_quarantine().await;
     tour.cover_operations().await;
+    tour.cover_direct_statements().await;
     tour.cover_resend_api().await;
     // Between the remaining steps, turn on pausing on bounces, a daily limit and deletion, which have their own SQL.
     tour.world.config = crate::pause_on_bounces::config_with_bounce_pause();
@@ -714,7 +743,7 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     tour.cover_optional_members().await;
     tour.world.config = crate::daily_limit::config("shop: per_day=1");
     crate::daily_limit::submit(&tour.world, "shop", 0..2).await;
-    tour.world.clock.advance(sealpost_testkit::DAY);
+    tour.world.clock.advance(DAY);
     tour.tick_and_deliver().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
@@ -744,62 +773,4 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
         unmatched.is_empty(),
         "SQL reads members that were never sent or stored. Correct the name, or have the tour send an optional one: {unmatched:#?}"
     );
-}
-
-/// Returns the rows read by an intake, a consumer's batch, a tick that publishes one mail, and an unsubscribe click.
-///
-/// The database holds `others` further mails. Half were sent to one person, and half are due far in the future.
-async fn cost(others: i64) -> [u64; 4] {
-    // The sent mails are large and due for pruning. The small budget makes a tick prune the same number for any
-    // `others`.
-    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
-    let id = world.record_notices(1).await.remove(0);
-    world.deliver().await;
-    // Odd rows are the sent mails. 9e12 is a time far in the future.
-    let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
-      INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
-        idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
-        relay_at, created_at, updated_at, settled_at)
-      SELECT 'ntc_bulk' || i, o.family, 'f', 1, 'k1', iif(i % 2, o.recipient_hash, 'other'), 'key' || i,
-        iif(i % 2, 'sent', 'retry'), 'x', 'resend', 'main', iif(i % 2, 'm' || i, NULL), 1e6, iif(i % 2, NULL, 9e12),
-        iif(i % 2, NULL, 9e12), 1, 1, iif(i % 2, 1, NULL) FROM n, outbox o WHERE o.id = ?2";
-    world.sql(many, vec![others.into(), id.clone().into()]).await;
-    let attempts = "INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome)
-      SELECT 'att' || seq, id, 'clm', 1, 1, 1, 'accepted' FROM outbox WHERE id LIKE 'ntc_bulk%' AND status = 'sent'";
-    world.sql(attempts, vec![]).await;
-    let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
-      SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
-    world.sql(keys, vec![]).await;
-    // Mark the inserted mails' events as counted, so that this one-time cost is not measured.
-    let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
-    world.sql(counted, vec![]).await;
-    let mut before = world.transport.rows_read();
-    let mut take_rows_read = || {
-        let now = world.transport.rows_read();
-        now - std::mem::replace(&mut before, now)
-    };
-    world.record(&[notice_with_key("one")]).await;
-    let intake = take_rows_read();
-    world.deliver().await;
-    let batch = take_rows_read();
-    // The queue refuses this mail's message, so that the tick has to publish it.
-    world.broker.refuse(true);
-    world.record(&[notice_with_key("two")]).await;
-    world.broker.refuse(false);
-    world.clock.advance(Duration::from_secs(31));
-    // Discard the cost of this set-up.
-    take_rows_read();
-    assert_eq!(world.tick().await.published, 1);
-    let tick = take_rows_read();
-    click_unsubscribe_link(&world, &id).await;
-    [intake, batch, tick, take_rows_read()]
-}
-
-#[tokio::test]
-async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
-    let (few, many) = (cost(2_000).await, cost(20_000).await);
-    for ((few, many), label) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
-        // Ten times the mails may cost at most 10% more.
-        assert!(few > 0 && many * 10 <= few * 11, "{label}: {few} became {many}");
-    }
 }

@@ -9,8 +9,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, DAY, DatabaseFault, MINUTE, TestWorld, copy_rows, event, message_ids, notice_with_key, operator_get,
-    operator_post, post_event, post_provider_event, status_and_code, text,
+    APP, DAY, DatabaseFault, MINUTE, TestWorld, copy_rows, event, forget_address, message_ids, notice_with_key,
+    operator_get, operator_post, post_event, post_provider_event, status_and_code, text,
 };
 
 /// The marker in each test mail's address, international domain, name, subject, text and one-time link.
@@ -81,7 +81,8 @@ async fn columns_with_marker(world: &TestWorld) -> Vec<String> {
         .await
         .iter()
         .map(|column| {
-            let (table, name) = (text(&column[0]), text(&column[1]));
+            let table = text(&column[0]);
+            let name = text(&column[1]);
             format!(
                 "SELECT '{table}.{name}' WHERE EXISTS (SELECT 1 FROM {table}
                    WHERE lower({name}) LIKE '%{NEEDLE}%' OR instr({name}, '{NEEDLE_IN_BASE64}'))"
@@ -122,8 +123,7 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     // The provider: each mail meets another fault.
     let mut intents = vec![with_link(), marked_mail("good")];
     for (number, kind) in SINGLE_MAIL_FAULTS.iter().enumerate() {
-        let rule = json!({ "kind": kind, "count": -1, "match": { "to": format!("f{number}.") } });
-        world.mailer.add_fault_rule(&rule);
+        world.mailer.fault_always_for(&format!("f{number}."), kind);
         intents.push(marked_mail(&format!("f{number}")));
     }
     outputs.push(world.submit(APP, &intents).await.body.to_string());
@@ -156,7 +156,9 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
             }
             outputs.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
             if step < 3 {
-                (0..step).for_each(|_| world.transport.fault_next(DatabaseFault::Pass));
+                for _ in 0..step {
+                    world.transport.fault_next(DatabaseFault::Pass);
+                }
                 world.transport.fault_next(fault.clone());
             }
             deliver(&mut outputs).await;
@@ -164,7 +166,7 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     }
     // The provider again: faults that pause everything.
     for kind in PAUSING_FAULTS {
-        world.mailer.fault(kind, 1);
+        world.mailer.fault_once(kind);
         world.record(&[marked_mail(kind)]).await;
         deliver(&mut outputs).await;
         world.clock.advance(2 * DAY);
@@ -174,8 +176,8 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let unreadable = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
     world.deliver_bodies(&unreadable).await;
     world.deliver_from_dead_letter_queue(&unreadable).await;
-    let corrupt_id = world.record(&[marked_mail("spoilt")]).await.remove(0);
-    world.corrupt_content(&corrupt_id, Some(r#"{"v":1,"to":"needle"#)).await;
+    let corrupt_id = world.record_one(marked_mail("spoilt")).await;
+    world.corrupt_content(&corrupt_id, r#"{"v":1,"to":"needle"#).await;
     deliver(&mut outputs).await;
     // Operators' requests that contain an address.
     let recipient = json!({ "address": "Ada Needle <needle@example.com>" });
@@ -302,7 +304,11 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
     let first_erasure = forget(json!({ "keepPledges": true })).await;
     let expected = json!({ "letters": 5, "attachments": 1, "parked": 1, "letterbox": 1, "leads": 1, "applications": 1,
         "invitations": 1, "pledges": 0, "formSubmissions": 2 });
-    assert_eq!((&first_erasure["removed"], &first_erasure["open"]), (&expected, &json!(0)), "{first_erasure}");
+    assert_eq!(
+        (&first_erasure["removed"], &first_erasure["open"]),
+        (&expected, &json!(0)),
+        "{first_erasure}"
+    );
     let all = forget(json!({})).await;
     assert_eq!(
         (&all["removed"]["pledges"], &all["removed"]["formSubmissions"]),
@@ -417,13 +423,12 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     // The team's mail about Ann must be found although the team's address has changed.
     world.config.forms.team = "new-team@example.com".to_owned();
 
-    let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": ann_spellings[0] }))
-        .await
-        .body;
+    let result = forget_address(&world, ann_spellings[0]).await.body;
     let expected = json!({ "letters": 2, "attachments": 0, "parked": 4, "letterbox": 4, "leads": 1, "applications": 0,
         "invitations": 0, "pledges": 0, "formSubmissions": 1 });
     assert_eq!((&result["removed"], &result["warning"]), (&expected, &Json::Null));
-    let remaining = "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
+    let remaining =
+        "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
       UNION ALL SELECT body FROM letters";
     let remaining = world.sql(remaining, vec![]).await;
     let count_containing = |address: &str| remaining.iter().filter(|row| text(&row[0]).contains(address)).count();

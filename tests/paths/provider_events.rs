@@ -8,8 +8,9 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    HOUR, MINUTE, TestWorld, crash_when, event, message_ids, notice_to, notice_with_key, operator_get, operator_post,
-    post_event, post_provider_event, status_and_code, resolve, state, unknown_mail, unknown_mails, world_with_sent_mail,
+    DAY, HOUR, MINUTE, TestWorld, crash_when, event, lift_suppression, message_ids, notice_to, notice_with_key,
+    operator_get, operator_post, post_event, post_provider_event, resolve, state, status_and_code, unknown_mail,
+    unknown_mails, world_with_sent_mail,
 };
 
 /// Returns event data without the tags and headers that carry Sealpost's id, so only the provider's id identifies the
@@ -28,7 +29,7 @@ async fn give_verdict(world: &TestWorld, id: &str, verdict: Json) -> (u16, Strin
 /// Sends another mail to the first mail's recipient, and returns its state.
 async fn send_another(world: &TestWorld, key: &str) -> String {
     let intent = notice_to(key, "n0@example.com");
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.deliver_ids(&[&id]).await;
     world.status(&id).await
 }
@@ -38,8 +39,8 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
     for case in ["about to be repeated", "unknown", "judged not to have gone out"] {
         let world = TestWorld::new().await;
         let id = if case == "about to be repeated" {
-            let id = world.record_notices(1).await.remove(0);
-            world.mailer.fault("accept_then_drop", 1);
+            let id = world.record_notice().await;
+            world.mailer.fault_once("accept_then_drop");
             world.deliver().await;
             id
         } else {
@@ -61,7 +62,7 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
 #[tokio::test]
 async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     world.mailer.hold_next_response.set(true);
     let early_event = async {
         while world.mailer.accepted() == 0 {
@@ -88,9 +89,9 @@ async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance()
 async fn an_event_marks_a_crashed_consumers_mail_as_sent() {
     for is_a_repetition in [false, true] {
         let world = TestWorld::new().await;
-        let id = world.record_notices(1).await.remove(0);
+        let id = world.record_notice().await;
         if is_a_repetition {
-            world.mailer.fault("accept_then_drop", 1);
+            world.mailer.fault_once("accept_then_drop");
             world.deliver().await;
             world.clock.advance(MINUTE);
         }
@@ -103,7 +104,7 @@ async fn an_event_marks_a_crashed_consumers_mail_as_sent() {
         }
         assert_eq!(world.status(&id).await, "processing");
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
-        assert_eq!(world.state(&id).await.1, "proved_by_receipt");
+        assert_eq!(world.cause(&id).await, "proved_by_receipt");
         assert_eq!(world.logs.count("sent_by_receipt"), 1);
     }
 }
@@ -149,7 +150,11 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
             for at in arrival {
                 post_event(&world, &format!("evt_{id}_{at}"), &events[at]).await;
             }
-            assert_eq!(world.mail_details(id).await["delivery"], expected, "{kinds:?} as {arrival:?}");
+            assert_eq!(
+                world.mail_details(id).await["delivery"],
+                expected,
+                "{kinds:?} as {arrival:?}"
+            );
         }
         let (why, unreached) = if expected == "delivered" {
             ("delivered", 0)
@@ -252,12 +257,7 @@ async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_su
         post_provider_event(&world, "evt_1", &message_id, "email.bounced", json!({})).await;
         // Lift the bounce's permanent suppression first, so that only the temporary one applies.
         if path == "/v1/suppressions" {
-            assert_eq!(
-                operator_post(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
-                    .await
-                    .status,
-                200
-            );
+            assert_eq!(lift_suppression(&world, "n0@example.com").await.status, 200);
         }
         world.clock.advance(MINUTE);
         let complaint = event(&world, &message_id, "email.complained", &json!({}));
@@ -268,12 +268,7 @@ async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_su
         world.clock.advance(2 * HOUR);
         assert_eq!(send_another(&world, "after it").await, "suppressed", "{path}");
         // After another lift, a repetition of the same complaint must not suppress again.
-        assert_eq!(
-            operator_post(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
-                .await
-                .status,
-            200
-        );
+        assert_eq!(lift_suppression(&world, "n0@example.com").await.status, 200);
         post_event(&world, "evt_3", &complaint).await;
         assert_eq!(send_another(&world, "after the lift").await, "sent", "{path}");
     }
@@ -288,7 +283,7 @@ async fn an_unmatched_complaint_is_kept_beyond_the_retention_until_its_mail_is_i
         post_provider_event(&world, "evt_1", &message_id, "email.complained", untagged()).await,
         "waits"
     );
-    world.clock.advance(8 * 24 * HOUR);
+    world.clock.advance(8 * DAY);
     world.tick().await;
     let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
     assert_eq!(give_verdict(&world, &id, verdict).await.0, 200);
@@ -306,7 +301,8 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
         let sent = model.ledger().sent().iter().find(|sent| sent.mail.to[0].contains(to));
         sent.expect("it was accepted").id.clone()
     };
-    let (first, second) = (message_id("n0@"), message_id("n1@"));
+    let first = message_id("n0@");
+    let second = message_id("n1@");
     let verdict = json!({ "verdict": "sent", "messageId": second, "note": "pasted from the wrong line" });
     assert_eq!(give_verdict(&world, &ids[0], verdict).await.0, 200);
     post_provider_event(&world, "evt_1", &second, "email.bounced", json!({})).await;
@@ -321,14 +317,17 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
 async fn a_message_id_that_another_mail_has_proves_nothing() {
     let (world, first, message_id) = world_with_sent_mail().await;
     world.mailer.next_id.replace(Some(message_id));
-    let id = world.record(&[notice_with_key("n1")]).await.remove(0);
+    let id = world.record_one(notice_with_key("n1")).await;
     world.deliver().await;
     world.run_for(HOUR, 20 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("unknown", "message_id_conflict"));
     assert!(world.logs.alarms().contains(&"message_id_conflict"));
     assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
     let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });
-    assert_eq!(give_verdict(&world, &id, verdict).await, (409, "proof_exists".to_owned()));
+    assert_eq!(
+        give_verdict(&world, &id, verdict).await,
+        (409, "proof_exists".to_owned())
+    );
 }
 
 #[tokio::test]

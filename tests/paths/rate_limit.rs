@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{ONE_CALL_AT_A_TIME, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
+use sealpost_testkit::{MINUTE, ONE_CALL_AT_A_TIME, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
 
 /// Returns a world with these limits, whose provider calls are made one at a time and take no time.
 async fn rate_limited(settings: &[(&'static str, &'static str)]) -> TestWorld {
@@ -58,8 +58,8 @@ async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
     world.record(&backlog).await;
     let mut with_deadline = mail_to_domain("ends", "slow.example");
     with_deadline["notAfter"] = json!("2026-01-01T00:20:00Z");
-    let id = world.record(&[with_deadline]).await.remove(0);
-    world.run_queue_for(1_500 * SECOND, 60 * SECOND).await;
+    let id = world.record_one(with_deadline).await;
+    world.run_queue_for(25 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "sent");
 }
 

@@ -1,20 +1,40 @@
 //! Tests of the delivery statistics in `GET /v1/rates` and `/metrics`. Each mail counts once, even if events repeat or
 //! correct each other, and the counts outlast the mail's personal data.
 //!
-//! Arrays of four numbers are the sent, delivered, bounced and complained mails. The relay (the cron job, whose runs
-//! are ticks) adds them up by day and by family, the kind of mail.
+//! The relay (the cron job, whose runs are ticks) adds the counts up by day and by family, the kind of mail.
 
 use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, DatabaseFault, TestWorld, message_ids, notice_with_key, ok, operator_get, operator_post, post_provider_event,
-    status_and_code, report, unknown_mails, world_with_sent_mail,
+    DAY, DatabaseFault, SECOND, TestWorld, message_ids, notice_with_key, ok, operator_get, operator_post,
+    post_provider_event, report, status_and_code, unknown_mails, world_with_sent_mail,
 };
 
-fn counts(totals: &Json) -> [i64; 4] {
-    ["sent", "delivered", "bounced", "complained"].map(|name| totals[name].as_i64().unwrap())
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Counts {
+    sent: i64,
+    delivered: i64,
+    bounced: i64,
+    complained: i64,
+}
+
+const ZERO: Counts = Counts {
+    sent: 0,
+    delivered: 0,
+    bounced: 0,
+    complained: 0,
+};
+
+fn counts(totals: &Json) -> Counts {
+    let count = |name: &str| totals[name].as_i64().unwrap();
+    Counts {
+        sent: count("sent"),
+        delivered: count("delivered"),
+        bounced: count("bounced"),
+        complained: count("complained"),
+    }
 }
 
 async fn rates(world: &TestWorld, query: &str) -> Json {
@@ -23,7 +43,7 @@ async fn rates(world: &TestWorld, query: &str) -> Json {
 
 /// Returns the totals of sent, delivered, bounced and complained mails. Asserts that they are the same before and after
 /// the relay aggregates them.
-async fn total(world: &TestWorld) -> [i64; 4] {
+async fn total(world: &TestWorld) -> Counts {
     let before = rates(world, "days=30").await;
     world.tick().await;
     assert_eq!(rates(world, "days=30").await, before);
@@ -50,14 +70,32 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
         post_provider_event(&world, "e2", &ids[1], "email.bounced", bounce("Permanent")).await;
         post_provider_event(&world, "e3", &ids[2], "email.delivered", json!({})).await;
         post_provider_event(&world, "e4", &ids[2], "email.complained", json!({})).await;
-        assert_eq!(total(&world).await, [5, 2, 1, 1]);
+        assert_eq!(
+            total(&world).await,
+            Counts {
+                sent: 5,
+                delivered: 2,
+                bounced: 1,
+                complained: 1
+            }
+        );
     }
     let all = rates(&world, "").await;
     let days: Vec<_> = all["total"]["days"].as_array().unwrap().iter().map(counts).collect();
     // The default period is a week: five empty days, the notices' day, and the report's day.
-    assert_eq!(days, [[[0; 4]; 5].as_slice(), &[[4, 2, 1, 1], [1, 0, 0, 0]]].concat());
+    let notices_day = Counts {
+        sent: 4,
+        delivered: 2,
+        bounced: 1,
+        complained: 1,
+    };
+    let report_day = Counts { sent: 1, ..ZERO };
+    assert_eq!(days, [ZERO, ZERO, ZERO, ZERO, ZERO, notices_day, report_day]);
     assert_eq!(all["total"]["days"][6]["day"], all["until"]);
-    assert_eq!(counts(&rates(&world, "days=1").await["total"]), [1, 0, 0, 0]);
+    assert_eq!(
+        counts(&rates(&world, "days=1").await["total"]),
+        Counts { sent: 1, ..ZERO }
+    );
 
     // After the retention the content (`letters`) is gone, but a late event still counts.
     world.clock.advance(9 * DAY);
@@ -67,7 +105,15 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
     let notice = rates(&world, "days=30&family=notice").await["items"].clone();
     assert_eq!(
         (notice.as_array().unwrap().len(), counts(&notice[0])),
-        (1, [4, 3, 1, 1])
+        (
+            1,
+            Counts {
+                sent: 4,
+                delivered: 3,
+                bounced: 1,
+                complained: 1
+            }
+        )
     );
     assert_eq!(notice[0]["bouncePercent"], 25.0);
     let metrics = String::from_utf8(operator_get(&world, "/metrics").await.bytes()).unwrap();
@@ -96,18 +142,39 @@ async fn a_later_event_corrects_the_counts_and_a_repeated_tick_adds_nothing() {
         .transport
         .fault_next_containing("outbox_rates_position", DatabaseFault::LoseResponse);
     world.tick().await;
-    assert_eq!(total(&world).await, [1, 0, 1, 0]);
+    assert_eq!(
+        total(&world).await,
+        Counts {
+            sent: 1,
+            bounced: 1,
+            ..ZERO
+        }
+    );
     post_provider_event(&world, "e2", &message_id, "email.delivered", json!({})).await;
-    assert_eq!(total(&world).await, [1, 1, 0, 0]);
+    assert_eq!(
+        total(&world).await,
+        Counts {
+            sent: 1,
+            delivered: 1,
+            ..ZERO
+        }
+    );
     post_provider_event(&world, "e3", &message_id, "email.bounced", bounce("Permanent")).await;
-    assert_eq!(total(&world).await, [1, 0, 1, 0]);
+    assert_eq!(
+        total(&world).await,
+        Counts {
+            sent: 1,
+            bounced: 1,
+            ..ZERO
+        }
+    );
 }
 
 #[tokio::test]
 async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     let world = TestWorld::new().await;
     let ids = unknown_mails(&world, 2).await;
-    assert_eq!(total(&world).await, [0; 4]);
+    assert_eq!(total(&world).await, ZERO);
     // An operator marks the first mail as sent, but with the second mail's message id. The next day's event corrects
     // that.
     let second_message_id = message_ids(&world).remove(1);
@@ -117,9 +184,26 @@ async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     world.clock.advance(DAY);
     post_provider_event(&world, "e1", &second_message_id, "email.delivered", json!({})).await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
-    assert_eq!(total(&world).await, [1, 1, 0, 0]);
+    assert_eq!(
+        total(&world).await,
+        Counts {
+            sent: 1,
+            delivered: 1,
+            ..ZERO
+        }
+    );
     let today = rates(&world, "days=1").await["total"].clone();
-    assert_eq!((counts(&today), &today["acceptMeanMs"]), ([1, 1, 0, 0], &Json::Null));
+    assert_eq!(
+        (counts(&today), &today["acceptMeanMs"]),
+        (
+            Counts {
+                sent: 1,
+                delivered: 1,
+                ..ZERO
+            },
+            &Json::Null
+        )
+    );
 }
 
 #[tokio::test]
@@ -127,13 +211,13 @@ async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
     let world = TestWorld::new().await;
     world.mailer.latency.set(Duration::ZERO);
     let mut later = notice_with_key("later");
-    later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(20)).to_string());
+    later["notBefore"] = json!(world.clock.now().plus(20 * SECOND).to_string());
     let ids = world.record(&[notice_with_key("a"), notice_with_key("b"), later]).await;
     for (id, wait_ms) in ids.iter().zip([400, 9_600, 11_000]) {
         world.clock.advance(Duration::from_millis(wait_ms));
         world.deliver_ids(&[id]).await;
     }
-    assert_eq!(total(&world).await, [3, 0, 0, 0]);
+    assert_eq!(total(&world).await, Counts { sent: 3, ..ZERO });
     let all = rates(&world, "").await["total"].clone();
     let times = ["acceptMeanMs", "acceptP50Ms", "acceptP95Ms"].map(|name| all[name].as_i64());
     // The three mails waited 400, 10,000 and 1,000 ms. Percentiles are the upper bounds of histogram buckets.
@@ -181,7 +265,9 @@ async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week(
         world.tick().await;
         let raised = operator_get(&world, "/v1/alarms").await.body["items"].clone();
         let raised = raised.as_array().unwrap().iter();
-        let mut names: Vec<_> = raised.map(|alarm| alarm["alarm"].as_str().unwrap().to_owned()).collect();
+        let mut names: Vec<_> = raised
+            .map(|alarm| alarm["alarm"].as_str().unwrap().to_owned())
+            .collect();
         names.sort();
         names
     };
@@ -189,7 +275,11 @@ async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week(
         post_provider_event(&world, id, id, "email.bounced", bounce("Permanent")).await;
     }
     post_provider_event(&world, &ids[2], &ids[2], "email.complained", json!({})).await;
-    assert_eq!(alarms().await, [""; 0], "2% bounced, and one complaint may be chance");
+    assert_eq!(
+        alarms().await,
+        [] as [&str; 0],
+        "2% bounced, and one complaint may be chance"
+    );
     // The alarms start at 3% bounces, and at the second complaint.
     post_provider_event(&world, &ids[3], &ids[3], "email.bounced", bounce("Permanent")).await;
     assert_eq!(alarms().await, ["bounces_high"]);
@@ -197,5 +287,5 @@ async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week(
     world.clock.advance(6 * DAY);
     assert_eq!(alarms().await, ["bounces_high", "complaints_high"]);
     world.clock.advance(DAY);
-    assert_eq!(alarms().await, [""; 0]);
+    assert_eq!(alarms().await, [] as [&str; 0]);
 }

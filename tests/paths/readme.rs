@@ -2,7 +2,7 @@
 
 use serde_json::Value as Json;
 
-use sealpost_testkit::{APP, TestWorld};
+use sealpost_testkit::{APP, MINUTE, TestWorld};
 
 /// Extracts the example requests: the bodies of `curl -d` commands, and the JSON blocks that are not responses.
 fn requests() -> Vec<Json> {
@@ -35,9 +35,7 @@ async fn the_documented_requests_are_accepted_and_their_mails_are_sent() {
         let response = world.post("/v1/intents", APP, body).await;
         assert_eq!(response.status, 202, "{body}: {}", response.body);
     }
-    world
-        .run_for(std::time::Duration::from_secs(120), std::time::Duration::from_secs(60))
-        .await;
+    world.run_for(2 * MINUTE, MINUTE).await;
     let all = i64::try_from(requests.len()).expect("a few");
     assert_eq!(world.count_in_state("sent").await, all, "{}", world.logs.text());
 }

@@ -128,7 +128,8 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
 #[tokio::test]
 async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
     let world = TestWorld::with(config_with_hourly_limit(3)).await;
-    let (start, mut accepted_minutes) = (world.clock.now(), Vec::new());
+    let start = world.clock.now();
+    let mut accepted_minutes = Vec::new();
     for mut intents in [to_ada(0..50), to_ada(50..100)] {
         let mut expected = Vec::new();
         for intent in &mut intents {
@@ -159,14 +160,18 @@ async fn delayed_letterbox_rows_count_at_the_time_when_they_were_written() {
     let world = TestWorld::with(limited_with(1, |family| family.quiet_hours = Some((0, 20 * 60)))).await;
     for (number, intent) in to_ada(0..5).iter().enumerate() {
         let insert = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3)";
-        let (id, now) = (format!("letter-{number}"), world.clock.now().get());
+        let id = format!("letter-{number}");
+        let now = world.clock.now().get();
         world
             .sql(insert, vec![id.into(), intent.to_string().into(), now.into()])
             .await;
         world.clock.advance(30 * MINUTE);
     }
     world.run_for(DAY, HOUR).await;
-    assert_eq!((world.mailer.accepted(), world.count_in_state("suppressed").await), (3, 2));
+    assert_eq!(
+        (world.mailer.accepted(), world.count_in_state("suppressed").await),
+        (3, 2)
+    );
 }
 
 #[tokio::test]
@@ -192,7 +197,8 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let mail = |to: &str, also: &str| {
         let mut mail = email(to);
         mail["to"] = json!([format!("{to}@example.com"), format!("{also}@example.com")]);
-        (mail["cc"], mail["bcc"]) = ("eve@example.com".into(), "archive@example.com".into());
+        mail["cc"] = "eve@example.com".into();
+        mail["bcc"] = "archive@example.com".into();
         mail
     };
     let batch = json!([
@@ -204,11 +210,11 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let response = ok(world.post("/emails/batch", APP, &batch).await);
     let ids = [0, 1, 2, 3].map(|at| response["data"][at]["id"].as_str().unwrap().to_owned());
     // The provider refuses the batch, so each mail's request is rebuilt. The limited recipients must stay left out.
-    world.mailer.fault("refuse", 1);
+    world.mailer.fault_once("refuse");
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
-    let mails_per_person =
-        ["team@", "archive@", "eve@"].map(|address| sent_mails_contain(&world, address).iter().filter(|has| **has).count());
+    let mails_per_person = ["team@", "archive@", "eve@"]
+        .map(|address| sent_mails_contain(&world, address).iter().filter(|has| **has).count());
     assert_eq!(mails_per_person, [1, 2, 3]);
     assert_eq!(world.mail_details(&ids[1]).await["recipientsLeftOut"], 1);
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
@@ -302,5 +308,11 @@ async fn a_replay_is_limited_as_its_dry_run_says() {
     assert_eq!(world.dump_database().await, before);
     body["dryRun"] = false.into();
     world.post("/v1/replays", APP, &body).await;
-    assert_eq!((world.count_in_state("pending").await, world.count_in_state("suppressed").await), (2, 3));
+    assert_eq!(
+        (
+            world.count_in_state("pending").await,
+            world.count_in_state("suppressed").await
+        ),
+        (2, 3)
+    );
 }

@@ -7,7 +7,7 @@ use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_testkit::{
     APP, MINUTE, TestWorld, config_with, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
-    status_and_code, state, with_provider,
+    state, status_and_code, with_provider,
 };
 use serde_json::{Value as Json, json};
 
@@ -61,8 +61,8 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         intent["headers"] = json!({ "List-Unsubscribe": "<https://example.com/u>", "In-Reply-To": "<1@example.com>" });
         intent["content"]["html"] = json!("<img src=cid:logo>");
         intent["attachments"] = json!([{ "filename": "logo.png", "content": "QUJD", "contentId": "logo" }]);
-        let id = world.record(&[intent]).await.remove(0);
-        world.transport.take_requests();
+        let id = world.record_one(intent).await;
+        world.transport.reset_round_trips();
         world.deliver().await;
         assert_eq!(
             (world.transport.take_requests(), recipient_initials(&world)),
@@ -92,10 +92,8 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
 async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject() {
     let mut world = TestWorld::new().await;
     world.config.policy = policy_with(|family| {
-        (family.from, family.reply_to) = (
-            Some("Sales <sales@example.com>"),
-            &["one@example.com", "two@example.com"],
-        );
+        family.from = Some("Sales <sales@example.com>");
+        family.reply_to = &["one@example.com", "two@example.com"];
     });
     let default_mail = json!({ "family": "demo_request_visitor", "idempotencyKey": "1", "to": "a@example.com", "data": { "name": "Ada", "replyWithin": "a day" } });
     let mut overriding_mail = default_mail.clone();
@@ -130,55 +128,76 @@ async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject()
 
 #[tokio::test]
 async fn an_unsendable_mail_is_refused_with_the_path_of_the_field() {
+    struct Case {
+        family: &'static str,
+        field: &'static str,
+        value: Json,
+        error_path: &'static str,
+        error_code: &'static str,
+    }
     let world = with_provider("cloudflare").await;
-    // Columns: the family (kind of mail), a field and its value, and the error's path and code. `not_carried` and
-    // `header_not_taken` mean that the provider does not support the value.
-    for (family, field, value, path, code) in [
-        ("announcement", "cc", json!("c@example.com"), "/cc", "address_several"),
-        (
-            "announcement",
-            "headers",
-            json!({ "List-Unsubscribe": "<x>" }),
-            "/headers/List-Unsubscribe",
-            "header_reserved",
-        ),
-        (
-            "report",
-            "replyTo",
-            json!(["a@example.com", "b@example.com"]),
-            "/replyTo",
-            "not_carried",
-        ),
-        (
-            "report",
-            "attachments",
-            json!([{ "filename": "a", "path": "https://example.com/a" }]),
-            "/attachments/0/path",
-            "not_carried",
-        ),
-        (
-            "report",
-            "headers",
-            json!({ "References": "a".repeat(2_049) }),
-            "/headers/References",
-            "header_not_taken",
-        ),
-        (
-            "report",
-            "content",
-            json!({ "subject": "s", "html": "=".repeat(1_800_000) }),
-            "/content",
-            "not_carried",
-        ),
-    ] {
+    // `not_carried` and `header_not_taken` mean that the provider does not support the value.
+    let cases = [
+        Case {
+            family: "announcement",
+            field: "cc",
+            value: json!("c@example.com"),
+            error_path: "/cc",
+            error_code: "address_several",
+        },
+        Case {
+            family: "announcement",
+            field: "headers",
+            value: json!({ "List-Unsubscribe": "<x>" }),
+            error_path: "/headers/List-Unsubscribe",
+            error_code: "header_reserved",
+        },
+        Case {
+            family: "report",
+            field: "replyTo",
+            value: json!(["a@example.com", "b@example.com"]),
+            error_path: "/replyTo",
+            error_code: "not_carried",
+        },
+        Case {
+            family: "report",
+            field: "attachments",
+            value: json!([{ "filename": "a", "path": "https://example.com/a" }]),
+            error_path: "/attachments/0/path",
+            error_code: "not_carried",
+        },
+        Case {
+            family: "report",
+            field: "headers",
+            value: json!({ "References": "a".repeat(2_049) }),
+            error_path: "/headers/References",
+            error_code: "header_not_taken",
+        },
+        Case {
+            family: "report",
+            field: "content",
+            value: json!({ "subject": "s", "html": "=".repeat(1_800_000) }),
+            error_path: "/content",
+            error_code: "not_carried",
+        },
+    ];
+    for Case {
+        family,
+        field,
+        value,
+        error_path,
+        error_code,
+    } in cases
+    {
         let mut intent = notice_with_key("k");
-        (intent["family"], intent[field]) = (json!(family), value);
+        intent["family"] = json!(family);
+        intent[field] = value;
         let response = world.submit(APP, &[intent]).await;
         assert_eq!(status_and_code(&response), (422, "intents_invalid"));
         let error = &response.body["errors"][0];
         assert_eq!(
             (&error["path"], &error["code"]),
-            (&json!(format!("/intents/0{path}")), &json!(code))
+            (&json!(format!("/intents/0{error_path}")), &json!(error_code))
         );
     }
 }
@@ -188,7 +207,7 @@ async fn a_mail_that_its_new_provider_cannot_send_whole_becomes_a_dead_letter() 
     let mut world = TestWorld::new().await;
     let mut intent = notice_with_key("k");
     intent["replyTo"] = json!(["a@example.com", "b@example.com"]);
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.config = with_provider("cloudflare").await.config;
     world.deliver().await;
     assert_eq!(world.state(&id).await, state("dead_letter", "not_carried"));
@@ -199,11 +218,11 @@ async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppres
     let world = TestWorld::new().await;
     world.suppress("a@one.example.com").await;
     world.suppress("d@three.example.com").await;
-    let first = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let first = world.record_one(mail_to_four_recipients("1")).await;
     world.deliver().await;
     assert_eq!(world.mail_details(&first).await["recipientsLeftOut"], 2);
     world.suppress("b@one.example.com").await;
-    let second = world.record(&[mail_to_four_recipients("2")]).await.remove(0);
+    let second = world.record_one(mail_to_four_recipients("2")).await;
     world.deliver().await;
     assert_eq!(world.state(&second).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(recipient_initials(&world), ["b/c/"]);
@@ -218,8 +237,8 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
         ("bad_gateway_html", "unknown", vec![]),
     ] {
         let world = TestWorld::new().await;
-        let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
-        world.mailer.fault(fault, 1);
+        let id = world.record_one(mail_to_four_recipients("1")).await;
+        world.mailer.fault_once(fault);
         world.deliver().await;
         world.suppress("c@two.example.com").await;
         world.run_for(5 * MINUTE, MINUTE).await;
@@ -234,7 +253,7 @@ async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flag
     // The event lists only the `to` address, but a `cc` or `bcc` address may have bounced.
     let mut intent = mail_to_four_recipients("1");
     intent["to"] = json!("a@one.example.com");
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
     let details = world.mail_details(&id).await;
@@ -260,12 +279,13 @@ async fn unclear_events(world: &TestWorld) -> Vec<Json> {
 #[tokio::test]
 async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_response_was_lost() {
     let world = with_provider("cloudflare").await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
-    world.mailer.fault("accept_then_drop", 1);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     assert_eq!(world.status(&id).await, "unknown");
     // Build a bounce for the `cc` recipient, and deliver it in Cloudflare's format.
-    let (now, message) = (world.clock.now(), message_ids(&world).remove(0));
+    let now = world.clock.now();
+    let message = message_ids(&world).remove(0);
     let event = world.mailer.model.borrow_mut().event_about(
         now,
         &message,
@@ -293,7 +313,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
 #[tokio::test]
 async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
     let world = TestWorld::new().await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
     let person = json!({ "address": "D@three.example.com" });
     // The mail is still waiting (`open`). Its content (`letters`) can be erased only after it is sent.
     assert_eq!(
@@ -328,7 +348,7 @@ async fn the_rate_limit_of_a_domain_counts_cc_and_bcc() {
     world.deliver().await;
     let mut intent = notice_with_key("2");
     intent["cc"] = json!("other@three.example.com");
-    let id = world.record(&[intent]).await.remove(0);
+    let id = world.record_one(intent).await;
     world.deliver().await;
     // The first mail's `bcc` has used this minute's call for that domain. `paced` means delayed by the rate limit.
     assert_eq!(world.state(&id).await, state("retry", "paced"));

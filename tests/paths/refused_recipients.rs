@@ -1,31 +1,26 @@
 //! Tests of an SMTP server that refuses one recipient but accepts the mail for the others. The app and operators must
 //! see a bounce for that recipient only.
 
-use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    APP, DAY, MINUTE, TestWorld, config_with, id_of, list_items, ok, operator_get, operator_post, resolve,
+    APP, DAY, MINUTE, TestWorld, config_with, id_of, lift_suppression, list_items, ok, operator_get, operator_post,
+    resolve,
 };
 use serde_json::{Value as Json, json};
 
-use crate::smtp::SETTINGS;
+use crate::smtp::{NO_REPLY, SETTINGS};
 
 const USER_UNKNOWN: &str = "550 5.1.1 User unknown";
 const MAILBOX_FULL: &str = "552 5.2.2 Mailbox full";
 
 /// Sends a mail to Ada with an archive in `bcc`, and returns the world and the mail's id.
 ///
-/// `refused` is the address that the server refuses, and its reply. `code` is its reply to the end of the message, or 0
-/// if that reply is lost.
-async fn send_with_refusal(refused: (&str, &str), code: u16) -> (TestWorld, String) {
+/// The server refuses `address` with `reply`, and responds to the end of the message with `code`.
+async fn send_with_refusal(address: &str, reply: &str, code: u16) -> (TestWorld, String) {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let (status, text) = refused.1.split_once(' ').unwrap();
-    let refusal = json!([refused.0, { "code": status.parse::<u16>().unwrap(), "text": text }]);
+    let (status, text) = reply.split_once(' ').unwrap();
+    let refusal = json!([address, { "code": status.parse::<u16>().unwrap(), "text": text }]);
     let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": "" }, "refused": [refusal] });
-    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
-        status: code,
-        headers: Vec::new(),
-        body: Some(report.to_string().into_bytes()),
-    });
+    world.mailer.script_response(code, &report);
     let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
     let id = id_of(&world.post("/emails", APP, &mail).await);
     world.deliver().await;
@@ -54,16 +49,48 @@ async fn states(world: &TestWorld, id: &str) -> Json {
 
 #[tokio::test]
 async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
-    let (ada, archive) = ("ada@example.com", "archive@example.com");
-    // Columns: the refused and the accepted address, the server's reply, the bounce's type, and the suppressions it
-    // causes.
-    for (refused, accepted, reply, kind, suppressions) in [
-        (ada, archive, USER_UNKNOWN, "Permanent", 1),
-        (ada, archive, MAILBOX_FULL, "Transient", 0),
-        (archive, ada, "450 4.1.2 Domain not found", "Transient", 0),
-    ] {
-        let (world, id) = send_with_refusal((refused, reply), 250).await;
-        let bounce = json!({ "type": kind, "subType": "General", "message": reply });
+    struct Case {
+        refused: &'static str,
+        accepted: &'static str,
+        reply: &'static str,
+        bounce_type: &'static str,
+        suppressions: usize,
+    }
+    let ada = "ada@example.com";
+    let archive = "archive@example.com";
+    let cases = [
+        Case {
+            refused: ada,
+            accepted: archive,
+            reply: USER_UNKNOWN,
+            bounce_type: "Permanent",
+            suppressions: 1,
+        },
+        Case {
+            refused: ada,
+            accepted: archive,
+            reply: MAILBOX_FULL,
+            bounce_type: "Transient",
+            suppressions: 0,
+        },
+        Case {
+            refused: archive,
+            accepted: ada,
+            reply: "450 4.1.2 Domain not found",
+            bounce_type: "Transient",
+            suppressions: 0,
+        },
+    ];
+    for Case {
+        refused,
+        accepted,
+        reply,
+        bounce_type,
+        suppressions,
+    } in cases
+    {
+        let (world, id) = send_with_refusal(refused, reply, 250).await;
+        let bounce = json!({ "type": bounce_type, "subType": "General", "message": reply });
         assert_eq!(
             feed_events(&world).await,
             json!([["email.sent", [accepted], null], ["email.bounced", [refused], bounce]])
@@ -84,7 +111,7 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
 
 #[tokio::test]
 async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
-    let (world, _) = send_with_refusal(("ada@example.com", USER_UNKNOWN), 250).await;
+    let (world, _) = send_with_refusal("ada@example.com", USER_UNKNOWN, 250).await;
     // Capture the database request that stored the bounce, to run it again with a later time.
     let outcome_write = world
         .transport
@@ -92,14 +119,10 @@ async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
         .into_iter()
         .rfind(|body| body.contains("INSERT INTO receipts"))
         .unwrap();
-    let (events, written_at) = (feed_events(&world).await, world.clock.now().get().to_string());
+    let events = feed_events(&world).await;
+    let written_at = world.clock.now().get().to_string();
     world.clock.advance(MINUTE);
-    ok(operator_post(
-        &world,
-        "/v1/suppressions/lift",
-        &json!({ "address": "ada@example.com" }),
-    )
-    .await);
+    ok(lift_suppression(&world, "ada@example.com").await);
     let lifted = list_items(&world, "/v1/suppressions").await;
     assert!(outcome_write.contains(&written_at));
     world
@@ -113,7 +136,7 @@ async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
 
 #[tokio::test]
 async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient() {
-    let (world, id) = send_with_refusal(("ada@example.com", MAILBOX_FULL), 250).await;
+    let (world, id) = send_with_refusal("ada@example.com", MAILBOX_FULL, 250).await;
     world.clock.advance(400 * DAY);
     world.tick().await;
     // After the retention period, Ada is shown only as not sent to. The archive must not inherit her bounce.
@@ -134,11 +157,14 @@ async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() 
             ["suppressed", "failed"],
         ),
     ] {
-        let (world, id) = send_with_refusal(("ada@example.com", MAILBOX_FULL), 0).await;
+        let (world, id) = send_with_refusal("ada@example.com", MAILBOX_FULL, NO_REPLY).await;
         world.tick().await;
         assert_eq!(feed_events(&world).await[1][0], "email.bounced");
         ok(resolve(&world, &id, &verdict).await);
         assert_eq!(states(&world, &id).await, json!(expected));
-        assert_eq!(world.mail_details(&id).await["delivery"] == "bounced", expected[0] == "bounced");
+        assert_eq!(
+            world.mail_details(&id).await["delivery"] == "bounced",
+            expected[0] == "bounced"
+        );
     }
 }

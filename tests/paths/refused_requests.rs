@@ -3,7 +3,7 @@
 //!
 //! An intent is an app's request for one mail, and its family is the kind of mail. `forget` erases a person's data.
 
-use sealpost_testkit::{APP, DAY, HOUR, TestWorld, list_items, notice_to, operator_post};
+use sealpost_testkit::{APP, DAY, HOUR, TestWorld, forget_address, list_items, notice_to, operator_post};
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
@@ -46,12 +46,7 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
     let page = browser.submit("Search", &[("q", "ada@example.com")]).await;
     assert!(page.contains("lack a value that its template needs"));
 
-    let erased = operator_post(
-        &world,
-        "/v1/recipients/forget",
-        &json!({ "address": "ada@example.com" }),
-    )
-    .await;
+    let erased = forget_address(&world, "ada@example.com").await;
     assert_eq!(erased.body["removed"]["refusedMails"], 1);
     assert_eq!(refusals_for(&world, "ada").await, json!([]));
     world.tick().await;
@@ -73,7 +68,13 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
     // A permissive batch accepts Ada's valid mail, and refuses only the other.
     let permissive = [("x-batch-validation", "permissive")];
     world
-        .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), invalid]))
+        .call(
+            "POST",
+            "/emails/batch",
+            APP,
+            &permissive,
+            &json!([email("ada"), invalid]),
+        )
         .await;
     assert_eq!(refusals_for(&world, "ada").await, json!([]));
     for name in ["bo", "cy"] {
@@ -112,13 +113,40 @@ async fn only_the_newest_10000_notes_are_kept() {
 
 #[tokio::test]
 async fn invalid_addresses_are_listed_but_only_many_recent_ones_mark_the_overview_unhealthy() {
+    struct Case {
+        new_refusals: usize,
+        hours_passed: u32,
+        looks_healthy: bool,
+    }
     let world = TestWorld::new().await;
-    // Successive steps: further refused mails, hours that pass, and whether the overview then looks healthy.
-    for (mails, hours, looks_healthy) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
-        for _ in 0..mails {
+    // The cases are successive steps.
+    let cases = [
+        Case {
+            new_refusals: 1,
+            hours_passed: 0,
+            looks_healthy: true,
+        },
+        Case {
+            new_refusals: 5,
+            hours_passed: 0,
+            looks_healthy: false,
+        },
+        Case {
+            new_refusals: 0,
+            hours_passed: 2,
+            looks_healthy: true,
+        },
+    ];
+    for Case {
+        new_refusals,
+        hours_passed,
+        looks_healthy,
+    } in cases
+    {
+        for _ in 0..new_refusals {
             submit_and_expect_422(&world, &[notice_to("k", "ada@example")]).await;
         }
-        world.clock.advance(hours * HOUR);
+        world.clock.advance(hours_passed * HOUR);
         world.tick().await;
         let page = Browser::sign_in(&world).await.page;
         assert!(page.contains("address_domain_without_dot"));

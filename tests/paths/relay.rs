@@ -2,22 +2,21 @@
 //! stay within its subrequest budget, and must not let any mail starve behind others.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use serde_json::json;
 
 use sealpost_testkit::{
-    MINUTE, TestWorld, config_with, config_without_family, notice_to, notice_with_key, operator_post,
+    HOUR, MINUTE, SECOND, TestWorld, config_with, config_without_family, notice_to, notice_with_key, operator_post,
 };
 
 /// Records mails that the queue refuses.
 async fn record_without_queueing(world: &TestWorld, prefix: &str, count: usize) {
-    world.broker.refuse(true);
+    world.broker.start_refusing();
     let intents: Vec<_> = (0..count).map(|n| notice_with_key(&format!("{prefix}{n}"))).collect();
     for chunk in intents.chunks(100) {
         world.record(chunk).await;
     }
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
 }
 
 #[tokio::test]
@@ -30,7 +29,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         ("of a family that is not known", "dead_letter"),
     ] {
         let mut world = TestWorld::new().await;
-        world.broker.refuse(true);
+        world.broker.start_refusing();
         let stuck = |number: usize| {
             let mut intent = notice_to(&format!("stuck{number}"), "stuck@example.com");
             if case == "too late" {
@@ -40,15 +39,15 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         };
         world.record(&(0..100).map(stuck).collect::<Vec<_>>()).await;
         world.record(&[stuck(100)]).await;
-        world.clock.advance(Duration::from_secs(1));
+        world.clock.advance(SECOND);
         let mut good = notice_with_key("good");
         good["family"] = json!("report");
-        let good = world.record(&[good]).await.remove(0);
-        world.broker.refuse(false);
+        let good = world.record_one(good).await;
+        world.broker.stop_refusing();
         match case {
             "suppressed" => world.suppress("stuck@example.com").await,
             "paused" => {
-                let until = world.clock.now().plus(60 * MINUTE).to_string();
+                let until = world.clock.now().plus(HOUR).to_string();
                 let pause = json!({ "scope": "notice", "until": until, "reason": "manual" });
                 assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
             }
@@ -56,11 +55,15 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
             _ => world.config = config_without_family("notice", &world.config),
         }
         // The relay picks up mails that have not been queued after 30 s.
-        world.clock.advance(Duration::from_secs(31));
+        world.clock.advance(31 * SECOND);
         world.tick().await;
         world.deliver_all_due().await;
         assert_eq!(world.status(&good).await, "sent", "{case}");
-        assert_eq!((world.count_in_state(final_status).await, world.mailer.calls()), (101, 1), "{case}");
+        assert_eq!(
+            (world.count_in_state(final_status).await, world.mailer.calls()),
+            (101, 1),
+            "{case}"
+        );
         assert_eq!(
             world.tick().await.published,
             0,
@@ -73,10 +76,10 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
 async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "15")])).await;
     record_without_queueing(&world, "n", 700).await;
-    world.clock.advance(Duration::from_secs(31));
+    world.clock.advance(31 * SECOND);
     let mut ticks = 0;
     while world.broker.len() < 700 {
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         world.broker.batches.set(0);
         let tick = world.tick().await;
         let requests = world.transport.take_requests() + world.broker.batches.get();
@@ -95,7 +98,7 @@ async fn older_mails_are_not_starved_by_a_flood_of_new_ones() {
     let settings = [("SUBREQUEST_BUDGET", "13"), ("ENQUEUED_PATIENCE_MS", "60000")];
     let world = TestWorld::with(config_with(&settings)).await;
     let ids = world.record_notices(2).await;
-    world.mailer.fault("service_unavailable", 1);
+    world.mailer.fault_once("service_unavailable");
     world.deliver_ids(&[&ids[1]]).await;
     // The message of the first one is lost, and the second one has to be tried again.
     world.broker.take();
@@ -118,8 +121,8 @@ async fn older_mails_are_not_starved_by_a_flood_of_new_ones() {
 #[tokio::test]
 async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
     let world = TestWorld::new().await;
-    world.broker.refuse(true);
-    let id = world.record_notices(1).await.remove(0);
+    world.broker.start_refusing();
+    let id = world.record_notice().await;
     assert_eq!(world.logs.count("publish_refused"), 1);
     world.broker.batches.set(0);
     for _ in 0..24 {
@@ -137,7 +140,7 @@ async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
         std::slice::from_ref(&id),
         "a repeated request finds the same mail"
     );
-    world.broker.refuse(false);
+    world.broker.stop_refusing();
     world.run_for(20 * MINUTE, 10 * MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
 }

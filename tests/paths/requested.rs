@@ -9,13 +9,22 @@ use std::time::Duration;
 
 use sealpost_testkit::internals::MIGRATIONS;
 use sealpost_testkit::{
-    APP, HOUR, TestWorld, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
+    APP, HOUR, SECOND, TestWorld, lift_suppression, message_ids, notice_with_key, operator_post, policy_with,
+    post_provider_event,
 };
 use serde_json::{Value as Json, json};
 
-/// The first family stands for a newsletter, and the other two are `requested`. Arrays of booleans below have this
-/// order.
+/// The first family stands for a newsletter, and the other two are `requested`.
 const FAMILIES: [&str; 3] = ["notice", "report", "report_test"];
+// These are indexes into `FAMILIES`.
+const NEWSLETTER: usize = 0;
+const FIRST_REQUESTED: usize = 1;
+
+// Each array says which of `FAMILIES` reach the person.
+const ALL: [bool; 3] = [true; 3];
+const NONE: [bool; 3] = [false; 3];
+const REQUESTED: [bool; 3] = [false, true, true];
+const OTHER_REQUESTED: [bool; 3] = [false, false, true];
 
 /// A person who has got one mail of each family.
 struct Person {
@@ -35,15 +44,20 @@ impl Person {
             world,
             keys: Cell::new(0),
         };
-        assert_eq!(person.receives().await, [true; 3]);
+        assert_eq!(person.receives().await, ALL);
         person
+    }
+
+    fn next_key(&self) -> u32 {
+        self.keys.replace(self.keys.get() + 1)
     }
 
     /// Sends a new mail of each family, and returns which went out. A dry run of `/v1/replays` must predict as many.
     async fn receives(&self) -> Vec<bool> {
         let intents = FAMILIES.map(|family| {
-            let mut intent = notice_with_key(&self.keys.replace(self.keys.get() + 1).to_string());
-            (intent["family"], intent["to"]) = (json!(family), json!("ada@example.com"));
+            let mut intent = notice_with_key(&self.next_key().to_string());
+            intent["family"] = json!(family);
+            intent["to"] = json!("ada@example.com");
             intent
         });
         let replay = json!({ "batch": "b", "dryRun": true, "intents": intents });
@@ -66,8 +80,8 @@ impl Person {
 
     /// Posts a provider event about the person's first mail of `FAMILIES[family]`.
     async fn report_event(&self, kind: &str, family: usize) {
-        self.world.clock.advance(Duration::from_secs(1));
-        let id = format!("e{}", self.keys.replace(self.keys.get() + 1));
+        self.world.clock.advance(SECOND);
+        let id = format!("e{}", self.next_key());
         post_provider_event(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
     }
 
@@ -121,13 +135,13 @@ impl Person {
 #[tokio::test]
 async fn a_complaint_stops_all_but_other_requested_families() {
     let person = Person::new().await;
-    person.report_event("email.complained", 0).await;
-    assert_eq!(person.receives().await, [false, true, true]);
-    person.report_event("email.complained", 1).await;
-    person.report_event("email.complained", 0).await;
-    assert_eq!(person.receives().await, [false, false, true]);
+    person.report_event("email.complained", NEWSLETTER).await;
+    assert_eq!(person.receives().await, REQUESTED);
+    person.report_event("email.complained", FIRST_REQUESTED).await;
+    person.report_event("email.complained", NEWSLETTER).await;
+    assert_eq!(person.receives().await, OTHER_REQUESTED);
     person.migrate().await;
-    assert_eq!(person.receives().await, [false, false, true]);
+    assert_eq!(person.receives().await, OTHER_REQUESTED);
 }
 
 #[tokio::test]
@@ -138,11 +152,11 @@ async fn a_permanent_bounce_stops_all_before_and_after_a_complaint() {
     ] {
         let person = Person::new().await;
         for kind in kinds {
-            person.report_event(kind, 0).await;
+            person.report_event(kind, NEWSLETTER).await;
         }
-        assert_eq!(person.receives().await, [false; 3], "{kinds:?}");
+        assert_eq!(person.receives().await, NONE, "{kinds:?}");
         person.migrate().await;
-        assert_eq!(person.receives().await, [false; 3], "{kinds:?}, migrated");
+        assert_eq!(person.receives().await, NONE, "{kinds:?}, migrated");
     }
 }
 
@@ -153,15 +167,15 @@ async fn an_operators_suppression_stops_all_families_for_its_duration_before_and
         if operator_acts_first {
             person.suppress_by_operator(duration).await;
         }
-        person.report_event("email.complained", 0).await;
+        person.report_event("email.complained", NEWSLETTER).await;
         if !operator_acts_first {
             person.suppress_by_operator(duration).await;
         }
-        assert_eq!(person.receives().await, [false; 3]);
+        assert_eq!(person.receives().await, NONE);
         person.world.clock.advance(HOUR);
         assert_eq!(
             person.receives().await,
-            [false, duration.is_some(), duration.is_some()],
+            if duration.is_some() { REQUESTED } else { NONE },
             "{operator_acts_first}"
         );
     }
@@ -172,15 +186,15 @@ async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
     let person = Person::new().await;
     person.suppress_by_operator(Some(HOUR)).await;
     assert_eq!(person.import("complained").await, 1);
-    assert_eq!(person.receives().await, [false; 3]);
+    assert_eq!(person.receives().await, NONE);
     person.world.clock.advance(HOUR);
-    assert_eq!(person.receives().await, [false, true, true]);
-    person.report_event("email.complained", 1).await;
+    assert_eq!(person.receives().await, REQUESTED);
+    person.report_event("email.complained", FIRST_REQUESTED).await;
     assert_eq!(person.import("complained").await, 0);
-    assert_eq!(person.receives().await, [false, false, true]);
+    assert_eq!(person.receives().await, OTHER_REQUESTED);
     assert_eq!(person.import("bounced").await, 1);
     assert_eq!(person.import("complained").await, 0);
-    assert_eq!(person.receives().await, [false; 3]);
+    assert_eq!(person.receives().await, NONE);
 }
 
 #[tokio::test]
@@ -188,8 +202,8 @@ async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_somet
     let person = Person::new().await;
     let world = &person.world;
     assert_eq!(person.import("complained").await, 1);
-    assert_eq!(person.receives().await, [false, true, true]);
-    operator_post(world, "/v1/suppressions/lift", &json!({ "address": "ada@example.com" })).await;
+    assert_eq!(person.receives().await, REQUESTED);
+    lift_suppression(world, "ada@example.com").await;
     let addresses = [
         "bo@example.com",
         "nobody",
@@ -203,12 +217,12 @@ async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_somet
         // `lifted` and `invalid` are positions in the list.
         json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [2], "invalid": [1] })
     );
-    assert_eq!(person.receives().await, [true; 3]);
+    assert_eq!(person.receives().await, ALL);
     // Of the three imports, the repeated one changed nothing.
     let lines = "SELECT 1 FROM operator_log WHERE action = 'suppressions_imported'";
     assert_eq!(world.sql(lines, vec![]).await.len(), 2);
     person.suppress_by_operator(None).await;
-    assert_eq!(person.receives().await, [false; 3]);
+    assert_eq!(person.receives().await, NONE);
 }
 
 #[tokio::test]
@@ -223,14 +237,11 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
         family.priority = 5;
     });
     assert_eq!(person.import("unsubscribed").await, 1);
-    assert_eq!(person.receives().await, [false, true, true]);
+    assert_eq!(person.receives().await, REQUESTED);
 }
 
 #[tokio::test]
 async fn an_undo_takes_back_its_import_and_nothing_else() {
-    const ALL: [bool; 3] = [true; 3];
-    const NONE: [bool; 3] = [false; 3];
-    const REQUESTED: [bool; 3] = [false, true, true];
     // Each row has steps, and the families that the person gets afterwards:
     // - `a+manual` imports list `a` with the reason `manual`, and `a-` undoes that import.
     // - `unnamed` is an import without an id, which cannot be undone.
@@ -268,24 +279,17 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
                 ("for-an-hour", _) => person.suppress_by_operator(Some(HOUR)).await,
                 ("wait", _) => person.world.clock.advance(HOUR),
                 ("unnamed", _) => drop(person.import("manual").await),
-                ("lift", _) => drop(
-                    operator_post(
-                        &person.world,
-                        "/v1/suppressions/lift",
-                        &json!({ "address": "ada@example.com" }),
-                    )
-                    .await,
-                ),
+                ("lift", _) => drop(lift_suppression(&person.world, "ada@example.com").await),
                 ("many", _) => {
-                    for number in 0..16 {
-                        person
-                            .named_import(&(number % 8).to_string(), "manual", number >= 8)
-                            .await;
+                    for undo in [false, true] {
+                        for list in 0..8 {
+                            person.named_import(&list.to_string(), "manual", undo).await;
+                        }
                     }
                 }
                 (_, Some((name, ""))) => person.named_import(name, "manual", true).await,
                 (_, Some((name, reason))) => person.named_import(name, reason, false).await,
-                (kind, None) => person.report_event(kind, 0).await,
+                (kind, None) => person.report_event(kind, NEWSLETTER).await,
             }
         }
         assert_eq!(person.receives().await, receives, "{steps}");

@@ -8,8 +8,8 @@ use sealpost::mail::message::unsubscribe::token;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
 use sealpost_testkit::{
-    APP, MINUTE, Posted, TestWorld, config_with, event, id_of, message_ids, ok, operator_get, operator_post,
-    post_event, post_provider_event, status_and_code, resolve,
+    APP, HOUR, MINUTE, Posted, TestWorld, config_with, event, id_of, message_ids, ok, operator_get, operator_post,
+    post_event, post_provider_event, resolve, status_and_code,
 };
 use serde_json::{Value as Json, json};
 
@@ -35,6 +35,12 @@ async fn send(world: &TestWorld, key: &str, mail: &Json) -> String {
     )
 }
 
+/// Returns the value of `svix-id`, which is the first header.
+fn event_id_header(post: &Posted) -> &str {
+    let (_, value) = &post.headers[0];
+    value
+}
+
 fn types(posted: &[Posted]) -> Vec<&str> {
     posted.iter().map(|post| post.event["type"].as_str().unwrap()).collect()
 }
@@ -45,7 +51,7 @@ async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     let earlier = send(&world, "1", &email("ada")).await;
     world.config = config(&[UUIDS]);
     let later = send(&world, "2", &email("eve")).await;
-    let intent = world.record_notices(1).await.remove(0);
+    let intent = world.record_notice().await;
     assert_eq!([&earlier, &later, &intent].map(|id| is_uuid(id)), [false, true, false]);
     assert_eq!(send(&world, "1", &email("ada")).await, earlier);
     world.config = config(&[]);
@@ -57,8 +63,8 @@ async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     let feed = world.get("/v1/events", APP).await.body["items"].take();
     assert_eq!(posted.len(), 3);
     for (post, mut event) in posted.iter().zip(feed.as_array().unwrap().clone()) {
-        // The first header is `svix-id`. For a mail with a UUID, the body omits the event's id, as Resend's does.
-        assert_eq!(post.headers[0].1, event["id"]);
+        // For a mail with a UUID, the body omits the event's id, as Resend's does.
+        assert_eq!(event_id_header(post), event["id"]);
         if event["data"]["email_id"] == later {
             event.as_object_mut().unwrap().remove("id");
         }
@@ -76,7 +82,10 @@ async fn a_uuid_works_wherever_an_id_does() {
     world.run_for(2 * MINUTE, MINUTE).await;
     post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
     let details = ok(world.get(&format!("/emails/{}", id.to_uppercase()), APP).await);
-    assert_eq!((&details["id"], &details["last_event"]), (&json!(id), &json!("delivered")));
+    assert_eq!(
+        (&details["id"], &details["last_event"]),
+        (&json!(id), &json!("delivered"))
+    );
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": id })).await);
     assert_eq!(found["items"][0]["id"], id);
     let link = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, &id));
@@ -102,10 +111,10 @@ async fn a_uuid_works_wherever_an_id_does() {
     world.run_for(2 * MINUTE, MINUTE).await;
 
     // Lose the provider's response until the mail is `unknown`, and have an operator send it again.
-    world.mailer.fault("accept_then_drop", -1);
+    world.mailer.fault_always("accept_then_drop");
     let unknown_id = send(&world, "2", &email("bob")).await;
     world.deliver().await;
-    world.clock.advance(25 * 60 * MINUTE);
+    world.clock.advance(25 * HOUR);
     world.run_for(MINUTE, MINUTE).await;
     assert_eq!(world.status(&unknown_id).await, "unknown");
     let verdict = resolve(
@@ -190,10 +199,8 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
             json!({ "type": kind, "created_at": "2026-01-01T00:00:00Z", "data": data })
         )
     };
-    let (broadcast, contact) = (
-        event_body("email.bounced", json!({})),
-        event_body("contact.updated", json!({})),
-    );
+    let broadcast = event_body("email.bounced", json!({}));
+    let contact = event_body("contact.updated", json!({}));
     ok(post_event(&world, "off", &contact).await);
     assert!(world.app.take_posted().is_empty());
 
@@ -221,7 +228,7 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
         ok(post_event(&world, id, body).await);
     }
     let posted = world.app.take_posted();
-    let forwarded = Vec::from_iter(posted.iter().map(|post| (post.headers[0].1.as_str(), &post.body)));
+    let forwarded = Vec::from_iter(posted.iter().map(|post| (event_id_header(post), &post.body)));
     // The first event appears twice, because its first post failed.
     assert_eq!(forwarded, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
     let now_s = world.clock.now().get() / 1_000;
@@ -233,7 +240,7 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
 #[tokio::test]
 async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     let world = TestWorld::with(config(&[FORWARD])).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     let id = send(&world, "1", &email("ada")).await;
     world.deliver().await;
     let without_labels = json!({ "tags": {}, "headers": [] });
@@ -245,7 +252,8 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     );
     // An event about a mail from three days earlier is forwarded, unless its `Message-ID` has Sealpost's format.
     let mut earlier: Json = serde_json::from_str(&body).unwrap();
-    (earlier["data"]["email_id"], earlier["data"]["created_at"]) = (json!("other"), json!("2025-12-29T00:00:00Z"));
+    earlier["data"]["email_id"] = json!("other");
+    earlier["data"]["created_at"] = json!("2025-12-29T00:00:00Z");
     earlier["data"]["headers"] = json!([{ "name": "Message-ID", "value": "<order_20251229.1@smtp.example>" }]);
     ok(post_event(&world, "earlier", &earlier.to_string()).await);
     earlier["data"]["headers"][0]["value"] = json!("<em_000000000000000000000000.test@example.com>");

@@ -68,7 +68,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
     let ids = world.record_notices(5).await;
     // `conflict` means that the provider knows the key with another body, so that mail may have gone out.
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
-        world.mailer.add_fault_rule(&json!({ "kind": kind, "match": { "to": to } }));
+        world.mailer.fault_once_for(to, kind);
     }
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 5]);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
@@ -76,7 +76,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
         world.statuses(&ids).await,
         ["failed", "failed", "unknown", "sent", "sent"]
     );
-    assert_eq!(world.state(&ids[2]).await.1, "payload_conflict");
+    assert_eq!(world.cause(&ids[2]).await, "payload_conflict");
     assert_eq!(world.mailer.calls(), 5, "no mail is retried under a new key");
     assert_eq!(world.logs.count("payload_conflict"), 1);
     assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
@@ -90,34 +90,60 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
 
 #[tokio::test]
 async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
-    // Columns: the fault of every call, the alarm's log code, and the most calls allowed in half an hour. A short rate
-    // limit starts no pause, so all mails keep retrying.
-    for (kind, alarm, calls_max) in [
-        ("rate_limit", "alarm_raised", 1_000),
-        ("daily_quota", "sending_paused", 10),
-        ("unverified_domain", "sending_paused", 11),
-        ("invalid_key", "sending_paused", 11),
-    ] {
+    struct Case {
+        fault: &'static str,
+        alarm: &'static str,
+        /// The most calls allowed in half an hour. A short rate limit starts no pause, so all mails keep retrying.
+        calls_max: usize,
+    }
+    let cases = [
+        Case {
+            fault: "rate_limit",
+            alarm: "alarm_raised",
+            calls_max: 1_000,
+        },
+        Case {
+            fault: "daily_quota",
+            alarm: "sending_paused",
+            calls_max: 10,
+        },
+        Case {
+            fault: "unverified_domain",
+            alarm: "sending_paused",
+            calls_max: 11,
+        },
+        Case {
+            fault: "invalid_key",
+            alarm: "sending_paused",
+            calls_max: 11,
+        },
+    ];
+    for Case {
+        fault,
+        alarm,
+        calls_max,
+    } in cases
+    {
         let world = TestWorld::new().await;
         let ids = world.record_notices(20).await;
-        world.mailer.fault(kind, -1);
+        world.mailer.fault_always(fault);
         world.deliver_all_due().await;
         world.run_queue_for(HOUR / 2, 3 * MINUTE).await;
         let calls = world.mailer.calls();
-        assert!(calls <= calls_max, "{kind}: {calls} calls");
+        assert!(calls <= calls_max, "{fault}: {calls} calls");
         for id in &ids {
-            assert_eq!(world.mail_details(id).await["attemptCount"], 0, "{kind}");
+            assert_eq!(world.mail_details(id).await["attemptCount"], 0, "{fault}");
         }
         world.mailer.clear_faults();
         world.run_queue_for(HOUR, 3 * MINUTE).await;
         assert_eq!(
             world.statuses(&ids).await,
             ["sent"; 20],
-            "{kind}: {}",
+            "{fault}: {}",
             world.logs.text()
         );
-        assert_eq!(world.mailer.accepted(), 20, "{kind}");
-        assert_eq!(world.logs.alarms(), [alarm], "{kind}: one alarm");
+        assert_eq!(world.mailer.accepted(), 20, "{fault}");
+        assert_eq!(world.logs.alarms(), [alarm], "{fault}: one alarm");
     }
 }
 

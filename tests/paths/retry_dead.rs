@@ -8,8 +8,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, TestWorld, config_without_family, notice_with_key, operator_get, operator_post, status_and_code,
-    state,
+    AckOrRetry, HOUR, MINUTE, TestWorld, config_without_family, notice_with_key, operator_get, operator_post, state,
+    status_and_code,
 };
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
@@ -76,18 +76,18 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
     });
     let [lost, corrupt, good] = ["lost", "spoilt", "good"].map(notice_with_key);
     let ids = world.record(&[lost, corrupt, pledge, good]).await;
-    world.corrupt_content(&ids[0], None).await;
-    world.corrupt_content(&ids[1], Some("no letter")).await;
+    world.lose_content(&ids[0]).await;
+    world.corrupt_content(&ids[1], "no letter").await;
     // Remove the data that the template needs, as if the template had changed.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
-    world.corrupt_content(&ids[2], Some(without_data)).await;
+    world.corrupt_content(&ids[2], without_data).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
     // In these codes, "letter" means the mail's content.
     for (id, cause) in ids
         .iter()
         .zip(["letter_missing", "letter_unreadable", "template_data_incomplete"])
     {
-        assert_eq!(world.state(id).await, ("dead_letter".to_owned(), cause.to_owned()));
+        assert_eq!(world.state(id).await, state("dead_letter", cause));
     }
     assert_eq!(
         (world.status(&ids[3]).await.as_str(), world.mailer.calls()),
@@ -145,10 +145,10 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
 #[tokio::test]
 async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_end() {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
-    // The first call is accepted but its response is lost. All later calls (`-1`) are declined.
-    world.mailer.fault("accept_then_drop", 1);
-    world.mailer.fault("security_error", -1);
+    let id = world.record_notice().await;
+    // The first call is accepted but its response is lost. All later calls are declined.
+    world.mailer.fault_once("accept_then_drop");
+    world.mailer.fault_always("security_error");
     world.run_queue_for(22 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     assert!(

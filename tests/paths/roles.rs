@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::{Need, OPERATIONS, Operation};
 use sealpost_testkit::{
-    TestWorld, config_with, notice_with_key, operator_get, status_and_code, tokens_of, try_config, world_with_sent_mail,
+    APP, TestWorld, config_with, notice_with_key, operator_get, status_and_code, tokens_of, try_config,
+    world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -24,7 +25,9 @@ const ROLES: [&str; 4] = ["viewer", "support", "admin", "operator"];
 
 fn is_allowed(role: &str, operation: &str) -> bool {
     let contains_operation = |list: &str| list.split_whitespace().any(|name| name == operation);
-    contains_operation(VIEWER_OPERATIONS) || (contains_operation(SUPPORT_OPERATIONS) && role != "viewer") || matches!(role, "admin" | "operator")
+    contains_operation(VIEWER_OPERATIONS)
+        || (contains_operation(SUPPORT_OPERATIONS) && role != "viewer")
+        || matches!(role, "admin" | "operator")
 }
 
 /// Configures one token for each of `ROLES`.
@@ -48,7 +51,8 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
     let (mut world, id, _) = world_with_sent_mail().await;
     give_roles(&mut world);
     for role in ROLES {
-        let (token, mut browser) = (format!("Bearer {role}"), Browser::with_token(&world, role).await);
+        let token = format!("Bearer {role}");
+        let mut browser = Browser::with_token(&world, role).await;
         let mcp = async |method: &str, params: Json| {
             let message = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
             world.post("/mcp", token.as_str(), &message).await.body["result"].clone()
@@ -56,11 +60,9 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
         let tools = mcp("tools/list", json!({})).await;
         let csrf_token = format!("formWord={}", attributes(&browser.page, " value")[0]);
         for operation in OPERATIONS {
-            let (name, is_allowed, before) = (
-                operation.name,
-                is_allowed(role, operation.name),
-                world.dump_database().await,
-            );
+            let name = operation.name;
+            let is_allowed = is_allowed(role, operation.name);
+            let before = world.dump_database().await;
             let call = operation.call(&arguments(operation, &id)).unwrap();
             let response = match &call.body {
                 Some(body) => {
@@ -125,7 +127,9 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
     for role in ["viewer", "support"] {
         let mut browser = Browser::with_token(&world, role).await;
         // Crawl every page that this role can reach by links.
-        let (mut visited, mut to_visit, mut saw_an_address) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
+        let mut visited = BTreeSet::new();
+        let mut to_visit = vec!["/dashboard".to_owned()];
+        let mut saw_an_address = false;
         while let Some(url) = to_visit.pop() {
             if !url.starts_with("/dashboard") || url.ends_with(".css") || !visited.insert(url.clone()) {
                 continue;
@@ -216,7 +220,10 @@ async fn a_token_secret_carries_its_rules_and_an_invalid_one_disables_only_that_
     assert_eq!(world.get("/v1/alarms", "Bearer misspelt").await.status, 401);
     let mail = [notice_with_key("a")];
     assert_eq!(world.submit("Bearer blog", &mail).await.status, 401);
-    assert_eq!(status_and_code(&world.submit("Bearer shop", &mail).await), (403, "not_allowed"));
+    assert_eq!(
+        status_and_code(&world.submit("Bearer shop", &mail).await),
+        (403, "not_allowed")
+    );
 }
 
 #[tokio::test]
@@ -232,14 +239,8 @@ async fn a_misspelt_name_in_a_rule_grants_no_admin_role_and_stops_no_mail() {
         ("PRODUCER_RULES", "nobody: mails=own"),
     ];
     let world = TestWorld::with(config_with(&settings)).await;
-    let id = world.record_notices(1).await.remove(0);
-    assert_eq!(
-        world
-            .submit(sealpost_testkit::APP, &[notice_with_key("a")])
-            .await
-            .status,
-        202
-    );
+    let id = world.record_notice().await;
+    assert_eq!(world.submit(APP, &[notice_with_key("a")]).await.status, 202);
     for path in ["/v1/audit", "/metrics", &format!("/v1/intents/{id}")] {
         assert_eq!(
             status_and_code(&world.get(path, "Bearer helpdesk").await),

@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get, operator_post,
-    post_provider_event, status_and_code, report, tokens_of, world_with_sent_mail,
+    APP, SECOND, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get,
+    operator_post, post_provider_event, report, status_and_code, tokens_of, world_with_sent_mail,
 };
 
 const SEARCH: &str = "/v1/mails/search";
@@ -53,7 +53,11 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
         ("weekly", vec![]),
         ("%' OR 1 --", vec![]),
     ] {
-        assert_eq!(ids_of(&search(&world, json!({ "q": query })).await), expected, "{query}");
+        assert_eq!(
+            ids_of(&search(&world, json!({ "q": query })).await),
+            expected,
+            "{query}"
+        );
     }
 }
 
@@ -80,7 +84,7 @@ async fn filters_and_paging_work_with_and_without_a_query() {
     world.deliver_ids(&[&ids[0]]).await;
     world.deliver_ids(&[&ids[1]]).await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
     let notice = notice_to("c", "ada@example.com");
     ids.extend(world.record(&[notice]).await);
     let now = world.clock.now();
@@ -97,7 +101,10 @@ async fn filters_and_paging_work_with_and_without_a_query() {
                 vec![&ids[1], &ids[0]],
             ),
         ] {
-            assert_eq!(ids_of(&search(&world, json!({ "q": query, name: value })).await), expected);
+            assert_eq!(
+                ids_of(&search(&world, json!({ "q": query, name: value })).await),
+                expected
+            );
         }
         let first = search(&world, json!({ "q": query, "limit": 2 })).await;
         let second = search(&world, json!({ "q": query, "limit": 2, "after": first["next"] })).await;
@@ -157,9 +164,9 @@ async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_t
     let world = TestWorld::new().await;
     let ids = world.record_notices(3).await;
     // Delete the second mail's content.
-    world.corrupt_content(&ids[1], None).await;
+    world.lose_content(&ids[1]).await;
     let selection = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     let revealed = operator_post(&world, "/v1/mails/reveal", &selection).await.body;
     assert_eq!(world.transport.take_requests(), 1);
     let expected = json!([

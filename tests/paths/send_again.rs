@@ -6,15 +6,14 @@
 //! A dead letter is a mail that could not go out and waits for an operator. Most here lacked their family (kind of
 //! mail) for a while, so the relay (the cron job) would retry them. The test mail goes to `n0@example.com`.
 
-use std::time::Duration;
-
 use sealpost::http::Response;
 use serde_json::{Value as Json, json};
 
 use crate::message::{mail_with_secret_link, message, send};
 use sealpost_testkit::{
-    APP, DAY, DatabaseFault, TestWorld, config_with, file, notice_with_key, operator_get, operator_post,
-    pipeline_dead_letters, status_and_code, report, state, tokens_of, unknown_mail, world_with_sent_mail,
+    APP, DAY, DatabaseFault, MINUTE, TestWorld, config_with, config_without_family, file, forget_address, message_ids,
+    notice_with_key, operator_get, operator_post, pipeline_dead_letters, post_provider_event, report, state,
+    status_and_code, tokens_of, unknown_mail, world_with_sent_mail,
 };
 
 /// Calls `send-again` for a mail, without running the consumer.
@@ -49,7 +48,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
         status_and_code(&request_copy(&world, &id, with_order_id.clone()).await),
         (503, "database_ambiguous")
     );
-    world.run_for(Duration::from_secs(120), Duration::from_secs(60)).await;
+    world.run_for(2 * MINUTE, MINUTE).await;
     // The ids of other operations are forgotten within three days, but this one must be kept.
     world.clock.advance(3 * DAY);
     world.tick().await;
@@ -90,8 +89,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     // A pause holds the copy while the original's data is erased and the seven-day retention passes.
     world.pause("report", 9 * DAY).await;
     let new = send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.org" })).await;
-    let forget =
-        async |address: &str| operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+    let forget = async |address: &str| forget_address(&world, address).await;
     assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
     world.clock.advance(8 * DAY);
     world.tick().await;
@@ -104,7 +102,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
     assert_eq!(sent_mails_contain(&world, "eve@example.com"), [true, false]);
     assert_eq!(forget("ada@example.org").await.body["removed"]["letters"], 1);
-    assert_eq!(world.files().keys(), [""; 0]);
+    assert_eq!(world.files().keys(), [] as [&str; 0]);
 }
 
 #[tokio::test]
@@ -121,7 +119,7 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
     }
     world.config = config_with(&[("ALLOWED_RECIPIENTS", "team@example.com")]);
     let new = send_copy_and_deliver(&world, &id, json!({ "to": "stranger@example.com" })).await;
-    assert_eq!(world.state(&new).await.1, "recipient_not_allowed");
+    assert_eq!(world.cause(&new).await, "recipient_not_allowed");
     assert_eq!(world.mailer.accepted(), 1);
 }
 
@@ -130,7 +128,10 @@ async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window()
     let world = TestWorld::new().await;
     let id = send(&world, mail_with_secret_link()).await;
     let options = message(&world, &id).await["sendAgain"].clone();
-    assert_eq!(options, json!({ "possible": true, "toAnotherAddress": false, "why": null }));
+    assert_eq!(
+        options,
+        json!({ "possible": true, "toAnotherAddress": false, "why": null })
+    );
     let elsewhere = request_copy(&world, &id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(status_and_code(&elsewhere), (409, "secret_for_other_recipient"));
     send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.com" })).await;
@@ -151,12 +152,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
     let unknown = unknown_mail(&world).await;
     let ids = world.record(&["waits", "forgotten", "old"].map(notice_with_key)).await;
     world.deliver_ids(&[&ids[1], &ids[2]]).await;
-    operator_post(
-        &world,
-        "/v1/recipients/forget",
-        &json!({ "address": "forgotten@example.com" }),
-    )
-    .await;
+    forget_address(&world, "forgotten@example.com").await;
     let wrong = request_copy(&world, &ids[2], json!({ "to": "a@example.com\r\nBcc: b@example.com" })).await;
     assert_eq!(status_and_code(&wrong), (422, "address_invalid"));
     world.clock.advance(8 * DAY);
@@ -176,13 +172,13 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
 #[tokio::test]
 async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy() {
     let (world, id, _) = world_with_sent_mail().await;
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     // Intercept the operation's write, and let it reach the database only after the person's data is erased.
     world.transport.fault_next(DatabaseFault::Pass);
     world.transport.fault_next(DatabaseFault::Refuse);
     request_copy(&world, &id, json!({})).await;
     let write = world.transport.bodies().pop().unwrap();
-    operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
+    forget_address(&world, "n0@example.com").await;
     let before = world.dump_database().await;
     assert!(write.contains("copy_of = "));
     world.transport.execute_delayed(&write);
@@ -233,9 +229,7 @@ pub async fn retry_dead_letter(world: &TestWorld, id: &str) -> Json {
 
 /// Runs for half an hour, which is long enough for the relay to retry the dead letters that it can read.
 pub async fn run_half_an_hour(world: &TestWorld) {
-    world
-        .run_for(Duration::from_secs(1_800), Duration::from_secs(600))
-        .await;
+    world.run_for(30 * MINUTE, 10 * MINUTE).await;
 }
 
 fn replaced() -> (String, String) {
@@ -287,7 +281,7 @@ async fn a_race_between_a_retry_and_a_copy_sends_one_mail() {
             true => drop(request_copy(&world, &id, json!({})).await),
             false => drop(retry_dead_letter(&world, &id).await),
         };
-        world.transport.take_requests();
+        world.transport.reset_round_trips();
         // Intercept one operation's write, and let it reach the database after the other has finished.
         world.transport.fault_next(DatabaseFault::Pass);
         world.transport.fault_next(DatabaseFault::Refuse);
@@ -340,7 +334,7 @@ async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     send_copy_and_deliver(&world, &id, json!({})).await;
-    let app_token = sealpost_testkit::APP;
+    let app_token = APP;
     let events = world.get("/v1/events", app_token).await.body["items"].take();
     let reported = events.as_array().unwrap().iter();
     let reported: Vec<_> = reported
@@ -350,7 +344,7 @@ async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
         reported,
         [json!(["sealpost.dead_letter", id]), json!(["email.sent", id])]
     );
-    let repeated = json!({ "intents": [sealpost_testkit::notice_with_key("n0")] });
+    let repeated = json!({ "intents": [notice_with_key("n0")] });
     for response in [
         world.get(&format!("/v1/intents?ids={id}"), app_token).await,
         world.post("/v1/intents", app_token, &repeated).await,
@@ -371,16 +365,16 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
         .await
         .body;
     let original_config = world.config.clone();
-    world.config = sealpost_testkit::config_without_family("notice", &original_config);
+    world.config = config_without_family("notice", &original_config);
     world.deliver().await;
     world.config = original_config;
     let copy = request_copy(&world, resend["id"].as_str().unwrap(), json!({}))
         .await
         .body;
-    let message_id = sealpost_testkit::message_ids(&world).remove(0);
-    sealpost_testkit::post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
+    let message_id = message_ids(&world).remove(0);
+    post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     run_half_an_hour(&world).await;
-    assert_eq!(world.state(copy["id"].as_str().unwrap()).await.1, "first_was_sent");
+    assert_eq!(world.cause(copy["id"].as_str().unwrap()).await, "first_was_sent");
     assert_eq!(world.mailer.accepted(), 1);
 }
 
@@ -389,7 +383,7 @@ async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     send_copy_and_deliver(&world, &id, json!({})).await;
-    world.mailer.fault("refuse", 1);
+    world.mailer.fault_once("refuse");
     let second_copy = send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(world.status(&second_copy).await, "failed");
     assert_eq!(

@@ -124,7 +124,8 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
     let mut world = TestWorld::new().await;
     world.config.policy = policy_with(|family| family.sensitive = true);
     let mut mail = email("ada");
-    (mail["from"], mail["secret"]) = (json!("Say otter <hello@example.com>"), json!("otter"));
+    mail["from"] = json!("Say otter <hello@example.com>");
+    mail["secret"] = json!("otter");
     let id = send_email(&world, &mail).await;
     let all = all_views(&world, &id).await.concat();
     assert!(all.contains("Say ******") && !all.contains("otter"), "{all}");
@@ -150,7 +151,8 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
     let world = TestWorld::new().await;
     let content = json!({ "subject": "Use 4829", "text": "It is 4829.", "html": "Code<b>48</b><b>29</b>" });
     let mut intent = notice_with_key("ada");
-    (intent["content"], intent["secret"]) = (content.clone(), json!({ "code": "4829" }));
+    intent["content"] = content.clone();
+    intent["secret"] = json!({ "code": "4829" });
     let mut ids = vec![send(&world, intent).await];
     for secret in [
         json!({ "the_code": 4829 }),
@@ -158,7 +160,8 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
         json!({ "codes": ["4829", null] }),
     ] {
         let mut mail = content.clone();
-        (mail["to"], mail["secret"]) = (json!("ada@example.com"), secret);
+        mail["to"] = json!("ada@example.com");
+        mail["secret"] = secret;
         ids.push(send_email(&world, &mail).await);
     }
     for id in ids {
@@ -166,7 +169,11 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
         let operator_view = message(&world, &id).await;
         // In the HTML, tags split the code, so all of it is hidden.
         assert_eq!(
-            [&operator_view["subject"], &operator_view["text"], &operator_view["html"]],
+            [
+                &operator_view["subject"],
+                &operator_view["text"],
+                &operator_view["html"]
+            ],
             ["Use ******", "It is ******.", "******"]
         );
     }

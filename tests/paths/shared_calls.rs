@@ -7,12 +7,9 @@
 //! A family is a kind of mail. The fault `accept_then_drop` puts a call in doubt by losing its response. The test mails
 //! go to `n0@example.com`, `n1@example.com` and so on.
 
-use std::time::Duration;
-
-use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    Config, TestWorld, click_unsubscribe_link, config_with, crash_when, file, message_ids, notice_with_key, operator_post, policy_with,
-    post_provider_event, status_and_code, text,
+    Config, HOUR, MINUTE, TestWorld, click_unsubscribe_link, config_with, crash_when, file, forget_address,
+    message_ids, notice_with_key, operator_post, policy_with, post_provider_event, status_and_code, text,
 };
 use serde_json::json;
 
@@ -36,7 +33,7 @@ fn calls_and_mails(world: &TestWorld) -> (usize, usize) {
 }
 
 async fn run_twenty_minutes(world: &TestWorld) {
-    world.run_for(Duration::from_secs(1_200), Duration::from_secs(60)).await;
+    world.run_for(20 * MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
@@ -44,7 +41,7 @@ async fn mails_that_wait_together_share_a_call_unless_they_have_files_or_expire_
     let world = world_with_batched_notices().await;
     let mut intents = ["a", "b", "c", "file", "code"].map(notice_with_key);
     intents[3]["attachments"] = json!([file("a.pdf", 100)]);
-    intents[4]["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(600)).to_string());
+    intents[4]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     world.record(&intents).await;
     world.deliver().await;
     assert_eq!(calls_and_mails(&world), (3, 5));
@@ -54,7 +51,7 @@ async fn mails_that_wait_together_share_a_call_unless_they_have_files_or_expire_
 async fn a_mail_of_a_call_that_was_not_accepted_is_canceled_alone() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(3).await;
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     world.deliver().await;
     assert_eq!(world.cancel(&ids[1]).await.body["canceled"], true);
     run_twenty_minutes(&world).await;
@@ -66,7 +63,7 @@ async fn a_mail_of_a_call_that_was_not_accepted_is_canceled_alone() {
 async fn a_call_that_may_have_been_accepted_is_repeated_whatever_happens_to_one_of_its_mails() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(4).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     assert_eq!(status_and_code(&world.cancel(&ids[0]).await), (409, "too_late"));
     world.suppress("n1@example.com").await;
@@ -82,7 +79,7 @@ async fn a_refused_mail_fails_alone() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(3).await;
     // The provider refuses the batch, and then the first mail that is sent singly.
-    world.mailer.fault("refuse", 2);
+    world.mailer.fault_times("refuse", 2);
     world.deliver().await;
     run_twenty_minutes(&world).await;
     let mut statuses = world.statuses(&ids).await;
@@ -92,36 +89,32 @@ async fn a_refused_mail_fails_alone() {
 
 /// Makes the provider refuse every call that contains the address `n1@`.
 fn refuse_second(world: &TestWorld) {
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
+    world.mailer.fault_always_for("n1@", "refuse");
 }
 
 /// Makes the provider refuse the next call with a 422 and this error.
 fn refuse_next_call(world: &TestWorld, name: &str, message: &str) {
-    world.mailer.fault("refuse", 1);
-    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
-        status: 422,
-        headers: Vec::new(),
-        body: Some(json!({ "name": name, "message": message }).to_string().into_bytes()),
-    });
+    world.mailer.fault_once("refuse");
+    world
+        .mailer
+        .script_response(422, &json!({ "name": name, "message": message }));
 }
 
 #[tokio::test]
 async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_refused_too() {
     // Columns: how the first call ends without a clear result, and the number of mails. The first has the bad address.
-    for (first, mails) in [("internal_error", 3), ("stall", 3), ("death", 3), ("internal_error", 1)] {
+    for (first, mails) in [("internal_error", 3), ("stall", 3), ("crash", 3), ("internal_error", 1)] {
         let world = world_with_batched_notices().await;
         let keys = &["n1", "n0", "n2"][..mails];
         let ids = world
             .record(&keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>())
             .await;
-        if first == "death" {
+        if first == "crash" {
             // The consumer crashes during the call, so its attempts have no outcome.
             refuse_second(&world);
             assert_eq!(crash_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
         } else {
-            world.mailer.fault(first, 1);
+            world.mailer.fault_once(first);
             world.deliver().await;
             refuse_second(&world);
         }
@@ -139,7 +132,7 @@ async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_re
 async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_mail() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     refuse_next_call(&world, "validation_error", "The domain is invalid");
     run_twenty_minutes(&world).await;
@@ -162,7 +155,7 @@ async fn a_refused_retry_leaves_mails_unknown_if_the_first_call_may_have_succeed
     ] {
         let world = world_with_batched_notices().await;
         let ids = world.record_notices(2).await;
-        world.mailer.fault(first, 1);
+        world.mailer.fault_once(first);
         world.deliver().await;
         refuse_next_call(&world, name, message);
         run_twenty_minutes(&world).await;
@@ -175,9 +168,9 @@ async fn a_refused_retry_leaves_mails_unknown_if_the_first_call_may_have_succeed
 async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
-    world.clock.advance(Duration::from_secs(600));
+    world.clock.advance(10 * MINUTE);
     refuse_next_call(&world, "validation_error", "Invalid `to` field.");
     world.mailer.hold_next_response.set(true);
     let event = async {
@@ -203,10 +196,10 @@ async fn stored_requests(world: &TestWorld) -> String {
 async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_unknown() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     // After a day the batch cannot be retried, so both mails are `unknown`. An event then proves the first one sent.
-    world.clock.advance(Duration::from_secs(25 * 3_600));
+    world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0]]).await;
     post_provider_event(&world, "evt_0", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert!(stored_requests(&world).await.contains("n0@"));
@@ -220,14 +213,10 @@ async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_un
 async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retried() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(3).await;
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     let messages = message_ids(&world);
-    let forget = async |address: &str| {
-        operator_post(&world, "/v1/recipients/forget", &json!({ "address": address }))
-            .await
-            .body
-    };
+    let forget = async |address: &str| forget_address(&world, address).await.body;
 
     // The first mail is proved sent, so its content (`letters`) can be erased. Its part of the batch stays (`open`).
     post_provider_event(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
@@ -238,7 +227,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     assert_eq!(stored_requests(&world).await, before, "the others need these bytes");
 
     // After a day the batch cannot be retried, and the erased person's part is removed.
-    world.clock.advance(Duration::from_secs(25 * 3_600));
+    world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "unknown"]);
     assert!(!stored_requests(&world).await.contains("n0@"));
@@ -256,7 +245,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     let found = operator_post(&world, &format!("/v1/unknown/{}/look-up", ids[2]), &json!({})).await;
     assert_eq!(found.body["result"], "sent");
     assert_eq!(
-        (stored_requests(&world).await.as_str(), calls_and_mails(&world).1),
+        (stored_requests(&world).await.as_str(), world.mailer.accepted()),
         ("", 3)
     );
 }
@@ -273,7 +262,7 @@ async fn mails_that_render_to_many_megabytes_are_spread_over_several_claims() {
     };
     world.record(&Vec::from_iter((0..40).map(invitation))).await;
     world.deliver().await;
-    assert!((1..40).contains(&calls_and_mails(&world).1));
+    assert!((1..40).contains(&world.mailer.accepted()));
     assert_eq!(world.count_in_state("processing").await, 0);
     run_twenty_minutes(&world).await;
     assert_eq!(calls_and_mails(&world), (40, 40));

@@ -4,20 +4,20 @@
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    DAY, HOUR, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, operator_get, state,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, list_items, notice_to, notice_with_key, operator_get, state,
 };
 use serde_json::{Value as Json, json};
 
-pub const SETTINGS: &[(&str, &str)] = &[
-    ("PROVIDER", "smtp"),
-    ("SMTP_URL", "smtp://127.0.0.1:2525"),
-    ("WEBHOOK_SECRETS", ""),
-];
+/// Stands for the reply code when the server sends no reply.
+pub const NO_REPLY: u16 = 0;
+
+pub const SMTP_PROVIDER: (&str, &str) = ("PROVIDER", "smtp");
+pub const SMTP_URL: (&str, &str) = ("SMTP_URL", "smtp://127.0.0.1:2525");
+pub const SETTINGS: &[(&str, &str)] = &[SMTP_PROVIDER, SMTP_URL, ("WEBHOOK_SECRETS", "")];
 
 const ONE_AT_A_TIME: &[(&str, &str)] = &[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "50")];
 
-/// Scripts the next SMTP dialogue to end at `step` with the reply `code`, or without a reply if that is 0. `End` is the
-/// reply after the content, so `("End", 250)` accepts the mail.
+/// Scripts the next SMTP dialogue to end at `step` with the reply `code`. `End` is the step after the content.
 ///
 /// `refused` lists the recipients that the server refused on the way, each with the reply's text.
 pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
@@ -28,11 +28,12 @@ pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&st
     );
     let id = format!("m{}", world.mailer.calls() + world.mailer.responses.borrow().len());
     let report = json!({ "id": id, "step": step, "reply": { "code": code, "text": "" }, "refused": refused });
-    world.mailer.responses.borrow_mut().push_back(CallResult::Response {
-        status: code,
-        headers: Vec::new(),
-        body: Some(report.to_string().into_bytes()),
-    });
+    world.mailer.script_response(code, &report);
+}
+
+/// Scripts the next SMTP dialogue to accept the mail.
+pub fn script_acceptance(world: &TestWorld) {
+    script_dialogue(world, "End", 250, &[]);
 }
 
 /// Sends a mail that the server accepts for only one of its three recipients. Returns its id.
@@ -41,7 +42,7 @@ pub async fn send_partly_refused_mail(world: &TestWorld) -> String {
         "several",
         json!(["nobody@example.com", "ada@example.com", "full@example.com"]),
     );
-    let id = world.record(&[mail]).await.remove(0);
+    let id = world.record_one(mail).await;
     script_dialogue(
         world,
         "End",
@@ -84,7 +85,9 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
 
 /// Scripts the next `times` dialogues to end with a 554 that gives no reason.
 pub fn script_unexplained_refusals(world: &TestWorld, times: usize) {
-    (0..times).for_each(|_| script_dialogue(world, "End", 554, &[]));
+    for _ in 0..times {
+        script_dialogue(world, "End", 554, &[]);
+    }
 }
 
 #[tokio::test]
@@ -102,8 +105,10 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
         "during the pause, at most one test mail a minute"
     );
     // Drop the remaining refusals: the server accepts again.
-    world.mailer.responses.take();
-    ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
+    world.mailer.responses.borrow_mut().clear();
+    for _ in &ids {
+        script_acceptance(&world);
+    }
     // A refused mail waits five minutes at most, and then for the next tick.
     world.run_queue_for(310 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
@@ -113,11 +118,11 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
 #[tokio::test]
 async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_accepted() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // Four refusals of one mail. Until the server accepts another mail, the fault may be the server's own.
     for (another_is_accepted_first, attempts_used) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
         if another_is_accepted_first {
-            script_dialogue(&world, "End", 250, &[]);
+            script_acceptance(&world);
             world
                 .deliver_ids(&[&world.record(&[notice_with_key("good")]).await[0]])
                 .await;
@@ -136,9 +141,11 @@ async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_acce
 async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let ids = world.record_notices(6).await;
-    ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
+    for _ in &ids {
+        script_acceptance(&world);
+    }
     assert!(world.crash_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
-    world.run_queue_for(120 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(
         world.statuses(&ids).await,
         ["sent", "unknown", "sent", "sent", "sent", "sent"]
@@ -149,15 +156,15 @@ async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
 #[tokio::test]
 async fn an_unreachable_server_pauses_sending_briefly_and_uses_no_attempt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.record_notices(1).await.remove(0);
-    script_dialogue(&world, "Greeting", 0, &[]);
+    let id = world.record_notice().await;
+    script_dialogue(&world, "Greeting", NO_REPLY, &[]);
     world.deliver_all_due().await;
     let mail = world.mail_details(&id).await;
     assert_eq!(
         json!([mail["cause"], mail["lastError"], mail["attemptCount"]]),
         json!(["paused", "unreachable", 0])
     );
-    script_dialogue(&world, "End", 250, &[]);
+    script_acceptance(&world);
     world.run_without_ticks(6 * SECOND).await;
     assert_eq!(world.status(&id).await, "sent");
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
@@ -166,14 +173,14 @@ async fn an_unreachable_server_pauses_sending_briefly_and_uses_no_attempt() {
 #[tokio::test]
 async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let bad = world.record(&[notice_with_key("bad")]).await.remove(0);
+    let bad = world.record_one(notice_with_key("bad")).await;
     for _ in 0..8 {
         world.clock.advance(HOUR);
         script_dialogue(&world, "Recipient", 421, &[]);
         world.deliver_ids(&[&bad]).await;
     }
-    let good = world.record(&[notice_with_key("good")]).await.remove(0);
-    script_dialogue(&world, "End", 250, &[]);
+    let good = world.record_one(notice_with_key("good")).await;
+    script_acceptance(&world);
     world.deliver_ids(&[&good]).await;
     assert_eq!(world.statuses(&[bad, good]).await, ["retry", "sent"]);
 }
@@ -186,8 +193,8 @@ async fn a_connection_lost_during_the_content_uses_no_attempt_and_moves_to_the_f
         ("resend", state("sent", "accepted")),
     ] {
         let world = TestWorld::with(config_with(&[&[("FALLBACK_PROVIDER", fallback)], SETTINGS].concat())).await;
-        let id = world.record_notices(1).await.remove(0);
-        script_dialogue(&world, "Content", 0, &[]);
+        let id = world.record_notice().await;
+        script_dialogue(&world, "Content", NO_REPLY, &[]);
         world.deliver_all_due().await;
         assert_eq!(world.mail_details(&id).await["attemptCount"], 0);
         world.run_without_ticks(2 * SECOND).await;
@@ -198,15 +205,11 @@ async fn a_connection_lost_during_the_content_uses_no_attempt_and_moves_to_the_f
 #[tokio::test]
 async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     for _ in 0..3 {
         let reply = json!({ "code": 553, "text": "5.7.1 Sender address rejected: not owned by user" });
         let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [] });
-        world.mailer.responses.borrow_mut().push_back(CallResult::Response {
-            status: 553,
-            headers: Vec::new(),
-            body: Some(report.to_string().into_bytes()),
-        });
+        world.mailer.script_response(553, &report);
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
         world.clock.advance(HOUR);
@@ -216,16 +219,16 @@ async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
 
 #[tokio::test]
 async fn a_connection_lost_during_the_content_does_not_pause_the_fallback() {
-    let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SETTINGS[1]];
+    let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SMTP_URL];
     let world = TestWorld::with(config_with(&settings)).await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     // Resend refuses the API key, so the mail moves to SMTP, where the connection breaks. Only Resend stays paused.
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 401,
         headers: Vec::new(),
         body: Some(br#"{"statusCode":401,"name":"missing_api_key","message":""}"#.to_vec()),
     });
-    script_dialogue(&world, "Content", 0, &[]);
+    script_dialogue(&world, "Content", NO_REPLY, &[]);
     world.deliver_ids(&[&id]).await;
     world.clock.advance(2 * SECOND);
     world.deliver_ids(&[&id]).await;
@@ -243,7 +246,7 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
     let ids = world
         .record(&[notice_to("a", json!(["no@example.com", "yes@example.com"]))])
         .await;
-    script_dialogue(&world, "End", 0, &[("no@example.com", "5.1.1 User unknown")]);
+    script_dialogue(&world, "End", NO_REPLY, &[("no@example.com", "5.1.1 User unknown")]);
     world.deliver().await;
     let mail = world.mail_details(&ids[0]).await;
     assert_eq!(
@@ -256,8 +259,8 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
 #[tokio::test]
 async fn missing_events_are_not_reported_for_a_provider_that_has_none() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = world.record(&[notice_with_key("a")]).await.remove(0);
-    script_dialogue(&world, "End", 250, &[]);
+    let id = world.record_one(notice_with_key("a")).await;
+    script_acceptance(&world);
     world.deliver().await;
     world.clock.advance(DAY + 3 * HOUR);
     world.tick().await;

@@ -45,10 +45,8 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     send_three_mails(&world).await;
     assert_eq!(recipient_initials(&world), ["r//", "rb/c/", "rb/c/"]);
     let mut all_disallowed = mail_to_four_recipients("3");
-    (all_disallowed["to"], all_disallowed["cc"]) = (
-        json!(["Ada <a@one.example.com>", "e@one.example.com"]),
-        json!("f@one.example.com"),
-    );
+    all_disallowed["to"] = json!(["Ada <a@one.example.com>", "e@one.example.com"]);
+    all_disallowed["cc"] = json!("f@one.example.com");
     world.record(&[all_disallowed]).await;
     world.deliver().await;
     let original_recipients =
@@ -91,8 +89,8 @@ async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipient
         let mut world = TestWorld::new().await;
         let mut intent = mail_to_four_recipients("1");
         intent["to"] = json!("b@one.example.com");
-        let id = world.record(&[intent]).await.remove(0);
-        world.mailer.fault(fault, 1);
+        let id = world.record_one(intent).await;
+        world.mailer.fault_once(fault);
         world.deliver().await;
         world.config = staging("");
         world.run_for(5 * MINUTE, MINUTE).await;
@@ -122,7 +120,7 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
         intent["headers"] = Json::from_iter(harmless.into_iter().chain(dangerous));
         world.record(&[intent]).await;
         if is_frozen {
-            world.mailer.fault("rate_limit", 1);
+            world.mailer.fault_once("rate_limit");
             world.deliver().await;
         }
         if is_staging {
@@ -130,6 +128,9 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
         }
         world.run_for(5 * MINUTE, MINUTE).await;
         let was_sent = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
-        assert_eq!((harmless.map(was_sent), dangerous.map(was_sent)), ([true; 4], [!is_staging; 5]));
+        assert_eq!(
+            (harmless.map(was_sent), dangerous.map(was_sent)),
+            ([true; 4], [!is_staging; 5])
+        );
     }
 }

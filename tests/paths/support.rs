@@ -2,8 +2,9 @@
 //! it to a corrected address, and erasing a person's data.
 
 use sealpost_testkit::{
-    DAY, Request, TestWorld, config_with, file, list_items, message_ids, notice_to, ok, operator_post, post_provider_event,
-    status_and_code, report, state,
+    APP, DAY, MINUTE, Request, SECOND, TestWorld, config_with, file, forget_address, list_items, message_ids,
+    notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, report, state, status_and_code,
+    world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -26,8 +27,9 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
         "1",
         json!([{ "filename": "invoice \u{e4}.html", "content": "PGI+NDcxMTwvYj4=" }]),
     );
-    (intent["to"], intent["tags"]) = (json!("Ada Lovelace <ada@exmaple.com>"), json!({ "order": "4711" }));
-    let id = world.record(&[intent]).await.remove(0);
+    intent["to"] = json!("Ada Lovelace <ada@exmaple.com>");
+    intent["tags"] = json!({ "order": "4711" });
+    let id = world.record_one(intent).await;
     world.deliver().await;
     let bounce = json!({ "bounce": { "type": "Permanent", "message": "Refused.", "diagnosticCode": ["550 5.7.26 <b>DMARC</b> failed"] } });
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
@@ -44,7 +46,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
             .contains("ada@exmaple.com")
     );
     let first = browser.url.clone();
-    world.clock.advance(sealpost_testkit::SECOND);
+    world.clock.advance(SECOND);
     assert!(
         browser
             .submit("Search", &[("q", "turing")])
@@ -66,9 +68,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     browser.click("Send to another address").await;
     browser.submit("Preview", &[("to", "ada@example.com")]).await;
     browser.submit("Send the mail to another address", &[]).await;
-    world
-        .run_queue_for(sealpost_testkit::MINUTE, sealpost_testkit::MINUTE)
-        .await;
+    world.run_queue_for(MINUTE, MINUTE).await;
     assert_eq!(world.mailer.messages()[1]["to"], json!(["ada@example.com"]));
     let log = list_items(&world, "/v1/audit").await;
     for action in ["mails_searched", "file_revealed", "mail_sent_again"] {
@@ -88,7 +88,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         file("stored.pdf", 100_000),
         file("large.pdf", 3_000_000)
     ]);
-    let id = world.record(&[report("1", files)]).await.remove(0);
+    let id = world.record_one(report("1", files)).await;
     let fetch_file = async |id: &str, position: u8| {
         operator_post(
             &world,
@@ -141,23 +141,26 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
 #[tokio::test]
 async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     let world = TestWorld::new().await;
-    world.mailer.fault("refuse", 1);
-    let id = world.record_notices(1).await.remove(0);
+    world.mailer.fault_once("refuse");
+    let id = world.record_notice().await;
     world.deliver().await;
     let texts = reports(&world, &id).await;
     assert!(
         texts[0][0] == "attempt" && texts[0][1].as_str().unwrap().len() > 10,
         "{texts}"
     );
-    ok(operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await);
+    ok(forget_address(&world, "n0@example.com").await);
     assert!(
         world
             .sql("SELECT 1 FROM attempts WHERE reply IS NOT NULL", vec![])
             .await
             .is_empty()
     );
+}
 
-    // Second case: an SMTP server refuses two of three recipients, and the retention removes its replies.
+#[tokio::test]
+async fn the_retention_removes_an_smtp_servers_refusals() {
+    // An SMTP server refuses two of three recipients, and the retention removes its replies.
     let world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
     let id = crate::smtp::send_partly_refused_mail(&world).await;
     let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
@@ -183,12 +186,9 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
 #[tokio::test]
 async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unknown() {
     let world = TestWorld::new().await;
-    let in_doubt = world
-        .record(&[notice_to("doubtful", "ada@example.com")])
-        .await
-        .remove(0);
+    let in_doubt = world.record_one(notice_to("doubtful", "ada@example.com")).await;
     // The provider accepts the mail but its response is lost, which leaves it "in doubt".
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     world.deliver().await;
     let mails = [
         notice_to("alone", "Ada <ada@example.com>"),
@@ -199,12 +199,20 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
     let forget = async |arguments: Json| ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     // By default nothing is canceled, and Ada's three unfinished (`open`) mails keep their content.
     let default_result = forget(json!({ "address": "ada@example.com" })).await;
-    assert_eq!((&default_result["canceled"], &default_result["open"]), (&json!(0), &json!(3)));
-    let canceling_result = forget(json!({ "recipientHash": default_result["recipientHash"], "cancelWaiting": true })).await;
+    assert_eq!(
+        (&default_result["canceled"], &default_result["open"]),
+        (&json!(0), &json!(3))
+    );
+    let canceling_result =
+        forget(json!({ "recipientHash": default_result["recipientHash"], "cancelWaiting": true })).await;
     // The mail to Ada alone is canceled, and its content (`letters`) is erased. The shared mail and the one in doubt
     // keep theirs. The latter is not retried, so its outcome stays `unknown`.
     assert_eq!(
-        json!([canceling_result["canceled"], canceling_result["removed"]["letters"], canceling_result["open"]]),
+        json!([
+            canceling_result["canceled"],
+            canceling_result["removed"]["letters"],
+            canceling_result["open"]
+        ]),
         json!([1, 1, 2])
     );
     world.run_queue_for(DAY, DAY / 4).await;
@@ -215,10 +223,8 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
 
 #[tokio::test]
 async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
-    let (world, id, _) = sealpost_testkit::world_with_sent_mail().await;
-    let hash = &sealpost_testkit::operator_get(&world, &format!("/v1/explain/{id}"))
-        .await
-        .body["recipientHash"];
+    let (world, id, _) = world_with_sent_mail().await;
+    let hash = &operator_get(&world, &format!("/v1/explain/{id}")).await.body["recipientHash"];
     let arguments = json!({ "recipientHash": hash, "orderId": "ticket-4711" });
     ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     // The repetition is recognised by its `orderId`, the operation's idempotency key.
@@ -231,7 +237,7 @@ async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
 #[tokio::test]
 async fn erasing_is_one_step_from_the_persons_page() {
     let world = TestWorld::new().await;
-    let id = world.record(&[notice_to("waits", "ada@example.com")]).await.remove(0);
+    let id = world.record_one(notice_to("waits", "ada@example.com")).await;
     let mut browser = Browser::sign_in(&world).await;
     browser.submit("Search", &[("q", "ada@example.com")]).await;
     let review = browser.click("Erase this person's data").await;
@@ -248,11 +254,7 @@ async fn erasing_asks_about_pledges_where_there_are_some() {
     let world = TestWorld::new().await;
     assert_eq!(
         world
-            .post(
-                "/v1/flows/pledges",
-                sealpost_testkit::APP,
-                &crate::deployments::pledge()
-            )
+            .post("/v1/flows/pledges", APP, &crate::deployments::pledge())
             .await
             .status,
         202
@@ -299,7 +301,7 @@ async fn a_validation_error_suggests_the_fix() {
             .as_object_mut()
             .unwrap()
             .extend(change.as_object().unwrap().clone());
-        let errors = world.submit(sealpost_testkit::APP, &[intent]).await.body["errors"].clone();
+        let errors = world.submit(APP, &[intent]).await.body["errors"].clone();
         assert!(
             errors[0]["detail"]
                 .as_str()
@@ -317,12 +319,12 @@ async fn a_mails_page_shows_its_inline_images() {
     let mut mail = crate::emails::email("ada");
     mail["html"] = json!("<img src='cid:logo' width=80><p>Hello</p><img src='cid:lost' alt=Map>");
     mail["attachments"] = json!([{ "filename": "logo.gif", "content": PIXEL, "content_id": "logo" }]);
-    let id = ok(world.post("/emails", sealpost_testkit::APP, &mail).await)["id"].clone();
+    let id = ok(world.post("/emails", APP, &mail).await)["id"].clone();
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.submit("Search", &[("q", id.as_str().unwrap())]).await;
     assert!(page.contains(PIXEL) && page.contains("hidden or not stored"));
     // A sensitive kind of mail hides all its content from operators.
-    world.config.policy = sealpost_testkit::policy_with(|family| family.sensitive = true);
+    world.config.policy = policy_with(|family| family.sensitive = true);
     let mut browser = Browser::sign_in(&world).await;
     assert!(
         !browser
@@ -338,7 +340,7 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
     for to in ["Ada", "ada@example"] {
         let mut mail = crate::emails::email("ada");
         mail["to"] = json!(to);
-        world.post("/emails", sealpost_testkit::APP, &mail).await;
+        world.post("/emails", APP, &mail).await;
     }
     let page = Browser::sign_in(&world).await.page;
     assert!(page.contains("An address has no @") && page.contains("after the @ is incomplete"));
@@ -350,7 +352,10 @@ async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_rever
     let world = TestWorld::new().await;
     let id = crate::message::send(&world, crate::recipients::mail_to_four_recipients("k")).await;
     let one_recipient = Some("a@one.example.com");
-    for (order_id, first, other) in [("ticket-0001", one_recipient, None), ("ticket-0002", None, one_recipient)] {
+    for (order_id, first, other) in [
+        ("ticket-0001", one_recipient, None),
+        ("ticket-0002", None, one_recipient),
+    ] {
         // The first request makes a copy, its repetition is a duplicate, and other recipients are a conflict.
         for (to, expected) in [
             (first, (202, None)),
@@ -358,7 +363,11 @@ async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_rever
             (other, (409, Some("order_known"))),
         ] {
             let response = crate::send_again::request_copy(&world, &id, json!({ "orderId": order_id, "to": to })).await;
-            assert_eq!((response.status, response.body["code"].as_str()), expected, "{order_id}");
+            assert_eq!(
+                (response.status, response.body["code"].as_str()),
+                expected,
+                "{order_id}"
+            );
         }
     }
 }

@@ -19,7 +19,7 @@ fn announcement(key: &str, to: &str) -> Json {
 }
 
 fn suppressed_with(cause: &str) -> (String, String) {
-    ("suppressed".to_owned(), cause.to_owned())
+    state("suppressed", cause)
 }
 
 /// Returns the path of the unsubscribe link in the last mail sent.
@@ -72,7 +72,7 @@ async fn a_suppression_also_stops_scheduled_and_retried_mails() {
     soon["notBefore"] = json!("2026-01-01T00:00:30Z");
     later["notBefore"] = json!("2026-01-01T00:30:00Z");
     let ids = world.record(&[soon, later, notice_to("retry", "n0@example.com")]).await;
-    world.mailer.fault("rate_limit", 1);
+    world.mailer.fault_once("rate_limit");
     world.deliver_due().await;
     assert_eq!(
         (world.status(&ids[2]).await.as_str(), world.mailer.calls()),
@@ -109,13 +109,13 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
 async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
-        let id = world.record(&[announcement(key, "a")]).await.remove(0);
+        let id = world.record_one(announcement(key, "a")).await;
         world.run_queue_for(MINUTE, MINUTE).await;
         id
     };
     let sent = send("sent").await;
     let path = link(&world);
-    world.mailer.fault("accept_then_drop", 1);
+    world.mailer.fault_once("accept_then_drop");
     let may_have_gone_out = send("lost answer").await;
     let others = [
         announcement("waits", "A"),
@@ -166,7 +166,7 @@ async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
 async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
-        let id = world.record(&[announcement(key, "a")]).await.remove(0);
+        let id = world.record_one(announcement(key, "a")).await;
         world.run_queue_for(MINUTE, MINUTE).await;
         world.status(&id).await
     };
@@ -211,7 +211,7 @@ async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
 #[tokio::test]
 async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without_one() {
     let mut world = TestWorld::new().await;
-    world.mailer.fault("service_unavailable", 1);
+    world.mailer.fault_once("service_unavailable");
     world.record(&[announcement("1", "a")]).await;
     world.run_queue_for(MINUTE, MINUTE).await;
     world.config = config_with(&[
@@ -229,10 +229,10 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
         "the same bytes"
     );
 
-    let id = world.record(&[announcement("2", "a")]).await.remove(0);
+    let id = world.record_one(announcement("2", "a")).await;
     world.config.public_url = None;
     world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
-    assert_eq!(world.state(&id).await.1, "public_url_missing");
+    assert_eq!(world.cause(&id).await, "public_url_missing");
     assert_eq!(world.mailer.accepted(), 1);
 }
 

@@ -24,8 +24,8 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     for part in mails.chunks(100) {
         world.record(part).await;
     }
-    // Every call (`-1`) gets a 503.
-    world.mailer.fault("service_unavailable", -1);
+    // Every call gets a 503.
+    world.mailer.fault_always("service_unavailable");
     world.deliver_all_due().await;
     world.run_queue_for(OUTAGE, STEP).await;
     let waiting = all_pages(&world, "/v1/mails", 100).await;

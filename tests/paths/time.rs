@@ -10,8 +10,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    APP, AckOrRetry, Config, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, config_without_family,
-    queue_message_for, id_of, notice_with_key, operator_post, policy_with, status_and_code, state,
+    APP, AckOrRetry, Config, DAY, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, config_without_family,
+    id_of, notice_with_key, operator_post, policy_with, queue_message_for, state, status_and_code,
 };
 
 /// Quiet hours from 21:00 to 07:00, in minutes after midnight.
@@ -39,7 +39,8 @@ async fn world_with_quiet_nights(at: &str, settings: &[(&str, &str)]) -> TestWor
 
 /// Advances the clock to an RFC 3339 time.
 fn advance_to(world: &TestWorld, text: &str) {
-    let (at, now) = (Millis::parse_rfc3339(text).expect("a time"), world.clock.now());
+    let at = Millis::parse_rfc3339(text).expect("a time");
+    let now = world.clock.now();
     assert!(at >= now, "{text} is over");
     world.clock.advance(at.since(now));
 }
@@ -54,7 +55,7 @@ fn with_members(mut intent: Json, members: &Json) -> Json {
 
 /// Records a notice with these extra members, and returns its id.
 async fn record(world: &TestWorld, key: &str, members: Json) -> String {
-    world.record(&[with_members(notice_with_key(key), &members)]).await.remove(0)
+    world.record_one(with_members(notice_with_key(key), &members)).await
 }
 
 fn renewal(members: &Json) -> Json {
@@ -68,18 +69,44 @@ fn renewal(members: &Json) -> Json {
     with_members(intent, members)
 }
 
-/// Returns the mail's `notBefore` and `notAfter`.
-async fn window(world: &TestWorld, id: &str) -> [Json; 2] {
-    let intent = world.mail_details(id).await;
-    [intent["notBefore"].clone(), intent["notAfter"].clone()]
+/// The period in which a mail may go out. An open end is null.
+#[derive(Debug, PartialEq)]
+struct Window {
+    not_before: Json,
+    not_after: Json,
 }
 
-/// Returns how many attempts a mail has, how many of them count towards its limit, and how often a consumer claimed it.
-async fn attempt_and_claim_counts(world: &TestWorld, id: &str) -> [u64; 3] {
-    let intent = world.mail_details(id).await;
-    let attempts = intent["attempts"].as_array().expect("a list").len() as u64;
-    let number = |name: &str| intent[name].as_u64().expect("a number");
-    [attempts, number("attemptCount"), number("claimCount")]
+async fn window(world: &TestWorld, id: &str) -> Window {
+    let mail = world.mail_details(id).await;
+    Window {
+        not_before: mail["notBefore"].clone(),
+        not_after: mail["notAfter"].clone(),
+    }
+}
+
+fn between(not_before: &str, not_after: &str) -> Window {
+    Window {
+        not_before: json!(not_before),
+        not_after: json!(not_after),
+    }
+}
+
+#[derive(Debug, PartialEq)]
+struct Counts {
+    attempts: usize,
+    /// The attempts that count towards the mail's limit.
+    counted_attempts: u64,
+    /// How often a consumer has picked the mail up.
+    claims: u64,
+}
+
+async fn attempt_and_claim_counts(world: &TestWorld, id: &str) -> Counts {
+    let mail = world.mail_details(id).await;
+    Counts {
+        attempts: mail["attempts"].as_array().expect("a list").len(),
+        counted_attempts: mail["attemptCount"].as_u64().expect("a number"),
+        claims: mail["claimCount"].as_u64().expect("a number"),
+    }
 }
 
 #[tokio::test]
@@ -88,8 +115,8 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
     // `businessAt` is the time that the mail is about. ISO 8601 durations count from it.
     let members = json!({ "businessAt": "2026-03-01T09:00:00+01:00", "notBefore": "-P1DT12H", "notAfter": "PT90M" });
     let id = record(&world, "n1", members).await;
-    let [opens, closes] = [json!("2026-02-27T20:00:00.000Z"), json!("2026-03-01T09:30:00.000Z")];
-    assert_eq!(window(&world, &id).await, [opens, closes]);
+    let expected = between("2026-02-27T20:00:00.000Z", "2026-03-01T09:30:00.000Z");
+    assert_eq!(window(&world, &id).await, expected);
     // The same window in absolute times is a duplicate, not a conflict.
     let absolute = json!({ "notBefore": "2026-02-27T20:00:00Z", "notAfter": "2026-03-01T10:30:00+01:00" });
     assert_eq!(record(&world, "n1", absolute).await, id);
@@ -115,14 +142,10 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
         members["businessAt"] = json!("2026-03-10T09:00:00Z");
         members["key"] = json!({ "subscriptionId": number, "periodStart": "p", "kind": "k" });
         ids.extend(world.record(&[renewal(&members)]).await);
-        assert_eq!(
-            window(&world, &ids[number]).await,
-            [json!(opens), json!(closes)],
-            "{members}"
-        );
+        assert_eq!(window(&world, &ids[number]).await, between(opens, closes), "{members}");
     }
     // Nothing goes out before the window opens, and what missed it never does.
-    world.run_for(64 * 24 * HOUR, 8 * HOUR).await;
+    world.run_for(64 * DAY, 8 * HOUR).await;
     assert_eq!(world.mailer.calls(), 1, "the notice alone");
     advance_to(&world, "2026-03-08T10:00:00Z");
     world.tick().await;
@@ -134,7 +157,7 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
 async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
     for (members, wait) in [
         (json!({ "notBefore": "2026-01-02T11:30:00+05:30" }), 30 * HOUR),
-        (json!({ "notBefore": "2027-02-01T00:00:00Z" }), 396 * 24 * HOUR),
+        (json!({ "notBefore": "2027-02-01T00:00:00Z" }), 396 * DAY),
         (json!({ "delay": 90_000 }), 90 * SECOND),
     ] {
         let world = TestWorld::new().await;
@@ -153,6 +176,10 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         again["delay"] = json!(5);
         assert_eq!(record(&world, "n1", again).await, id);
     }
+}
+
+#[tokio::test]
+async fn the_queue_is_used_only_for_short_delays() {
     // A mail due before the next tick gets a delayed queue message. A long `Retry-After` causes no long queue delay.
     let world = TestWorld::new().await;
     let id = record(&world, "n1", json!({ "notBefore": "2026-01-01T00:00:40Z" })).await;
@@ -207,11 +234,16 @@ async fn quiet_hours_follow_the_recipients_time_zone() {
     for (number, vector) in vectors.iter().enumerate() {
         let members = json!({ "timeZone": vector["zone"], "notBefore": vector["notBefore"] });
         let id = record(&world, &format!("n{number}"), members).await;
-        assert_eq!(window(&world, &id).await[0], vector["opens"], "{vector}");
+        assert_eq!(window(&world, &id).await.not_before, vector["opens"], "{vector}");
     }
+}
+
+#[tokio::test]
+async fn quiet_hours_default_to_the_familys_time_zone() {
     // Where the recipient's zone is not known, the family's counts. It is seven in the evening in New York.
     let config = with_notices(&[], |family| {
-        (family.quiet_hours, family.time_zone) = (Some(NIGHT), "America/New_York");
+        family.quiet_hours = Some(NIGHT);
+        family.time_zone = "America/New_York";
     });
     let world = TestWorld::with(config).await;
     for (key, members, opens) in [
@@ -229,23 +261,46 @@ async fn quiet_hours_follow_the_recipients_time_zone() {
         ),
     ] {
         let id = record(&world, key, members.clone()).await;
-        assert_eq!(window(&world, &id).await[0], opens, "{members}");
+        assert_eq!(window(&world, &id).await.not_before, opens, "{members}");
     }
 }
 
 /// New York goes from 2:00 to 3:00 on 8 March, and from 2:00 back to 1:00 on 1 November.
 #[tokio::test]
 async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
-    // Columns: the quiet hours in minutes after midnight, when the mail is recorded, and when it may leave.
-    for (hours, recorded, opens) in [
-        ((22 * 60, 150), "2026-03-08T05:00:00Z", "2026-03-08T07:00:00.000Z"),
-        ((75, 105), "2026-11-01T05:30:00Z", "2026-11-01T05:45:00.000Z"),
-        ((75, 105), "2026-11-01T06:30:00Z", "2026-11-01T06:45:00.000Z"),
-    ] {
-        let world = TestWorld::with(with_notices(&[], |family| family.quiet_hours = Some(hours))).await;
-        advance_to(&world, recorded);
+    struct Case {
+        /// The start and the end, in minutes after midnight.
+        quiet_hours: (u16, u16),
+        recorded_at: &'static str,
+        window_opens_at: &'static str,
+    }
+    let cases = [
+        Case {
+            quiet_hours: (22 * 60, 2 * 60 + 30),
+            recorded_at: "2026-03-08T05:00:00Z",
+            window_opens_at: "2026-03-08T07:00:00.000Z",
+        },
+        Case {
+            quiet_hours: (60 + 15, 60 + 45),
+            recorded_at: "2026-11-01T05:30:00Z",
+            window_opens_at: "2026-11-01T05:45:00.000Z",
+        },
+        Case {
+            quiet_hours: (60 + 15, 60 + 45),
+            recorded_at: "2026-11-01T06:30:00Z",
+            window_opens_at: "2026-11-01T06:45:00.000Z",
+        },
+    ];
+    for Case {
+        quiet_hours,
+        recorded_at,
+        window_opens_at,
+    } in cases
+    {
+        let world = TestWorld::with(with_notices(&[], |family| family.quiet_hours = Some(quiet_hours))).await;
+        advance_to(&world, recorded_at);
         let id = record(&world, "n1", json!({ "timeZone": "America/New_York" })).await;
-        assert_eq!(window(&world, &id).await[0], opens);
+        assert_eq!(window(&world, &id).await.not_before, window_opens_at);
         world.run_for(26 * HOUR, HOUR).await;
         assert_eq!((world.status(&id).await.as_str(), world.mailer.calls()), ("sent", 1));
     }
@@ -261,11 +316,18 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         record(&world, "n3", to_tokyo).await,
     ];
     // The provider declines the first two mails just before the quiet hours begin.
-    world.mailer.fault("security_error", 2);
+    world.mailer.fault_times("security_error", 2);
     world.deliver().await;
-    assert_eq!(attempt_and_claim_counts(&world, &ids[0]).await, [1, 1, 1]);
+    assert_eq!(
+        attempt_and_claim_counts(&world, &ids[0]).await,
+        Counts {
+            attempts: 1,
+            counted_attempts: 1,
+            claims: 1
+        }
+    );
     advance_to(&world, "2026-01-05T23:30:00Z");
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     assert_eq!(
         world.deliver_ids(&[&ids[0], &ids[1]]).await,
         [AckOrRetry::Acknowledge; 2]
@@ -278,7 +340,11 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
-        [1, 1, 2],
+        Counts {
+            attempts: 1,
+            counted_attempts: 1,
+            claims: 2
+        },
         "claimed again, but no new attempt"
     );
     // It is morning in Tokyo, so the third mail goes out. The second expires at its deadline during the night.
@@ -287,7 +353,11 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     world.run_for(5 * HOUR, 10 * MINUTE).await;
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
-        [1, 1, 2],
+        Counts {
+            attempts: 1,
+            counted_attempts: 1,
+            claims: 2
+        },
         "it is not claimed again during the night"
     );
     advance_to(&world, "2026-01-06T06:59:30Z");
@@ -312,7 +382,7 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
         assert_eq!(world.state(id).await, state("retry", "outside_hours"));
         assert_eq!(world.attempts(id).await, [("not_sent".to_owned(), 0)]);
         assert_eq!(
-            attempt_and_claim_counts(&world, id).await[1],
+            attempt_and_claim_counts(&world, id).await.counted_attempts,
             0,
             "no attempt was counted"
         );
@@ -325,22 +395,40 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
 /// `short_window` reduces that time from a day to four hours.
 #[tokio::test]
 async fn a_mail_in_doubt_is_retried_after_quiet_hours_only_within_the_providers_window() {
+    struct Case<'a> {
+        settings: &'a [(&'a str, &'a str)],
+        after_five_hours: (String, String),
+        in_the_morning: (String, String),
+        calls: usize,
+    }
     let short_window = [
         ("PROVIDER_WINDOW_MS", "18000000"),
         ("PROVIDER_WINDOW_MARGIN_MS", "3600000"),
     ];
-    for (settings, after_five_hours, in_the_morning, calls) in [
-        (&[][..], state("retry", "outside_hours"), state("sent", "accepted"), 2),
-        (
-            &short_window[..],
-            state("unknown", "provider_window_closed"),
-            state("unknown", "provider_window_closed"),
-            1,
-        ),
-    ] {
+    let cases = [
+        Case {
+            settings: &[],
+            after_five_hours: state("retry", "outside_hours"),
+            in_the_morning: state("sent", "accepted"),
+            calls: 2,
+        },
+        Case {
+            settings: &short_window,
+            after_five_hours: state("unknown", "provider_window_closed"),
+            in_the_morning: state("unknown", "provider_window_closed"),
+            calls: 1,
+        },
+    ];
+    for Case {
+        settings,
+        after_five_hours,
+        in_the_morning,
+        calls,
+    } in cases
+    {
         let world = world_with_quiet_nights("2026-01-05T20:59:00Z", settings).await;
         let id = record(&world, "n1", json!({})).await;
-        world.mailer.fault("accept_then_drop", 1);
+        world.mailer.fault_once("accept_then_drop");
         world.deliver().await;
         world.run_for(3 * HOUR, 10 * MINUTE).await;
         assert_eq!(world.state(&id).await, state("retry", "outside_hours"));
@@ -372,7 +460,9 @@ async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
     assert_eq!(retried.body["items"][0]["result"], "expired", "{}", retried.body);
     let replayed = operator_post(&world, &format!("/v1/parking/row-{}/replay", ids[1]), &json!({})).await;
     assert_eq!(replayed.body["row"]["result"], "expired", "{}", replayed.body);
-    world.deliver_from_dead_letter_queue(&[queue_message_for(&ids[3])]).await;
+    world
+        .deliver_from_dead_letter_queue(&[queue_message_for(&ids[3])])
+        .await;
     world.run_for(HOUR, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
@@ -387,9 +477,7 @@ async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() 
     for (key, zone) in [("bad", "Africa/Lagos"), ("doubtful", "Africa/Lagos"), ("good", "UTC")] {
         ids.push(record(&world, key, json!({ "timeZone": zone })).await);
     }
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "accept_then_drop", "match": { "to": "doubtful@" } }));
+    world.mailer.fault_once_for("doubtful@", "accept_then_drop");
     world.deliver_ids(&[&ids[1]]).await;
     world.change_contents("Africa/Lagos", "Mars/Olympus").await;
     world.clock.advance(10 * MINUTE);
@@ -415,12 +503,8 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     let ids = world.record_notices(2).await;
     // The first mail is declined, and a 503 leaves the second in doubt. Without the family, its quiet hours are
     // unknown.
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
-    world
-        .mailer
-        .add_fault_rule(&json!({ "kind": "service_unavailable", "match": { "to": "n1@" } }));
+    world.mailer.fault_once_for("n0@", "security_error");
+    world.mailer.fault_once_for("n1@", "service_unavailable");
     world.deliver().await;
     advance_to(&world, "2026-01-05T23:30:00Z");
     world.config = config_without_family("notice", &original_config);
@@ -438,7 +522,10 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
 
 /// A world at noon, in which every family keeps quiet at night and has `expires_after = "10m"`.
 async fn expiring_world() -> TestWorld {
-    let policy = policy_with(|family| (family.quiet_hours, family.expires_after_s) = (Some(NIGHT), Some(600)));
+    let policy = policy_with(|family| {
+        family.quiet_hours = Some(NIGHT);
+        family.expires_after_s = Some(600);
+    });
     let world = TestWorld::with(Config {
         policy,
         ..config_with(&[])
@@ -466,7 +553,7 @@ async fn the_default_deadline_counts_from_when_a_mail_is_due_and_yields_to_its_o
         ("later", json!({ "notAfter": march_2030("05T12:00") }), "05T12:00"),
     ] {
         let id = record(&world, key, members).await;
-        assert_eq!(window(&world, &id).await[1], march_2030(deadline), "{key}");
+        assert_eq!(window(&world, &id).await.not_after, march_2030(deadline), "{key}");
     }
 }
 
@@ -510,25 +597,58 @@ async fn the_default_deadline_applies_to_every_endpoint_and_does_not_affect_dedu
 /// The letterbox is a table into which apps write mail requests directly.
 #[tokio::test]
 async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_it() {
+    struct Case {
+        minutes_ago: i64,
+        timestamp_unit_ms: i64,
+        deadline: &'static str,
+        status: &'static str,
+    }
     // The last two rows have an implausible `created_at` (in the future, or in seconds), so the current time counts.
-    for (minutes_ago, unit_ms, deadline, status) in [
-        (4, 1, "01T12:06", "sent"),
-        (180, 1, "01T09:10", "expired"),
-        (-60, 1, "01T12:10", "sent"),
-        (0, 1_000, "01T12:10", "sent"),
-    ] {
+    let cases = [
+        Case {
+            minutes_ago: 4,
+            timestamp_unit_ms: 1,
+            deadline: "01T12:06",
+            status: "sent",
+        },
+        Case {
+            minutes_ago: 180,
+            timestamp_unit_ms: 1,
+            deadline: "01T09:10",
+            status: "expired",
+        },
+        Case {
+            minutes_ago: -60,
+            timestamp_unit_ms: 1,
+            deadline: "01T12:10",
+            status: "sent",
+        },
+        Case {
+            minutes_ago: 0,
+            timestamp_unit_ms: 1_000,
+            deadline: "01T12:10",
+            status: "sent",
+        },
+    ];
+    for Case {
+        minutes_ago,
+        timestamp_unit_ms,
+        deadline,
+        status,
+    } in cases
+    {
         let world = expiring_world().await;
         world
             .put_in_letterbox("letter-1", &notice_with_key("a").to_string())
             .await;
-        let written: i64 = (world.clock.now().get() - minutes_ago * 60_000) / unit_ms;
+        let written: i64 = (world.clock.now().get() - minutes_ago * 60_000) / timestamp_unit_ms;
         world
             .sql("UPDATE letterbox SET created_at = ?1", vec![written.into()])
             .await;
         let woken = world.post("/v1/wake", APP, &json!({ "ids": ["letter-1"] })).await;
         let id = woken.body["intents"][0]["id"].as_str().unwrap();
         world.run_for(MINUTE, MINUTE).await;
-        assert_eq!(window(&world, id).await[1], march_2030(deadline));
+        assert_eq!(window(&world, id).await.not_after, march_2030(deadline));
         assert_eq!(world.status(id).await, status);
     }
 }
@@ -548,7 +668,10 @@ async fn the_default_deadline_moves_with_a_rescheduled_mail() {
     ] {
         let body = json!({ "scheduled_at": march_2030(at) });
         world.call("PATCH", &format!("/emails/{id}"), APP, &[], &body).await;
-        assert_eq!(window(&world, &id).await, [march_2030(at), march_2030(deadline)]);
+        assert_eq!(
+            window(&world, &id).await,
+            between(&march_2030(at), &march_2030(deadline))
+        );
     }
     for at in ["01T23:00", "02T07:00"] {
         advance_to(&world, &march_2030(at));

@@ -3,21 +3,19 @@
 //!
 //! A purge is an operator's bulk cancellation of waiting mails.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use crate::send_again::{request_copy, run_half_an_hour};
 use sealpost_testkit::{
-    APP, DAY, DatabaseFault, TestWorld, record_bulk_mails, notice_with_key, ok, operator_post, status_and_code, resolve, unknown_mail,
-    world_without_quiet_hours,
+    APP, DAY, DatabaseFault, SECOND, TestWorld, forget_address, notice_to, notice_with_key, ok, operator_post,
+    record_bulk_mails, resolve, status_and_code, unknown_mail, world_without_quiet_hours,
 };
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
 
 /// Purges up to `limit` mails. The clock advances first, because an undo selects a purge by its time.
 async fn purge(world: &TestWorld, limit: usize) -> Json {
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
     ok(operator_post(
         world,
         "/v1/queues/main/purge",
@@ -72,7 +70,10 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     assert!(undo(&world, selection).await.is_empty());
     world.clock.advance(DAY);
     run_half_an_hour(&world).await;
-    assert_eq!((world.mailer.accepted(), world.count_in_state("canceled").await), (3, 2));
+    assert_eq!(
+        (world.mailer.accepted(), world.count_in_state("canceled").await),
+        (3, 2)
+    );
 }
 
 #[tokio::test]
@@ -84,7 +85,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     // erased. The fourth is copied, and the fifth is reported as sent by another system. Only the sixth is restored.
     assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
     world.suppress("n1@example.com").await;
-    operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
+    forget_address(&world, "n2@example.com").await;
     request_copy(&world, &ids[3], json!({})).await;
     let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [notice_with_key("n4")] });
     world.post("/v1/replays", APP, &backfill).await;
@@ -101,7 +102,10 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     );
     run_half_an_hour(&world).await;
     // The copy and the sixth mail went out.
-    assert_eq!((world.mailer.accepted(), world.count_in_state("canceled").await), (2, 5));
+    assert_eq!(
+        (world.mailer.accepted(), world.count_in_state("canceled").await),
+        (2, 5)
+    );
 }
 
 #[tokio::test]
@@ -109,9 +113,14 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     let world = TestWorld::new().await;
     // Nobody knows whether this mail went out. An operator's verdict `not_sent` then makes it `failed`.
     let resolved_id = unknown_mail(&world).await;
-    ok(resolve(&world, &resolved_id, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
+    ok(resolve(
+        &world,
+        &resolved_id,
+        &json!({ "verdict": "not_sent", "note": "drop it" }),
+    )
+    .await);
     let ids = world.record(&["a", "b"].map(notice_with_key)).await;
-    world.mailer.fault("refuse", 2);
+    world.mailer.fault_times("refuse", 2);
     world.deliver().await;
     let page = ok(operator_post(&world, RETRY, &json!({ "scope": "failed", "limit": 1 })).await);
     assert_eq!(page["items"][0]["why"], "was_unknown");
@@ -136,9 +145,9 @@ async fn a_full_or_partial_purge_of_a_paused_batch_can_be_undone() {
     for (purged, is_undone_at_once) in [(4, false), (4, true), (1, false), (1, true)] {
         let world = world_without_quiet_hours(&[]).await;
         record_bulk_mails(&world, "campaign", "a", 4).await;
-        world.mailer.fault("daily_quota", 1);
+        world.mailer.fault_once("daily_quota");
         world.tick().await;
-        world.run_without_ticks(Duration::from_secs(30)).await;
+        world.run_without_ticks(30 * SECOND).await;
         // The four mails share one stored provider request.
         assert_eq!(
             world
@@ -177,7 +186,7 @@ async fn a_mail_that_the_app_has_submitted_anew_stays_purged() {
 #[tokio::test]
 async fn mails_that_were_purged_together_come_back_whatever_their_revisions() {
     let world = TestWorld::new().await;
-    let mut mails = ["a", "b"].map(|key| sealpost_testkit::notice_to(key, "ada@example.com"));
+    let mut mails = ["a", "b"].map(|key| notice_to(key, "ada@example.com"));
     mails[1]["revision"] = json!(5);
     world.record(&mails).await;
     purge(&world, 2).await;

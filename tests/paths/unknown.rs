@@ -4,7 +4,7 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DatabaseFault, HOUR, MINUTE, TestWorld, notice_with_key, status_and_code, resolve, state, unknown_mail,
+    DatabaseFault, HOUR, MINUTE, TestWorld, notice_with_key, resolve, state, status_and_code, unknown_mail,
 };
 
 fn not_sent_verdict() -> Json {
@@ -49,10 +49,18 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
         }
         for (other, ..) in verdicts.iter().filter(|(other, ..)| other != verdict) {
             let refused = resolve(&world, &id, other).await;
-            assert_eq!(status_and_code(&refused), (409, "not_unknown"), "{verdict}, then {other}");
+            assert_eq!(
+                status_and_code(&refused),
+                (409, "not_unknown"),
+                "{verdict}, then {other}"
+            );
         }
         world.run_for(48 * HOUR, 8 * HOUR).await;
-        assert_eq!(world.record_notices(1).await, [id], "a repeated request finds the first mail");
+        assert_eq!(
+            world.record_notices(1).await,
+            [id],
+            "a repeated request finds the first mail"
+        );
         let sent_mails = world.mailer.mails();
         assert_eq!(sent_mails.len(), *mails, "{verdict}");
         assert!(sent_mails.iter().all(|mail| *mail == sent_mails[0]), "the same content");
@@ -68,7 +76,7 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
 async fn a_response_that_comes_after_a_verdict_is_still_proof() {
     for verdict in [not_sent_verdict(), send_again_verdict()] {
         let world = TestWorld::new().await;
-        let id = world.record_notices(1).await.remove(0);
+        let id = world.record_notice().await;
         // Hold back the provider's response until the mail has become unknown and has a verdict.
         world.mailer.hold_next_response.set(true);
         let meanwhile = async {
@@ -101,9 +109,9 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
         let mut intent = notice_with_key("n0");
         // The deadline is after 26 hours, one hour after the mail becomes unknown.
         intent["notAfter"] = json!("2026-01-02T02:00:00Z");
-        let id = world.record(&[intent]).await.remove(0);
+        let id = world.record_one(intent).await;
         // The response is lost, and after a day the provider has forgotten the idempotency key.
-        world.mailer.fault("accept_then_drop", 1);
+        world.mailer.fault_once("accept_then_drop");
         world.deliver().await;
         world.clock.advance(25 * HOUR);
         world.deliver_ids(&[&id]).await;
@@ -128,7 +136,7 @@ async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
     // Each resend becomes unknown in turn.
     for times in 1..=11 {
         id = resend(&world, &id).await;
-        world.mailer.fault("accept_then_drop", 1);
+        world.mailer.fault_once("accept_then_drop");
         world.deliver().await;
         world.clock.advance(25 * HOUR);
         world.deliver_ids(&[&id]).await;

@@ -1,9 +1,9 @@
 //! Tests of inline sends: urgent mails, and single mails from Resend's API, are sent by the invocation that recorded
 //! them, without waiting for the queue. A queue message takes over if the inline send fails.
 
-use std::time::Duration;
-
-use sealpost_testkit::{APP, AckOrRetry, Config, TestWorld, config_with, crash_when, notice_with_key, policy_with};
+use sealpost_testkit::{
+    APP, AckOrRetry, Config, MINUTE, SECOND, TestWorld, config_with, crash_when, notice_with_key, policy_with,
+};
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
@@ -12,10 +12,8 @@ const RATE_LIMITED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOM
 
 /// Returns a world in which notices are urgent, and part of the rate limit is reserved for them.
 async fn world_with_urgent_notices() -> TestWorld {
-    let (config, policy) = (
-        config_with(RATE_LIMITED),
-        policy_with(|family| family.urgent = family.name == "notice"),
-    );
+    let config = config_with(RATE_LIMITED);
+    let policy = policy_with(|family| family.urgent = family.name == "notice");
     let timing = config.timing.for_families(policy);
     TestWorld::with(Config {
         policy,
@@ -23,6 +21,10 @@ async fn world_with_urgent_notices() -> TestWorld {
         ..config
     })
     .await
+}
+
+fn call_count(world: &TestWorld) -> usize {
+    world.mailer.model.borrow().ledger().requests().len()
 }
 
 /// When the provider was called, in ms after `start`.
@@ -52,19 +54,19 @@ async fn fill_the_rate_limit(world: &TestWorld) {
 async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_scheduled() {
     let world = world_with_urgent_notices().await;
     let mut later = notice_with_key("later");
-    later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(10)).to_string());
+    later["notBefore"] = json!(world.clock.now().plus(10 * SECOND).to_string());
     let ids = world.record(&[notice_with_key("code"), later]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "enqueued"]);
     // The sent mail's queue message causes no second call.
     assert_eq!(world.deliver().await[0], AckOrRetry::Acknowledge);
-    assert_eq!(call_times(&world, 0).len(), 1);
+    assert_eq!(call_count(&world), 1);
 }
 
 #[tokio::test]
 async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
     let world = world_with_urgent_notices().await;
     world.record(&[notice_with_key("first")]).await;
-    world.clock.advance(Duration::from_secs(1));
+    world.clock.advance(SECOND);
     fill_the_rate_limit(&world).await;
     let start = world.clock.now().get();
     for number in 0..7 {
@@ -84,8 +86,8 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
 #[tokio::test]
 async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     let world = world_with_urgent_notices().await;
-    world.mailer.fault("rate_limit", 1);
-    let id = world.record(&[notice_with_key("refused")]).await.remove(0);
+    world.mailer.fault_once("rate_limit");
+    let id = world.record_one(notice_with_key("refused")).await;
     assert_eq!(world.status(&id).await, "retry");
     let waits = world
         .broker
@@ -96,18 +98,18 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     // The queue has the mail's original message, and a delayed one for the retry.
     assert!(matches!(delays[..], [0, 1..=60]), "{delays:?}");
 
-    world.clock.advance(Duration::from_secs(60));
+    world.clock.advance(MINUTE);
     world.deliver_ids(&[&id]).await;
     // The first mail took two calls. Crash during the third, the next mail's inline send.
     let intents = [notice_with_key("cut")];
     assert!(
-        crash_when(|| call_times(&world, 0).len() == 3, world.record(&intents))
+        crash_when(|| call_count(&world) == 3, world.record(&intents))
             .await
             .is_none()
     );
     assert_eq!((world.count_in_state("processing").await, world.broker.len()), (1, 1));
     // Wait until the crashed invocation's lease on the mail has expired.
-    world.clock.advance(Duration::from_secs(28));
+    world.clock.advance(28 * SECOND);
     world.deliver().await;
     assert_eq!(world.count_in_state("sent").await, 2);
     assert_eq!(world.mailer.model.borrow().ledger().sent().len(), 2);
@@ -123,8 +125,8 @@ async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
         let id = send(&world, &email(&format!("p{number}"))).await;
         assert_eq!(world.state(&id).await, ("enqueued".into(), "published".into()));
     }
-    world.clock.advance(Duration::from_secs(30));
+    world.clock.advance(30 * SECOND);
     world.deliver().await;
     // One call for the first mail, and one for the other five.
-    assert_eq!((world.count_in_state("sent").await, call_times(&world, 0).len()), (6, 2));
+    assert_eq!((world.count_in_state("sent").await, call_count(&world)), (6, 2));
 }

@@ -29,14 +29,15 @@ async fn feed(world: &TestWorld) -> Vec<Json> {
 
 /// Reports a click on `link` in the newest mail, and returns the link as the app's event shows it.
 async fn report_click(world: &TestWorld, link: &str) -> Json {
-    let (id, mail) = (feed(world).await.len(), message_ids(world).pop().unwrap());
+    let id = feed(world).await.len();
+    let mail = message_ids(world).pop().unwrap();
     let click = json!({ "click": { "link": link } });
     post_provider_event(world, &format!("e{id}"), &mail, "email.clicked", click).await;
     feed(world).await.pop().unwrap()["click"]["link"].clone()
 }
 
-/// Returns the state of the newest mail for each recipient of `mail_to_four_recipients`. A `?` marks that an event's recipient was
-/// unclear.
+/// Returns the state of the newest mail for each recipient of `mail_to_four_recipients`. A `?` marks that an event's
+/// recipient was unclear.
 async fn recipient_states(world: &TestWorld) -> String {
     let mut recipient_states = Vec::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
@@ -82,7 +83,8 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
         report_click(&world, "https://example.com/help").await,
         "https://example.com/help"
     );
-    let (mail, quote) = (message_ids(&world).remove(0), link.replace('&', "&amp;"));
+    let mail = message_ids(&world).remove(0);
+    let quote = link.replace('&', "&amp;");
     let bounce = json!({ "bounce": { "type": "Transient", "message": format!("Blocked: {quote}") } });
     post_provider_event(&world, "b", &mail, "email.bounced", bounce).await;
     post_provider_event(
@@ -162,7 +164,8 @@ async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
 async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
     let world = TestWorld::new().await;
     send(&world, revision_with_code(0, "first11")).await;
-    let (mut intent, link) = (revision_with_code(1, "other22"), "https://example.com/c/other22");
+    let mut intent = revision_with_code(1, "other22");
+    let link = "https://example.com/c/other22";
     intent["tags"] = json!({ "link": link, "order": "7" });
     intent["data"]["manageUrl"] = json!(link);
     let id = send(&world, intent).await;
@@ -201,7 +204,7 @@ async fn text_that_may_be_a_secret_is_hidden_when_the_secret_is_not_known() {
     let harmless = "https://example.com/manage?a=1&b=2";
     assert_eq!(report_click(&world, harmless).await, harmless);
     // If the content is unreadable, no link is shown.
-    world.corrupt_content(&id, Some(r#"{"v":2}"#)).await;
+    world.corrupt_content(&id, r#"{"v":2}"#).await;
     assert_eq!(report_click(&world, "https://example.com/c/first11").await, "");
     assert!(!json!(feed(&world).await).to_string().contains("first11"));
 }
@@ -225,10 +228,8 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     world.suppress("b@one.example.com").await;
 
-    let (to, left_out) = (
-        json!(["b@one.example.com"]),
-        json!(["a@one.example.com", "d@three.example.com"]),
-    );
+    let to = json!(["b@one.example.com"]);
+    let left_out = json!(["a@one.example.com", "d@three.example.com"]);
     assert_eq!(feed(&world).await[0]["to"], to);
     let details = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
@@ -267,7 +268,7 @@ async fn a_redirected_mail_went_to_the_redirect_address() {
 #[tokio::test]
 async fn each_recipient_has_their_own_result_also_after_the_retention() {
     let world = TestWorld::new().await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
     world.deliver().await;
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     assert_eq!(recipient_states(&world).await, "delivered sent sent sent");
@@ -307,7 +308,7 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
 #[tokio::test]
 async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipient() {
     let world = TestWorld::new().await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
     world.deliver().await;
     let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
@@ -328,7 +329,7 @@ async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipi
 #[tokio::test]
 async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
     let world = TestWorld::new().await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
     world.deliver().await;
     post_event_for(&world, "a@one", "email.opened", json!({})).await;
     let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
@@ -340,7 +341,7 @@ async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
 #[tokio::test]
 async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_auto_reply() {
     let world = TestWorld::new().await;
-    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
+    let id = world.record_one(mail_to_four_recipients("1")).await;
     world.deliver().await;
     let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
     post_provider_event(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
@@ -361,7 +362,7 @@ async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_aut
 #[tokio::test]
 async fn cloudflares_soft_bounce_never_counts_as_an_auto_reply() {
     let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
-    let id = world.record(&[notice_with_key("ada")]).await.remove(0);
+    let id = world.record_one(notice_with_key("ada")).await;
     world.deliver().await;
     let mail = message_ids(&world).remove(0);
     queue_provider_event(&world, &mail, "email.delivered").await;

@@ -4,7 +4,9 @@
 use sealpost::config::Config;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
-use sealpost_testkit::{APP, MINUTE, Posted, TestWorld, config_with, list_items, operator_post, status_and_code, tokens_of};
+use sealpost_testkit::{
+    APP, HOUR, MINUTE, Posted, TestWorld, config_with, list_items, operator_post, status_and_code, tokens_of,
+};
 use serde_json::{Value as Json, json};
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
@@ -53,7 +55,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
         ];
         assert_eq!(post.headers, headers);
     }
-    world.clock.advance(60 * MINUTE);
+    world.clock.advance(HOUR);
     assert!(world.run_webhook().await.is_empty());
 }
 
@@ -69,7 +71,8 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
         })
     });
     assert_eq!(world.run_webhook().await.len(), 3);
-    let (began, mut attempt_hours) = (world.clock.now(), Vec::new());
+    let began = world.clock.now();
+    let mut attempt_hours = Vec::new();
     // Run for 28 hours, and note the hour of each attempt.
     for _ in 0..28 * 6 {
         world.clock.advance(10 * MINUTE);
@@ -99,7 +102,10 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
     world.app.responds(|_| Ok(200));
     let retry = async |event: &Json| operator_post(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
     // A retry needs the event's id, not the mail's.
-    assert_eq!(status_and_code(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
+    assert_eq!(
+        status_and_code(&retry(&json!(ids[0])).await),
+        (422, "selection_invalid")
+    );
     assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
     assert_eq!(world.run_webhook().await[0].event["id"], listed[0]["event"]);
     world.clock.advance(MINUTE);
@@ -124,12 +130,16 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
         // These two stand for service bindings. The common one has no URL, so it gets `https://app.internal/`.
         ("APP_WEBHOOK", "a binding"),
         ("APP_WEBHOOK_BLOG", "a binding"),
-        ("APP_WEBHOOK_SECRETS", &format!("{SECRET},shop:{SECOND_SECRET},blog:{SECOND_SECRET}")),
+        (
+            "APP_WEBHOOK_SECRETS",
+            &format!("{SECRET},shop:{SECOND_SECRET},blog:{SECOND_SECRET}"),
+        ),
     ]))
     .await;
     for (app, count) in apps.into_iter().zip([40, 1, 1, 1]) {
         let batch = json!(vec![crate::emails::email(app); count]);
-        world.run_background_work(
+        world
+            .run_background_work(
                 &world
                     .post("/emails/batch", format!("Bearer {app}").as_str(), &batch)
                     .await,
@@ -158,7 +168,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
     ]);
     assert_eq!(json!(routes), expected);
     world.app.responds(|_| Ok(200));
-    world.clock.advance(60 * MINUTE);
+    world.clock.advance(HOUR);
     assert_eq!(world.run_webhook().await.len(), 40);
 }
 
@@ -171,7 +181,7 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
     let later = world.record_notices(2).await.remove(1);
     assert_ne!(later, ids[0]);
     world.deliver().await;
-    world.config.timing.retention = 60 * MINUTE;
+    world.config.timing.retention = HOUR;
     world.app.responds(|_| Err(PostError::Unreachable));
     // The clean-up runs once before the event's first attempt, and once while it waits for a retry.
     for _ in 0..2 {

@@ -140,7 +140,12 @@ impl Program {
     /// Gives the fake provider a request that was accepted before the recording, so that it recognises the idempotency
     /// key.
     pub fn seed_provider(&self, request: &Json, mail: &Json) {
-        let text = |object: &Json, name: &str| object[name].as_str().unwrap_or_else(|| panic!("{name}: {object}")).to_owned();
+        let text = |object: &Json, name: &str| {
+            object[name]
+                .as_str()
+                .unwrap_or_else(|| panic!("{name}: {object}"))
+                .to_owned()
+        };
         let (key, body) = (text(request, "idempotencyKey"), text(request, "body"));
         let call = Call {
             is_binding: false,

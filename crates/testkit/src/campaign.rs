@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
 use super::policy::{ONE_CALL_AT_A_TIME, policy_with};
@@ -75,16 +76,16 @@ impl Measurements {
         self.ideal_duration().as_secs_f64() / self.duration.as_secs_f64()
     }
 
-    pub fn consumer_per_100(&self, tenth: &TenthCost) -> f64 {
+    pub fn round_trips_per_100_mails(&self, tenth: &TenthCost) -> f64 {
         tenth.round_trips as f64 * 100.0 / tenth.mails.max(1) as f64
     }
 
     /// A one-line summary.
     pub fn summary(&self) -> String {
-        let most = |of: fn(&TenthCost) -> f64| self.tenths.iter().map(of).fold(0.0, f64::max);
+        let most = |measure: fn(&TenthCost) -> f64| self.tenths.iter().map(measure).fold(0.0, f64::max);
         format!(
-            "{} rows in {:.0} s: {:.1} % of the pace ({PER_SECOND} a second); at most {} calls a second, {} a minute, {} of \
-             the paced family and {} of a domain a minute; {} ticks, {} batches, at most {:.1} consumer round trips per 100 \
+            "{} rows in {:.0} s: {:.1} % of the rate limit ({PER_SECOND} a second); at most {} calls a second, {} a minute, {} of \
+             the limited family and {} of a domain a minute; {} ticks, {} batches, at most {:.1} consumer round trips per 100 \
              rows; at most {:.0} rows visited per mail, {:.0} kB in one round trip, {} messages in the queue; an urgent mail \
              left within {:.1} s",
             self.mails,
@@ -108,7 +109,8 @@ impl Measurements {
 /// Returns the highest number of `times` that fall into any window of `length` milliseconds.
 pub fn most_within(times: &mut [i64], length: i64) -> usize {
     times.sort_unstable();
-    let (mut most, mut first) = (0, 0);
+    let mut most = 0;
+    let mut first = 0;
     for (last, at) in times.iter().enumerate() {
         while times[first] <= at - length {
             first += 1;
@@ -133,7 +135,8 @@ async fn world_with_backlog(count: usize) -> TestWorld {
             family.rate_per_minute = 60;
         }
         // Send at any hour, with one provider call per mail.
-        (family.quiet_hours, family.batch) = (None, false);
+        family.quiet_hours = None;
+        family.batch = false;
     });
     let intents: Vec<Json> = (0..count)
         .map(|n| {
@@ -160,12 +163,16 @@ async fn world_with_backlog(count: usize) -> TestWorld {
 pub async fn run_campaign(count: usize) -> Measurements {
     let world = world_with_backlog(count).await;
     let began = world.clock.now();
-    // Each `take_` method returns a counter and resets it. These two calls discard the cost of the setup.
-    world.transport.take_requests();
+    // Discard the cost of the setup.
+    world.transport.reset_round_trips();
     world.transport.take_largest_round_trip_bytes();
-    let mut urgent = BTreeMap::new();
-    let (mut ticks, mut batches, mut most_queued) = (0u64, 0, 0);
-    let (mut tenths, mut tenth, mut tenth_began) = (Vec::new(), TenthCost::default(), std::time::Instant::now());
+    let mut urgent_recorded_at = BTreeMap::new();
+    let mut ticks = 0u64;
+    let mut batches = 0;
+    let mut most_queued = 0;
+    let mut tenths = Vec::new();
+    let mut tenth = TenthCost::default();
+    let mut tenth_began = std::time::Instant::now();
     let rows_read = || world.transport.rows_read();
     let mut last_call = began;
     loop {
@@ -174,8 +181,8 @@ pub async fn run_campaign(count: usize) -> Measurements {
             let mut intent = notice_with_key(&key);
             intent["to"] = json!(format!("{key}@urgent.example"));
             world.intake(&[intent]).await.expect("recorded");
-            urgent.insert(format!("{key}@urgent.example"), world.clock.now());
-            world.transport.take_requests();
+            urgent_recorded_at.insert(format!("{key}@urgent.example"), world.clock.now());
+            world.transport.reset_round_trips();
             world.broker.batches.set(0);
             let before = rows_read();
             let tick = world.tick().await;
@@ -190,11 +197,12 @@ pub async fn run_campaign(count: usize) -> Measurements {
         }
         most_queued = most_queued.max(world.broker.len());
         let calls = |world: &TestWorld| world.mailer.model.borrow().ledger().requests().len();
-        let (before, rows_read_before) = (calls(&world), rows_read());
+        let before = calls(&world);
+        let rows_read_before = rows_read();
         if world.deliver_due().await == 0 {
             world.clock.advance(Duration::from_secs(1));
             // The run is over when every bulk and urgent mail has had its call.
-            if before >= count + urgent.len() {
+            if before >= count + urgent_recorded_at.len() {
                 break;
             }
         } else {
@@ -221,33 +229,22 @@ pub async fn run_campaign(count: usize) -> Measurements {
             vec![],
         )
         .await;
-    let model = world.mailer.model.borrow();
-    let (mut call_times, mut announcements) = (Vec::new(), Vec::new());
-    let mut by_domain: BTreeMap<&str, Vec<i64>> = BTreeMap::new();
-    let mut calls_by_recipient: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut slowest = Duration::ZERO;
-    for request in model.ledger().requests() {
-        let (at, to) = (request.at.get(), request.to[0].as_str());
-        let (name, domain) = to.rsplit_once('@').expect("an address");
-        call_times.push(at);
-        *calls_by_recipient.entry(to).or_default() += 1;
-        by_domain.entry(domain).or_default().push(at);
-        if let Some(recorded) = urgent.get(to) {
-            slowest = slowest.max(request.at.since(*recorded));
-        } else if name.trim_start_matches('b').parse::<usize>().expect("a number") % 10 == 0 {
-            announcements.push(at);
-        }
-    }
+    let mut provider_calls = group_provider_calls(&world, &urgent_recorded_at);
     Measurements {
         mails: count,
-        calls: call_times.len(),
-        duplicated_recipients: calls_by_recipient.values().filter(|mails| **mails > 1).count(),
+        calls: provider_calls.times.len(),
+        duplicated_recipients: provider_calls
+            .count_by_recipient
+            .values()
+            .filter(|mails| **mails > 1)
+            .count(),
         unsent: integer(&unsent[0][0]),
         duration: last_call.since(began),
-        peak_per_second: most_within(&mut call_times, 1_000),
-        peak_per_minute: most_within(&mut call_times, 60_000),
-        peak_family_per_minute: most_within(&mut announcements, 60_000),
-        peak_domain_per_minute: by_domain
+        peak_per_second: most_within(&mut provider_calls.times, 1_000),
+        peak_per_minute: most_within(&mut provider_calls.times, 60_000),
+        peak_family_per_minute: most_within(&mut provider_calls.announcement_times, 60_000),
+        peak_domain_per_minute: provider_calls
+            .times_by_domain
             .values_mut()
             .map(|times| most_within(times, 60_000))
             .max()
@@ -255,7 +252,36 @@ pub async fn run_campaign(count: usize) -> Measurements {
         most_queued,
         ticks,
         batches,
-        longest_urgent_wait: slowest,
+        longest_urgent_wait: provider_calls.longest_urgent_wait,
         tenths,
     }
+}
+
+/// The calls that the provider received. Times are in Unix milliseconds.
+#[derive(Default)]
+struct ProviderCalls {
+    times: Vec<i64>,
+    announcement_times: Vec<i64>,
+    times_by_domain: BTreeMap<String, Vec<i64>>,
+    count_by_recipient: BTreeMap<String, usize>,
+    longest_urgent_wait: Duration,
+}
+
+/// `urgent_recorded_at` maps each urgent mail's recipient to the time when the mail was recorded.
+fn group_provider_calls(world: &TestWorld, urgent_recorded_at: &BTreeMap<String, Millis>) -> ProviderCalls {
+    let mut calls = ProviderCalls::default();
+    for request in world.mailer.model.borrow().ledger().requests() {
+        let at = request.at.get();
+        let to = request.to[0].as_str();
+        let (name, domain) = to.rsplit_once('@').expect("an address");
+        calls.times.push(at);
+        *calls.count_by_recipient.entry(to.to_owned()).or_default() += 1;
+        calls.times_by_domain.entry(domain.to_owned()).or_default().push(at);
+        if let Some(recorded_at) = urgent_recorded_at.get(to) {
+            calls.longest_urgent_wait = calls.longest_urgent_wait.max(request.at.since(*recorded_at));
+        } else if name.trim_start_matches('b').parse::<usize>().expect("a number") % 10 == 0 {
+            calls.announcement_times.push(at);
+        }
+    }
+    calls
 }

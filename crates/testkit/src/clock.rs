@@ -18,27 +18,40 @@ pub const DAY: Duration = Duration::from_secs(86_400);
 /// first.
 const YIELDS_BEFORE_WAKING: u32 = 8;
 
-/// The virtual clock. Field 0 is the milliseconds since [`START_MS`], and field 1 is the sleeping tasks. Clones share
-/// both.
+/// The virtual clock. Clones share their time and their sleeping tasks.
 #[derive(Clone, Default)]
-pub struct TestClock(Rc<Cell<i64>>, Rc<Sleepers>);
+pub struct TestClock {
+    /// The milliseconds since [`START_MS`].
+    elapsed_ms: Rc<Cell<i64>>,
+    sleepers: Rc<Sleepers>,
+}
+
+/// The end of one sleep. Sleeps that end at the same time are ordered by when they began.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct WakeTime {
+    at_ms: i64,
+    sequence: u64,
+}
 
 /// The tasks that are sleeping.
 #[derive(Default)]
 struct Sleepers {
     /// Whether `wake_in_order` was called.
     in_order: Cell<bool>,
+    /// The number of sleeps that have begun.
     count: Cell<u64>,
-    /// The wake time and sequence number of each sleep. The number comes from `count`, and breaks ties.
-    wake_times: RefCell<BTreeSet<(i64, u64)>>,
+    wake_times: RefCell<BTreeSet<WakeTime>>,
 }
 
 /// Removes its entry from the sleepers when the sleep ends or its future is dropped.
-struct SleepGuard(Rc<Sleepers>, (i64, u64));
+struct SleepGuard {
+    sleepers: Rc<Sleepers>,
+    wake_time: WakeTime,
+}
 
 impl Drop for SleepGuard {
     fn drop(&mut self) {
-        self.0.wake_times.borrow_mut().remove(&self.1);
+        self.sleepers.wake_times.borrow_mut().remove(&self.wake_time);
     }
 }
 
@@ -49,43 +62,47 @@ impl TestClock {
 
     /// The current virtual time.
     pub fn now(&self) -> Millis {
-        Millis::new(START_MS + self.0.get())
+        Millis::new(START_MS + self.elapsed_ms.get())
     }
 
     /// Yields to other tasks, and then moves the time to the end of the sleep, unless it is already later.
     pub async fn sleep(&self, duration: Duration) {
         let until = self.now().plus(duration).get();
-        self.1.count.set(self.1.count.get() + 1);
-        let guard = SleepGuard(Rc::clone(&self.1), (until, self.1.count.get()));
-        self.1.wake_times.borrow_mut().insert(guard.1);
-        let mut rounds = 0;
-        while rounds < YIELDS_BEFORE_WAKING {
+        let sequence = self.sleepers.count.get() + 1;
+        self.sleepers.count.set(sequence);
+        let wake_time = WakeTime { at_ms: until, sequence };
+        self.sleepers.wake_times.borrow_mut().insert(wake_time);
+        let _guard = SleepGuard {
+            sleepers: Rc::clone(&self.sleepers),
+            wake_time,
+        };
+        let mut yields_as_earliest = 0;
+        while yields_as_earliest < YIELDS_BEFORE_WAKING {
             tokio::task::yield_now().await;
-            let is_next = self.1.wake_times.borrow().first() == Some(&guard.1);
-            // Without ordering, one yield is enough. With it, this sleep must be the earliest `YIELDS_BEFORE_WAKING` times in a row.
-            rounds = match (self.1.in_order.get(), is_next) {
-                (false, _) => YIELDS_BEFORE_WAKING,
-                (true, true) => rounds + 1,
-                (true, false) => 0,
-            };
+            if !self.sleepers.in_order.get() {
+                break;
+            }
+            let is_earliest = self.sleepers.wake_times.borrow().first() == Some(&wake_time);
+            yields_as_earliest = if is_earliest { yields_as_earliest + 1 } else { 0 };
         }
-        self.0.set(self.0.get().max(until - START_MS));
+        self.elapsed_ms.set(self.elapsed_ms.get().max(until - START_MS));
     }
 
     pub fn advance(&self, by: Duration) {
-        self.0.set(self.0.get() + i64::try_from(by.as_millis()).unwrap());
+        self.elapsed_ms
+            .set(self.elapsed_ms.get() + i64::try_from(by.as_millis()).unwrap());
     }
 
     /// Abandons the current sleeps, as if the platform had ended their invocations. With `wake_in_order`, they never
     /// end.
     pub fn forget_sleepers(&self) {
-        self.1.wake_times.borrow_mut().clear();
+        self.sleepers.wake_times.borrow_mut().clear();
     }
 
     /// Makes concurrent sleeps end in the order of their wake times. By default, each ends as soon as it is polled
     /// again.
     pub fn wake_in_order(&self) {
-        self.1.in_order.set(true);
+        self.sleepers.in_order.set(true);
     }
 }
 

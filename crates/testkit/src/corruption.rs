@@ -19,6 +19,32 @@ impl TestWorld {
         self.sql(sql, vec![old.into(), new.into()]).await;
     }
 
+    /// Overwrites a mail's stored content.
+    pub async fn corrupt_content(&self, id: &str, content: &str) {
+        let sql = "UPDATE letters SET body = ?2 WHERE outbox_id = ?1";
+        self.sql(sql, vec![id.into(), content.into()]).await;
+    }
+
+    /// Deletes a mail's stored content.
+    pub async fn lose_content(&self, id: &str) {
+        let sql = "DELETE FROM letters WHERE outbox_id = ?1";
+        self.sql(sql, vec![id.into()]).await;
+    }
+
+    /// Installs a trigger that fails every attempt to mark this mail as `sent`.
+    pub async fn refuse_sent_update(&self, id: &str) {
+        let sql = format!(
+            "CREATE TRIGGER refuse_end BEFORE UPDATE OF status ON outbox WHEN NEW.status = 'sent' AND OLD.id = '{id}'
+             BEGIN SELECT raise(ABORT, 'refused'); END"
+        );
+        self.sql(sql.leak(), vec![]).await;
+    }
+
+    /// Removes the trigger of [`Self::refuse_sent_update`].
+    pub async fn allow_sent_updates(&self) {
+        self.sql("DROP TRIGGER refuse_end", vec![]).await;
+    }
+
     /// Deletes a mail's frozen request: the exact bytes that were stored for its provider call.
     pub async fn lose_frozen_request(&self, id: &str) {
         let sql = "DELETE FROM provider_requests WHERE id = (SELECT request_id FROM outbox WHERE id = ?1)";

@@ -61,7 +61,11 @@ pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize
 
 /// Binds each argument to the parameter index at the same position of `places`, runs the statement, and returns its
 /// rows.
-pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[SqlValue]) -> rusqlite::Result<Vec<Vec<SqlValue>>> {
+pub fn rows(
+    statement: &mut Statement<'_>,
+    places: &[usize],
+    args: &[SqlValue],
+) -> rusqlite::Result<Vec<Vec<SqlValue>>> {
     for (place, value) in places.iter().zip(args) {
         statement.raw_bind_parameter(*place, ToSqlOutput::Borrowed(borrowed(value)))?;
     }
@@ -128,9 +132,16 @@ fn batch(connection: &Connection, batch: &Value, cost: &mut Cost) -> String {
     for step in batch["steps"].as_array().expect("steps") {
         let condition = &step["condition"];
         let runs = condition.is_null() || condition_holds(condition, &results, connection.is_autocommit());
-        let outcome = runs.then(|| run(connection, &step["stmt"], cost)).transpose();
-        errors.push(outcome.as_ref().map_or_else(hrana_error, |_| Value::Null));
-        results.push(outcome.ok().flatten());
+        let (result, error) = if runs {
+            match run(connection, &step["stmt"], cost) {
+                Ok(result) => (Some(result), Value::Null),
+                Err(error) => (None, hrana_error(&error)),
+            }
+        } else {
+            (None, Value::Null)
+        };
+        results.push(result);
+        errors.push(error);
     }
     let results = json_array(results.into_iter().map(|result| result.unwrap_or("null".into())));
     let errors = Value::Array(errors);

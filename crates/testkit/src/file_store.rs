@@ -42,8 +42,12 @@ impl Bucket for TestFileStore {
         if matches!(operation, Operation::Get(_)) && !self.get_latency.get().is_zero() {
             self.clock.sleep(self.get_latency.get()).await;
         }
-        let arrives = !self.is_down.get() || matches!(operation, Operation::Put(_));
-        let done = arrives.then(|| work(&mut self.objects.borrow_mut(), self.clock.now()));
-        done.filter(|_| !self.is_down.get()).ok_or(StoreError)
+        if self.is_down.get() {
+            if matches!(operation, Operation::Put(_)) {
+                work(&mut self.objects.borrow_mut(), self.clock.now());
+            }
+            return Err(StoreError);
+        }
+        Ok(work(&mut self.objects.borrow_mut(), self.clock.now()))
     }
 }

@@ -18,7 +18,7 @@ use super::world::{TestWorld, notice_with_key};
 /// Creates a world with one `sent` mail. Returns the world, the mail's id and the provider's message id.
 pub async fn world_with_sent_mail() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
-    let id = world.record_notices(1).await.remove(0);
+    let id = world.record_notice().await;
     world.deliver().await;
     assert_eq!(world.status(&id).await, "sent");
     let message_id = message_ids(&world).remove(0);
@@ -41,16 +41,14 @@ pub async fn world_without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
 /// the idempotency keys have expired, so a retry is unsafe.
 pub async fn unknown_mails(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.record_notices(count).await;
-    // -1 applies the fault to every call.
-    world.mailer.fault("accept_then_drop", -1);
+    world.mailer.fault_always("accept_then_drop");
     world.deliver().await;
     world.mailer.clear_faults();
     world.clock.advance(Duration::from_secs(25 * 3_600));
     let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
     world.deliver_ids(&batch).await;
     assert_eq!(world.count_in_state("unknown").await, i64::try_from(count).unwrap());
-    // Reset the count of database requests, so that the test counts only its own.
-    world.transport.take_requests();
+    world.transport.reset_round_trips();
     ids
 }
 

@@ -19,6 +19,7 @@
 
 mod account;
 mod app;
+mod campaign;
 mod clock;
 mod copies;
 mod corruption;
@@ -35,7 +36,6 @@ pub mod provider;
 mod provider_events;
 mod queue;
 mod random;
-mod campaign;
 mod requests;
 mod settings;
 mod shortcuts;
@@ -45,22 +45,23 @@ mod world;
 mod zones;
 
 pub use app::Posted;
+pub use campaign::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, run_campaign};
 pub use clock::{DAY, HOUR, MINUTE, SECOND, START_MS, TestClock};
 pub use copies::copy_rows;
 pub use crash::crash_when;
 pub use file_store::TestFileStore;
 pub use fixtures::{
-    record_bulk_mails, calls_by_domain, config_without_family, file, pipeline_dead_letters, report, unknown_mail, unknown_mails,
-    with_provider, world_without_quiet_hours, world_with_sent_mail,
+    calls_by_domain, config_without_family, file, pipeline_dead_letters, record_bulk_mails, report, unknown_mail,
+    unknown_mails, with_provider, world_with_sent_mail, world_without_quiet_hours,
 };
 pub use gate::TestGate;
 pub use policy::{ONE_CALL_AT_A_TIME, policy_with};
 pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
 pub use queue::queue_message_for;
 pub use random::{Seeded, mix};
-pub use campaign::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, run_campaign};
 pub use requests::{
-    APP, OPERATOR, all_pages, id_of, list_items, ok, one_intent, operator_get, operator_post, status_and_code, resolve,
+    APP, Lifted, OPERATOR, all_pages, forget_address, id_of, lift_suppression, list_items, ok, one_intent,
+    operator_get, operator_post, resolve, status_and_code,
 };
 pub use sealpost::api::respond;
 pub use sealpost::config::Config;

@@ -5,24 +5,31 @@ use std::cell::{Cell, RefCell};
 use sealpost::mail::codes::{Codes as _, LogCode};
 use sealpost::ports::{AlarmSink, Field, LINE_MEMBERS, Level, Log, line};
 
+struct LogLine {
+    level: Level,
+    code: &'static str,
+    text: String,
+}
+
+#[derive(Debug)]
+pub struct AlarmPost {
+    pub url: String,
+    pub body: String,
+}
+
 #[derive(Default)]
 pub struct TestLog {
-    /// The level, code and full text of each line.
-    lines: RefCell<Vec<(Level, &'static str, String)>>,
+    lines: RefCell<Vec<LogLine>>,
     /// Whether the alarm URL refuses every post.
     pub refuses_alarm_posts: Cell<bool>,
-    /// The URL and body of every alarm post, including refused ones.
-    pub posted_alarms: RefCell<Vec<(String, String)>>,
+    /// Every alarm post, including refused ones.
+    pub posted_alarms: RefCell<Vec<AlarmPost>>,
 }
 
 impl TestLog {
     /// How many log lines have this code.
     pub fn count(&self, code: &str) -> usize {
-        self.lines
-            .borrow()
-            .iter()
-            .filter(|(_, other, _)| *other == code)
-            .count()
+        self.lines.borrow().iter().filter(|line| line.code == code).count()
     }
 
     /// The codes of the lines that were logged at the alarm level.
@@ -30,14 +37,14 @@ impl TestLog {
         self.lines
             .borrow()
             .iter()
-            .filter(|(level, _, _)| *level == Level::Alarm)
-            .map(|(_, code, _)| *code)
+            .filter(|line| line.level == Level::Alarm)
+            .map(|line| line.code)
             .collect()
     }
 
     /// Returns [`Self::text`], and clears the log.
     pub fn take(&self) -> String {
-        self.lines.take().into_iter().map(|(_, _, line)| line + "\n").collect()
+        self.lines.take().into_iter().map(|line| line.text + "\n").collect()
     }
 
     /// All lines, formatted as in the Worker's log.
@@ -45,7 +52,7 @@ impl TestLog {
         self.lines
             .borrow()
             .iter()
-            .map(|(_, _, line)| format!("{line}\n"))
+            .map(|line| format!("{}\n", line.text))
             .collect()
     }
 }
@@ -73,17 +80,20 @@ impl Log for TestLog {
                 "{name} of {code} is not documented"
             );
         }
-        self.lines
-            .borrow_mut()
-            .push((level, code.as_str(), line(level, code, fields)));
+        self.lines.borrow_mut().push(LogLine {
+            level,
+            code: code.as_str(),
+            text: line(level, code, fields),
+        });
     }
 }
 
 impl AlarmSink for TestLog {
     async fn post(&self, url: &str, alarms: &str) -> bool {
-        self.posted_alarms
-            .borrow_mut()
-            .push((url.to_owned(), alarms.to_owned()));
+        self.posted_alarms.borrow_mut().push(AlarmPost {
+            url: url.to_owned(),
+            body: alarms.to_owned(),
+        });
         !self.refuses_alarm_posts.get() && chat_accepts(url, &serde_json::from_str(alarms).expect("JSON"))
     }
 }

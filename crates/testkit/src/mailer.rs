@@ -13,6 +13,9 @@ use serde_json::{Value as Json, json};
 use super::clock::TestClock;
 use super::provider;
 
+/// The `count` of a fault rule that never runs out.
+const EVERY_CALL: i64 = -1;
+
 pub struct ModelMailer {
     pub model: RefCell<Model>,
     clock: TestClock,
@@ -64,9 +67,38 @@ impl ModelMailer {
         }
     }
 
-    /// Injects a fault into the next `count` calls, or into all for -1. `docs/local-stack.md` lists the kinds.
-    pub fn fault(&self, kind: &str, count: i64) {
+    /// Injects a fault into the next `count` calls. `docs/local-stack.md` lists the kinds.
+    pub fn fault_times(&self, kind: &str, count: i64) {
         self.add_fault_rule(&json!({ "kind": kind, "count": count }));
+    }
+
+    /// Injects a fault into the next call.
+    pub fn fault_once(&self, kind: &str) {
+        self.fault_times(kind, 1);
+    }
+
+    /// Injects a fault into every call, until [`Self::clear_faults`].
+    pub fn fault_always(&self, kind: &str) {
+        self.fault_times(kind, EVERY_CALL);
+    }
+
+    /// Injects a fault into the next call with a recipient whose address contains `recipient`.
+    pub fn fault_once_for(&self, recipient: &str, kind: &str) {
+        self.add_fault_rule(&json!({ "kind": kind, "match": { "to": recipient } }));
+    }
+
+    /// Injects a fault into every call with a recipient whose address contains `recipient`.
+    pub fn fault_always_for(&self, recipient: &str, kind: &str) {
+        self.add_fault_rule(&json!({ "kind": kind, "count": EVERY_CALL, "match": { "to": recipient } }));
+    }
+
+    /// Replaces the response to the next send. The model still processes that send.
+    pub fn script_response(&self, status: u16, body: &Json) {
+        self.responses.borrow_mut().push_back(CallResult::Response {
+            status,
+            headers: Vec::new(),
+            body: Some(body.to_string().into_bytes()),
+        });
     }
 
     /// Adds a rule for faults, as `docs/local-stack.md` describes them.
@@ -81,12 +113,8 @@ impl ModelMailer {
 
     /// Makes the next call to Cloudflare's binding throw this error code, without accepting the mail.
     pub fn fail_binding_once(&self, code: &str) {
-        self.fault("refuse", 1);
-        self.responses.borrow_mut().push_back(CallResult::Response {
-            status: 400,
-            headers: Vec::new(),
-            body: Some(json!({ "code": code }).to_string().into_bytes()),
-        });
+        self.fault_once("refuse");
+        self.script_response(400, &json!({ "code": code }));
     }
 
     /// The number of mails that the provider accepted.
@@ -118,8 +146,8 @@ impl ModelMailer {
     /// All send requests that the provider received, whether or not it accepted them.
     pub fn sends(&self) -> Vec<RecordedRequest> {
         let model = self.model.borrow();
-        let seen = model.ledger().requests().iter();
-        seen.filter(|seen| seen.method == "POST").cloned().collect()
+        let requests = model.ledger().requests().iter();
+        requests.filter(|request| request.method == "POST").cloned().collect()
     }
 
     /// The number of send requests.
@@ -129,12 +157,12 @@ impl ModelMailer {
 
     /// The path of each send request.
     pub fn paths(&self) -> Vec<String> {
-        self.sends().into_iter().map(|seen| seen.path).collect()
+        self.sends().into_iter().map(|request| request.path).collect()
     }
 
     /// Maps each idempotency key to the hashes of the request bodies that were sent with it.
     pub fn body_hashes_by_key(&self) -> BTreeMap<String, Vec<String>> {
-        let mut seen: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let mut hashes: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for request in self.model.borrow().ledger().requests() {
             let key = request.idempotency_key.clone().unwrap_or_default();
             let body = request
@@ -142,9 +170,9 @@ impl ModelMailer {
                 .as_ref()
                 .map(|hash| format!("{hash:?}"))
                 .unwrap_or_default();
-            seen.entry(key).or_default().push(body);
+            hashes.entry(key).or_default().push(body);
         }
-        seen
+        hashes
     }
 
     async fn call(&self, request: MailRequest<'_>) -> CallResult {
@@ -152,7 +180,7 @@ impl ModelMailer {
         tokio::task::yield_now().await;
         let held = self.hold_next_response.take();
         if let Some(kind) = self.outages.borrow().get(request.provider) {
-            self.fault(kind, 1);
+            self.fault_once(kind);
         }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
         let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
@@ -161,18 +189,19 @@ impl ModelMailer {
         if self.outages.borrow().contains_key(request.provider) {
             self.clear_faults();
         }
-        // `Err` is no failure here: it holds a send that the provider finishes after the latency.
-        let work = match next {
-            Next::Responded(outcome) => Ok(outcome),
-            Next::Running { ticket, .. } => Err(PendingSend {
-                mailer: self,
-                ticket: Some(ticket),
-            }),
-        };
-        self.clock.sleep(self.latency.get()).await;
-        let outcome = match work {
-            Ok(outcome) => outcome,
-            Err(mut pending_send) => pending_send.finish().expect("it is finished once"),
+        let outcome = match next {
+            Next::Responded(outcome) => {
+                self.clock.sleep(self.latency.get()).await;
+                outcome
+            }
+            Next::Running { ticket, .. } => {
+                let mut pending_send = PendingSend {
+                    mailer: self,
+                    ticket: Some(ticket),
+                };
+                self.clock.sleep(self.latency.get()).await;
+                pending_send.finish().expect("it is finished once")
+            }
         };
         // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;

@@ -37,7 +37,7 @@ pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Op
     let call = Call {
         authorization: Some("Bearer re_test"),
         user_agent: USER_AGENT,
-        idempotency_key: key.filter(|_| !is_binding),
+        idempotency_key: if is_binding { None } else { key },
         body: converted_body.as_deref().unwrap_or(body.as_bytes()),
         list: request.batch.then_some(Validation::Strict),
         is_binding,

@@ -37,8 +37,13 @@ impl TestBroker {
         }
     }
 
-    pub fn refuse(&self, refuses: bool) {
-        self.refuses.set(refuses);
+    /// Makes the queue refuse all new messages.
+    pub fn start_refusing(&self) {
+        self.refuses.set(true);
+    }
+
+    pub fn stop_refusing(&self) {
+        self.refuses.set(false);
     }
 
     /// Removes and returns all messages, whether or not they are due.

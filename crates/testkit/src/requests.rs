@@ -17,6 +17,13 @@ pub const APP: &str = "Bearer producer";
 /// The `Authorization` header of an operator.
 pub const OPERATOR: &str = "Bearer operator";
 
+/// How many waiting mails the end of a pause has woken, and how many remain to be woken.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Lifted {
+    pub woken: i64,
+    pub remaining: i64,
+}
+
 impl TestWorld {
     /// Handles a request, including the background work that follows the response.
     pub async fn handle(&self, request: &Request<'_>) -> Response {
@@ -91,7 +98,7 @@ impl TestWorld {
     pub async fn mail_details(&self, id: &str) -> Json {
         let response = self.get(&format!("/v1/intents/{id}"), APP).await;
         assert_eq!(response.status, 200, "{}", response.body);
-        self.transport.take_requests();
+        self.transport.reset_round_trips();
         response.body
     }
 
@@ -110,15 +117,18 @@ impl TestWorld {
         let until = self.clock.now().plus(duration).to_string();
         let pause = json!({ "scope": scope, "until": until, "reason": "maintenance" });
         ok(operator_post(self, "/v1/pauses", &pause).await);
-        self.transport.take_requests();
+        self.transport.reset_round_trips();
     }
 
-    /// Lifts a pause, as an operator. Returns how many waiting mails were resumed, and how many remain.
-    pub async fn lift_pause(&self, scope: &str) -> (i64, i64) {
+    /// Lifts a pause, as an operator.
+    pub async fn lift_pause(&self, scope: &str) -> Lifted {
         let response = operator_post(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
         assert_eq!(response.status, 200, "{}", response.body);
         let number = |name: &str| response.body[name].as_i64().expect("a number");
-        (number("woken"), number("remaining"))
+        Lifted {
+            woken: number("woken"),
+            remaining: number("remaining"),
+        }
     }
 
     /// Cancels a mail, as an app.
@@ -145,6 +155,16 @@ pub async fn operator_post(world: &TestWorld, path: &str, body: &Json) -> Respon
 /// Submits an operator's verdict on a mail in the state `unknown`, which may or may not have gone out.
 pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
     operator_post(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
+}
+
+/// Erases the personal data of an address, as an operator.
+pub async fn forget_address(world: &TestWorld, address: &str) -> Response {
+    operator_post(world, "/v1/recipients/forget", &json!({ "address": address })).await
+}
+
+/// Allows mail to a suppressed address again, as an operator.
+pub async fn lift_suppression(world: &TestWorld, address: &str) -> Response {
+    operator_post(world, "/v1/suppressions/lift", &json!({ "address": address })).await
 }
 
 /// Asserts status 200, and returns the body.

@@ -42,6 +42,11 @@ impl TestWorld {
         accepted.mails.into_iter().map(|recorded| recorded.id).collect()
     }
 
+    /// Like [`Self::record`], for a single mail.
+    pub async fn record_one(&self, intent: Json) -> String {
+        self.record(&[intent]).await.remove(0)
+    }
+
     /// Suppresses an address for every family, as an operator.
     pub async fn suppress(&self, address: &str) {
         ok(operator_post(self, "/v1/suppressions", &json!({ "address": address })).await);
@@ -51,33 +56,6 @@ impl TestWorld {
     pub async fn put_in_letterbox(&self, id: &str, intent: &str) {
         let insert = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, 0) ON CONFLICT (id) DO NOTHING";
         self.sql(insert, vec![id.into(), intent.into()]).await;
-    }
-
-    /// Overwrites a mail's stored content with `content`, or deletes it if `content` is `None`.
-    pub async fn corrupt_content(&self, id: &str, content: Option<&str>) {
-        match content {
-            None => {
-                self.sql("DELETE FROM letters WHERE outbox_id = ?1", vec![id.into()])
-                    .await
-            }
-            Some(content) => {
-                let update = "UPDATE letters SET body = ?2 WHERE outbox_id = ?1";
-                self.sql(update, vec![id.into(), content.into()]).await
-            }
-        };
-    }
-
-    /// Installs a trigger that fails every attempt to mark this mail as `sent`. Removes it if `refuses` is false.
-    pub async fn refuse_sent_update(&self, id: &str, refuses: bool) {
-        let sql = if refuses {
-            format!(
-                "CREATE TRIGGER refuse_end BEFORE UPDATE OF status ON outbox WHEN NEW.status = 'sent' AND OLD.id = '{id}'
-                 BEGIN SELECT raise(ABORT, 'refused'); END"
-            )
-        } else {
-            "DROP TRIGGER refuse_end".to_owned()
-        };
-        self.sql(sql.leak(), vec![]).await;
     }
 
     /// Simulates `count` mails that were recorded and then vanished, by advancing the outbox's sequence number.

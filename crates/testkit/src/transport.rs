@@ -108,9 +108,18 @@ impl EngineTransport {
         self.0.one_time_faults.borrow_mut().push_back((Some(part), fault));
     }
 
-    /// Injects a fault into every request. `None` ends that.
-    pub fn fault_always(&self, fault: Option<DatabaseFault>) {
-        self.0.lasting_fault.replace(fault);
+    /// Injects a fault into every request, until [`Self::clear_lasting_fault`].
+    pub fn fault_always(&self, fault: DatabaseFault) {
+        self.0.lasting_fault.replace(Some(fault));
+    }
+
+    pub fn clear_lasting_fault(&self) {
+        self.0.lasting_fault.replace(None);
+    }
+
+    /// Resets the count of requests and the recorded bodies.
+    pub fn reset_round_trips(&self) {
+        self.take_requests();
     }
 
     /// Returns the number of requests, and resets the count and the recorded bodies.
@@ -163,7 +172,9 @@ impl Transport for EngineTransport {
             let (text, rows_read) = engine::respond(&self.0.database.borrow(), &body);
             self.0.rows_read.set(self.0.rows_read.get() + rows_read);
             let bytes = body.len() + text.len();
-            self.0.largest_round_trip_bytes.set(self.0.largest_round_trip_bytes.get().max(bytes));
+            self.0
+                .largest_round_trip_bytes
+                .set(self.0.largest_round_trip_bytes.get().max(bytes));
             Reply {
                 status: 200,
                 body: text.into_bytes(),
@@ -200,11 +211,18 @@ impl Transport for EngineTransport {
     }
 }
 
+/// A request that a [`CannedTransport`] received.
+#[derive(PartialEq)]
+pub struct ReceivedRequest {
+    pub base_url: Option<String>,
+    pub body: serde_json::Value,
+}
+
 /// A transport that returns canned replies in order, and records each request's base URL and body.
 #[derive(Default)]
 pub struct CannedTransport {
     replies: RefCell<VecDeque<Result<Reply, TransportError>>>,
-    pub seen: RefCell<Vec<(Option<String>, serde_json::Value)>>,
+    pub received: RefCell<Vec<ReceivedRequest>>,
 }
 
 impl CannedTransport {
@@ -216,18 +234,21 @@ impl CannedTransport {
     }
 
     pub fn requests(&self) -> usize {
-        self.seen.borrow().len()
+        self.received.borrow().len()
     }
 }
 
 impl Transport for &CannedTransport {
     async fn post(&self, base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
         let body = serde_json::from_str(&body).expect("a request is JSON");
-        self.seen.borrow_mut().push((base_url.map(str::to_owned), body));
+        self.received.borrow_mut().push(ReceivedRequest {
+            base_url: base_url.map(str::to_owned),
+            body,
+        });
         tokio::task::yield_now().await;
         self.replies
             .borrow_mut()
             .pop_front()
-            .expect("no more requests than answers")
+            .expect("no more requests than replies")
     }
 }

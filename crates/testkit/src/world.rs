@@ -1,9 +1,9 @@
 //! `TestWorld`, the environment in which a test runs the Worker's code: an in-memory database and queue, a fake
 //! provider, a virtual clock and a captured log.
 //!
-//! A typical test records mails with `record_notices`, runs the consumer with `deliver`, and checks the result with `state`.
-//! An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no template. Other
-//! files of this crate add more methods.
+//! A typical test records mails with `record_notices`, runs the consumer with `deliver`, and checks the result with
+//! `state`. An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no template.
+//! Other files of this crate add more methods.
 
 use std::time::Duration;
 
@@ -188,12 +188,18 @@ impl TestWorld {
         Ok(accepted)
     }
 
-    /// Records `count` notices and returns their ids. Their keys are always the same: a second call finds the same mails.
+    /// Records `count` notices and returns their ids. Their keys are always the same: a second call finds the same
+    /// mails.
     pub async fn record_notices(&self, count: usize) -> Vec<String> {
         let intents: Vec<_> = (0..count)
             .map(|number| notice_with_key(&format!("n{number}")))
             .collect();
         self.record(&intents).await
+    }
+
+    /// Records the notice with the key `n0`, addressed to `n0@example.com`, and returns its id.
+    pub async fn record_notice(&self) -> String {
+        self.record_one(notice_with_key("n0")).await
     }
 
     /// Delivers all queue messages to the consumer as one batch, due or not. Messages that it retries are not requeued.
@@ -243,7 +249,7 @@ impl TestWorld {
             .run(Transaction::write(vec![Statement::new(sql, args)]))
             .await
             .expect("a test's own statement runs");
-        self.transport.take_requests();
+        self.transport.reset_round_trips();
         results.into_iter().next().expect("one result").rows
     }
 
@@ -257,7 +263,14 @@ impl TestWorld {
     }
 
     pub async fn status(&self, id: &str) -> String {
-        self.state(id).await.0
+        let (status, _) = self.state(id).await;
+        status
+    }
+
+    /// The code that explains why the mail is in its state.
+    pub async fn cause(&self, id: &str) -> String {
+        let (_, cause) = self.state(id).await;
+        cause
     }
 
     /// The states of these mails, in their order.

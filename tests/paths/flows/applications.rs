@@ -3,7 +3,7 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{APP, DatabaseFault, MINUTE, Response, TestWorld, status_and_code};
+use sealpost_testkit::{APP, DatabaseFault, HOUR, MINUTE, Response, TestWorld, status_and_code};
 
 const ROUTE: &str = "/v1/flows/applications";
 
@@ -25,23 +25,29 @@ async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response 
     world.post(&format!("{ROUTE}/app-0001/decision"), APP, &body).await
 }
 
-/// Returns the id of the decision's mail, and whether the request was a duplicate.
-fn mail(response: &Response) -> (Json, bool) {
+/// The mail that announces a decision.
+struct DecisionMail {
+    id: Json,
+    is_duplicate: bool,
+}
+
+fn mail(response: &Response) -> DecisionMail {
     let mail = &response.body["mail"];
-    let is_duplicate = mail["duplicate"].as_bool();
-    (
-        mail["id"].clone(),
-        is_duplicate.unwrap_or_else(|| panic!("{}", response.body)),
-    )
+    DecisionMail {
+        id: mail["id"].clone(),
+        is_duplicate: mail["duplicate"]
+            .as_bool()
+            .unwrap_or_else(|| panic!("{}", response.body)),
+    }
 }
 
 #[tokio::test]
 async fn a_decision_that_is_taken_back_is_not_mailed_later() {
     for while_it_is_sent in [false, true] {
         let world = world_with_application().await;
-        let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
+        let first = mail(&decide(&world, "accepted", &Json::Null).await).id;
         // The first call is rate-limited. The decision is reversed either during that call or afterwards.
-        world.mailer.fault("rate_limit", 1);
+        world.mailer.fault_once("rate_limit");
         world.mailer.hold_next_response.set(while_it_is_sent);
         let reverse_decision = async {
             while world.mailer.calls() == 0 {
@@ -56,7 +62,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
         if !while_it_is_sent {
             assert_eq!(decide(&world, "declined", &first).await.status, 202);
         }
-        world.run_for(60 * MINUTE, 20 * MINUTE).await;
+        world.run_for(HOUR, 20 * MINUTE).await;
         assert_eq!(world.status(first.as_str().expect("an id")).await, "canceled");
         let mails = world.mailer.mails();
         assert!(
@@ -75,7 +81,7 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
     let lost = decide(&world, "accepted", &Json::Null).await;
     assert_eq!(status_and_code(&lost), (503, "database_ambiguous"));
     // The decision was stored, so its repetition is a duplicate.
-    assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);
+    assert!(mail(&decide(&world, "accepted", &Json::Null).await).is_duplicate);
 
     let world = world_with_application().await;
     let (one, other) = tokio::join!(
@@ -93,9 +99,9 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
 #[tokio::test]
 async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
     let world = world_with_application().await;
-    let (declined, _) = mail(&decide(&world, "declined", &Json::Null).await);
-    let (accepted, _) = mail(&decide(&world, "accepted", &declined).await);
-    let (current, _) = mail(&decide(&world, "declined", &accepted).await);
+    let declined = mail(&decide(&world, "declined", &Json::Null).await).id;
+    let accepted = mail(&decide(&world, "accepted", &declined).await).id;
+    let current = mail(&decide(&world, "declined", &accepted).await).id;
     let repeated = decide(&world, "accepted", &declined).await;
     assert_eq!(status_and_code(&repeated), (409, "decided_otherwise"));
     assert_eq!(
@@ -107,19 +113,22 @@ async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
 #[tokio::test]
 async fn a_decision_whose_mail_reached_nobody_is_mailed_again_only_on_purpose() {
     let world = world_with_application().await;
-    let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
+    let first = mail(&decide(&world, "accepted", &Json::Null).await).id;
     assert!(
-        mail(&decide(&world, "accepted", &first).await).1,
+        mail(&decide(&world, "accepted", &first).await).is_duplicate,
         "a duplicate, because the first mail may still go out"
     );
     assert_eq!(world.cancel(first.as_str().expect("an id")).await.status, 200);
     assert!(
-        mail(&decide(&world, "accepted", &Json::Null).await).1,
+        mail(&decide(&world, "accepted", &Json::Null).await).is_duplicate,
         "a duplicate, because it does not name the canceled mail"
     );
     // Naming the canceled mail in `replaces` creates a new one.
-    assert!(!mail(&decide(&world, "accepted", &first).await).1);
-    assert!(mail(&decide(&world, "accepted", &first).await).1, "a double click");
+    assert!(!mail(&decide(&world, "accepted", &first).await).is_duplicate);
+    assert!(
+        mail(&decide(&world, "accepted", &first).await).is_duplicate,
+        "a double click"
+    );
     world.run_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.mailer.accepted(), 1);
 }

@@ -3,10 +3,16 @@
 
 use serde_json::json;
 
-use sealpost_testkit::{APP, DatabaseFault, HOUR, MINUTE};
+use sealpost_testkit::{APP, DAY, DatabaseFault, HOUR, MINUTE};
 
 #[tokio::test]
 async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
+    struct Case {
+        path: &'static str,
+        body: serde_json::Value,
+        /// A demo request mails both the visitor and the team.
+        mails: usize,
+    }
     let notice = json!({
         "subscriptionId": "sub_8812", "periodStart": "2026-01-03", "email": "ada@example.com", "name": "Ada",
         "chargeAt": "2026-01-03T12:00:00Z", "plan": "Box of the month", "amount": "EUR 20.00",
@@ -16,22 +22,30 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
         "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
         "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": ["ada@example.com", "alan@example.com"],
     });
-    // Columns: the endpoint, its request, and the mails that it makes. A demo request mails the visitor and the team.
-    for (path, body, mails) in [
-        (
-            "demo-requests",
-            json!({ "id": "form-0001", "name": "Ada", "email": "ada@example.com" }),
-            2,
-        ),
-        (
-            "pledges",
-            json!({ "id": "form-0001", "name": "Ada", "email": "ada@example.com", "amount": "5", "currency": "EUR",
+    let cases = [
+        Case {
+            path: "demo-requests",
+            body: json!({ "id": "form-0001", "name": "Ada", "email": "ada@example.com" }),
+            mails: 2,
+        },
+        Case {
+            path: "pledges",
+            body: json!({ "id": "form-0001", "name": "Ada", "email": "ada@example.com", "amount": "5", "currency": "EUR",
                 "beneficiary": "The School" }),
-            1,
-        ),
-        ("invitations", invitations, 2),
-        ("renewal-notices", json!({ "notices": [notice] }), 1),
-    ] {
+            mails: 1,
+        },
+        Case {
+            path: "invitations",
+            body: invitations,
+            mails: 2,
+        },
+        Case {
+            path: "renewal-notices",
+            body: json!({ "notices": [notice] }),
+            mails: 1,
+        },
+    ];
+    for Case { path, body, mails } in cases {
         let world = super::world_with_forms().await;
         world.transport.fault_next(DatabaseFault::LoseResponse);
         for _ in 0..2 {
@@ -68,9 +82,9 @@ async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers
     let body = json!({ "notices": notices.collect::<Vec<_>>() });
     let response = world.post("/v1/flows/renewal-notices", APP, &body).await;
     assert_eq!(response.status, 202, "{}", response.body);
-    world.run_for(6 * 24 * HOUR, 24 * HOUR).await;
+    world.run_for(6 * DAY, 24 * HOUR).await;
     assert_eq!(world.mailer.accepted(), 0, "not sooner than 72 hours before the charge");
-    world.run_for(2 * 24 * HOUR, 6 * HOUR).await;
+    world.run_for(2 * DAY, 6 * HOUR).await;
     let mails = world.mailer.mails();
     assert_eq!(mails.len(), cases.len());
     for (number, (_, _, day)) in cases.iter().enumerate() {

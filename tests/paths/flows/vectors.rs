@@ -49,7 +49,8 @@ async fn replay_steps(steps: &mut [Json], file: &str) {
         }
         let actual = send_recorded_request(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
-        let (old, new) = (random_ids(&recorded), random_ids(&actual));
+        let old = random_ids(&recorded);
+        let new = random_ids(&actual);
         // Put the recorded ids into the actual response, so that the two can be compared.
         let mut text = actual.clone();
         if old.len() == new.len() {
