@@ -33,165 +33,67 @@ pub struct Migration {
     pub serves_from: u32,
 }
 
+impl Migration {
+    fn sha256(&self) -> String {
+        hex::encode(Sha256::digest(self.script))
+    }
+
+    /// Wraps the script and its record in one transaction. The interpolated values are our own, and need no escaping.
+    fn transaction(&self, now: Millis) -> String {
+        format!(
+            "BEGIN IMMEDIATE;\n{}\n;\nINSERT INTO schema_migrations (version, name, sha256, serves_from, applied_at) \
+             VALUES ({}, '{}', '{}', {}, {});\nCOMMIT;\n",
+            self.script,
+            self.version,
+            self.name,
+            self.sha256(),
+            self.serves_from,
+            now.get(),
+        )
+    }
+}
+
+/// The migration whose script is `migrations/NAME.sql`.
+macro_rules! migration {
+    ($version:literal, $name:literal, serves_from = $serves_from:literal) => {
+        Migration {
+            version: $version,
+            name: $name,
+            script: include_str!(concat!("../../migrations/", $name, ".sql")),
+            serves_from: $serves_from,
+        }
+    };
+}
+
 /// Every migration, in order.
 // As a constant, its 80 kB would be copied into each crate that uses it.
 pub static MIGRATIONS: &[Migration] = &[
-    Migration {
-        version: 1,
-        name: "0001_outbox",
-        script: include_str!("../../migrations/0001_outbox.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 2,
-        name: "0002_hearing_back",
-        script: include_str!("../../migrations/0002_hearing_back.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 3,
-        name: "0003_time_and_identity",
-        script: include_str!("../../migrations/0003_time_and_identity.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 4,
-        name: "0004_flows",
-        script: include_str!("../../migrations/0004_flows.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 5,
-        name: "0005_operate",
-        script: include_str!("../../migrations/0005_operate.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 6,
-        name: "0006_look_for",
-        script: include_str!("../../migrations/0006_look_for.sql"),
-        serves_from: 1,
-    },
-    Migration {
-        version: 7,
-        name: "0007_requests",
-        script: include_str!("../../migrations/0007_requests.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 8,
-        name: "0008_whole_messages",
-        script: include_str!("../../migrations/0008_whole_messages.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 9,
-        name: "0009_events_for_apps",
-        script: include_str!("../../migrations/0009_events_for_apps.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 10,
-        name: "0010_fewer_writes",
-        script: include_str!("../../migrations/0010_fewer_writes.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 11,
-        name: "0011_support",
-        script: include_str!("../../migrations/0011_support.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 12,
-        name: "0012_owners_and_refusals",
-        script: include_str!("../../migrations/0012_owners_and_refusals.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 13,
-        name: "0013_refusals",
-        script: include_str!("../../migrations/0013_refusals.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 14,
-        name: "0014_backups",
-        script: include_str!("../../migrations/0014_backups.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 15,
-        name: "0015_support_answers",
-        script: include_str!("../../migrations/0015_support_answers.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 16,
-        name: "0016_fewer_rows",
-        script: include_str!("../../migrations/0016_fewer_rows.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 17,
-        name: "0017_routing",
-        script: include_str!("../../migrations/0017_routing.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 18,
-        name: "0018_first_copies_and_moves",
-        script: include_str!("../../migrations/0018_first_copies_and_moves.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 19,
-        name: "0019_deletion",
-        script: include_str!("../../migrations/0019_deletion.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 20,
-        name: "0020_recipient_limit",
-        script: include_str!("../../migrations/0020_recipient_limit.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 21,
-        name: "0021_daily_limit",
-        script: include_str!("../../migrations/0021_daily_limit.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 22,
-        name: "0022_waiting",
-        script: include_str!("../../migrations/0022_waiting.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 23,
-        name: "0023_refusals_and_imports",
-        script: include_str!("../../migrations/0023_refusals_and_imports.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 24,
-        name: "0024_first_ids",
-        script: include_str!("../../migrations/0024_first_ids.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 25,
-        name: "0025_events_of_ids",
-        script: include_str!("../../migrations/0025_events_of_ids.sql"),
-        serves_from: 7,
-    },
-    Migration {
-        version: 26,
-        name: "0026_one_state",
-        script: include_str!("../../migrations/0026_one_state.sql"),
-        serves_from: 7,
-    },
+    migration!(1, "0001_outbox", serves_from = 1),
+    migration!(2, "0002_hearing_back", serves_from = 1),
+    migration!(3, "0003_time_and_identity", serves_from = 1),
+    migration!(4, "0004_flows", serves_from = 1),
+    migration!(5, "0005_operate", serves_from = 1),
+    migration!(6, "0006_look_for", serves_from = 1),
+    migration!(7, "0007_requests", serves_from = 7),
+    migration!(8, "0008_whole_messages", serves_from = 7),
+    migration!(9, "0009_events_for_apps", serves_from = 7),
+    migration!(10, "0010_fewer_writes", serves_from = 7),
+    migration!(11, "0011_support", serves_from = 7),
+    migration!(12, "0012_owners_and_refusals", serves_from = 7),
+    migration!(13, "0013_refusals", serves_from = 7),
+    migration!(14, "0014_backups", serves_from = 7),
+    migration!(15, "0015_support_answers", serves_from = 7),
+    migration!(16, "0016_fewer_rows", serves_from = 7),
+    migration!(17, "0017_routing", serves_from = 7),
+    migration!(18, "0018_first_copies_and_moves", serves_from = 7),
+    migration!(19, "0019_deletion", serves_from = 7),
+    migration!(20, "0020_recipient_limit", serves_from = 7),
+    migration!(21, "0021_daily_limit", serves_from = 7),
+    migration!(22, "0022_waiting", serves_from = 7),
+    migration!(23, "0023_refusals_and_imports", serves_from = 7),
+    migration!(24, "0024_first_ids", serves_from = 7),
+    migration!(25, "0025_events_of_ids", serves_from = 7),
+    migration!(26, "0026_one_state", serves_from = 7),
 ];
 
 /// `SCHEMA_VERSION` must be that of the newest migration.
@@ -267,24 +169,15 @@ pub async fn migrate<T: Transport, C: Clock>(
     migrations: &[Migration],
     now: Millis,
 ) -> Result<Migrated, MigrateError> {
-    database
-        .run(Transaction::repeatable_write(vec![Statement::new(
-            CREATE_MIGRATIONS_TABLE,
-            Vec::new(),
-        )]))
-        .await?;
+    let create_table = Statement::new(CREATE_MIGRATIONS_TABLE, Vec::new());
+    database.run(Transaction::repeatable_write(vec![create_table])).await?;
     let program_version = migrations.last().map_or(0, |migration| migration.version);
     let found = applied(database).await?.last().map_or(0, |applied| applied.version);
     if found > program_version {
         // `is_applied` is called only for its error: if a recorded script differs from ours, the database belongs to
         // another program, not to a newer one.
         for migration in migrations {
-            is_applied(
-                database,
-                migration,
-                &hex::encode(Sha256::digest(migration.script.as_bytes())),
-            )
-            .await?;
+            is_applied(database, migration).await?;
         }
         return Err(MigrateError::Newer {
             found,
@@ -293,19 +186,18 @@ pub async fn migrate<T: Transport, C: Clock>(
     }
     let mut migrated = Migrated::default();
     for migration in migrations {
-        let sha256 = hex::encode(Sha256::digest(migration.script.as_bytes()));
-        if !is_applied(database, migration, &sha256).await? {
+        if !is_applied(database, migration).await? {
             // Keeping space for a backup is pointless until the schema allows one.
             let kind = if i64::from(migration.version) <= BACKUP_SCHEMA_MIN {
                 Kind::Backup
             } else {
                 Kind::Migration
             };
-            match database.run_script(&script(migration, &sha256, now), kind).await {
+            match database.run_script(&migration.transaction(now), kind).await {
                 Ok(()) => migrated.applied.push(migration.name),
                 // Another runner may have been faster, or only the response was lost, so check `schema_migrations`.
                 Err(error) => {
-                    if !is_applied(database, migration, &sha256).await? {
+                    if !is_applied(database, migration).await? {
                         return Err(why_failed(database, migration, error).await);
                     }
                 }
@@ -318,12 +210,9 @@ pub async fn migrate<T: Transport, C: Clock>(
 
 /// Returns the scripts that create the schema in a backup file. The script at index N leads to version N.
 pub fn scripts(now: Millis) -> Vec<String> {
-    let full_script = |migration: &Migration| script(migration, &hex::encode(Sha256::digest(migration.script)), now);
-    Vec::from_iter(
-        [CREATE_MIGRATIONS_TABLE.to_owned()]
-            .into_iter()
-            .chain(MIGRATIONS.iter().map(full_script)),
-    )
+    let mut scripts = vec![CREATE_MIGRATIONS_TABLE.to_owned()];
+    scripts.extend(MIGRATIONS.iter().map(|migration| migration.transaction(now)));
+    scripts
 }
 
 /// Checks whether the cause is Turso's new engine, which alone has the function `turso_version`.
@@ -370,28 +259,15 @@ async fn read<T: FromRow>(database: &impl Database, statement: Statement) -> Res
     transaction.run(database).await?.all(&rows)
 }
 
-/// Wraps the script and its record in one transaction. The interpolated values are our own, and need no escaping.
-fn script(migration: &Migration, sha256: &str, now: Millis) -> String {
-    format!(
-        "BEGIN IMMEDIATE;\n{}\n;\nINSERT INTO schema_migrations (version, name, sha256, serves_from, applied_at) \
-         VALUES ({}, '{}', '{sha256}', {}, {});\nCOMMIT;\n",
-        migration.script,
-        migration.version,
-        migration.name,
-        migration.serves_from,
-        now.get(),
-    )
-}
-
 /// Whether the migration is recorded. Fails with `OtherHistory` if it is recorded with a different script hash.
-async fn is_applied<D: Database>(database: &D, migration: &Migration, sha256: &str) -> Result<bool, MigrateError> {
+async fn is_applied<D: Database>(database: &D, migration: &Migration) -> Result<bool, MigrateError> {
     let statement = Statement::new(
         "SELECT sha256 FROM schema_migrations WHERE version = ?1",
         vec![libsql::Value::Integer(i64::from(migration.version))],
     );
     match read::<String>(database, statement).await?.first() {
         None => Ok(false),
-        Some(recorded) if recorded == sha256 => Ok(true),
+        Some(recorded) if *recorded == migration.sha256() => Ok(true),
         Some(_) => Err(MigrateError::OtherHistory { name: migration.name }),
     }
 }
