@@ -20,17 +20,18 @@ pub(super) fn schema_guard() -> Statement {
 /// Turns a failure of the statement named [`SCHEMA`] into `SchemaMismatch` or `Closed`. Telling the two apart takes a
 /// second query.
 pub(super) async fn classify_schema_error(database: &impl Database, error: DatabaseError) -> DatabaseError {
-    let guard = Some(SCHEMA);
-    // The guard aborts by violating a constraint (`Constraint`). `Failed` means that it could not run at all, because
-    // the tables are missing. Any other error is unrelated to the schema.
-    if error == (DatabaseError::Constraint { guard }) {
-        let closed_check = Transaction::read(vec![query!("backup/is_closed", closed = CLOSED)]);
-        let response = database.run(closed_check).await.unwrap_or_default();
-        if response.iter().any(|found| !found.rows.is_empty()) {
-            return DatabaseError::Closed;
-        }
-    } else if error != (DatabaseError::Failed { guard }) {
+    // The guard could not run at all, because the tables are missing.
+    if matches!(error, DatabaseError::Failed { guard: Some(SCHEMA) }) {
+        return DatabaseError::SchemaMismatch;
+    }
+    if error.refused_by() != Some(SCHEMA) {
         return error;
     }
-    DatabaseError::SchemaMismatch
+    let closed_check = Transaction::read(vec![query!("backup/is_closed", closed = CLOSED)]);
+    let response = database.run(closed_check).await.unwrap_or_default();
+    if response.iter().any(|found| !found.rows.is_empty()) {
+        DatabaseError::Closed
+    } else {
+        DatabaseError::SchemaMismatch
+    }
 }

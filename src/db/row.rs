@@ -42,8 +42,8 @@ impl Row<'_> {
     /// [`DatabaseError::Shape`] where it holds another type.
     pub fn get<C: Column>(self, name: &str) -> Result<C, DatabaseError> {
         let value = self.value(name);
-        let hidden = matches!(value, Value::Blob(_)) && !C::BYTES;
-        C::read(if hidden { &Value::Null } else { value }).ok_or(DatabaseError::Shape)
+        let counts_as_null = matches!(value, Value::Blob(_)) && !C::BYTES;
+        C::read(if counts_as_null { &Value::Null } else { value }).ok_or(DatabaseError::Shape)
     }
 
     fn value(&self, name: &str) -> &Value {
@@ -144,9 +144,10 @@ words!(EventKind);
 
 /// A text, where the column holds one.
 pub(crate) fn text_of(value: &Value) -> Option<&str> {
-    match value {
-        Value::Text(text) => Some(text),
-        Value::Null | Value::Integer(_) | Value::Real(_) | Value::Blob(_) => None,
+    if let Value::Text(text) = value {
+        Some(text)
+    } else {
+        None
     }
 }
 
@@ -160,18 +161,20 @@ impl Column for Vec<u8> {
     const BYTES: bool = true;
 
     fn read(value: &Value) -> Option<Self> {
-        match value {
-            Value::Blob(bytes) => Some(bytes.clone()),
-            Value::Null | Value::Integer(_) | Value::Real(_) | Value::Text(_) => None,
+        if let Value::Blob(bytes) = value {
+            Some(bytes.clone())
+        } else {
+            None
         }
     }
 }
 
 impl Column for i64 {
     fn read(value: &Value) -> Option<Self> {
-        match value {
-            Value::Integer(number) => Some(*number),
-            Value::Null | Value::Real(_) | Value::Text(_) | Value::Blob(_) => None,
+        if let Value::Integer(number) = value {
+            Some(*number)
+        } else {
+            None
         }
     }
 }
@@ -218,9 +221,10 @@ impl FromRow for () {
 
 impl<C: Column> Column for Option<C> {
     fn read(value: &Value) -> Option<Self> {
-        match value {
-            Value::Null => Some(None),
-            Value::Integer(_) | Value::Real(_) | Value::Text(_) | Value::Blob(_) => C::read(value).map(Some),
+        if matches!(value, Value::Null) {
+            Some(None)
+        } else {
+            C::read(value).map(Some)
         }
     }
 }

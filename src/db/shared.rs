@@ -13,7 +13,7 @@ use crate::ports::database::DatabaseError;
 use crate::ports::groups::{Call, ITEM_BYTES_MIN, Turn};
 
 /// An item of a list that callers can share.
-pub(in crate::db) trait Item: Clone + 'static {
+pub(super) trait Item: Clone + 'static {
     /// Whether the caller has already sent its HTTP response, so that no client is waiting.
     const IS_IN_BACKGROUND: bool = false;
 
@@ -25,13 +25,13 @@ pub(in crate::db) trait Item: Clone + 'static {
 }
 
 /// The result of a shared transaction, as one of its callers receives it.
-pub(in crate::db) struct Shared<R> {
+pub(super) struct Shared<R> {
     /// The result for the whole list, from which the caller picks its own part.
-    pub(in crate::db) result: Rc<R>,
+    pub(super) result: Rc<R>,
     /// The position of this caller's first item.
-    pub(in crate::db) first: usize,
+    pub(super) first: usize,
     /// How many callers the list had.
-    pub(in crate::db) callers: usize,
+    pub(super) callers: usize,
 }
 
 /// One caller's items. Groups pass `Part` and `Outcome` around as `dyn Any`, because they serve every type of item.
@@ -50,7 +50,7 @@ struct Outcome<R> {
 /// lane.
 ///
 /// Only the leader's `run` is called, with the joined list and the latest `now` of all callers.
-pub(in crate::db) async fn share<T: Item, R: 'static>(
+pub(super) async fn share<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,
     items: &[T],
@@ -82,16 +82,16 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
                 result: Err(error),
                 first_positions,
             }) if first_positions.len() > 1 && may_be_caused_by_one_caller(error) => {
-                may_be_written = *error == DatabaseError::Shape
+                may_be_written = *error == DatabaseError::Shape;
             }
-            Some(Outcome {
-                result,
-                first_positions,
-            }) => {
+            Some(outcome) => {
                 return Ok(Shared {
-                    result: result.clone()?,
-                    first: *first_positions.get(member.place()).ok_or(DatabaseError::Ambiguous)?,
-                    callers: first_positions.len(),
+                    result: outcome.result.clone()?,
+                    first: *outcome
+                        .first_positions
+                        .get(member.place())
+                        .ok_or(DatabaseError::Ambiguous)?,
+                    callers: outcome.first_positions.len(),
                 });
             }
             // The leader has crashed, possibly after its commit.

@@ -10,7 +10,7 @@ use super::row::FromRow;
 use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Rows, Statement, Transaction};
 
 /// A transaction that has not been sent yet.
-pub(in crate::db) struct TransactionBuilder {
+pub(super) struct TransactionBuilder {
     transaction: Transaction,
     /// Set until a read gets its first statement. `add` names that statement `SCHEMA`, so that its failure is reported
     /// as a schema mismatch.
@@ -18,18 +18,18 @@ pub(in crate::db) struct TransactionBuilder {
 }
 
 /// Finds the rows of one statement, as values of `T`, in the [`Results`] of the transaction that it was added to.
-pub(in crate::db) struct Handle<T> {
+pub(super) struct Handle<T> {
     position: usize,
     row: PhantomData<fn() -> T>,
 }
 
 /// What the statements of a transaction returned. Every method fails with [`DatabaseError::Shape`] if the statement has no result
 /// or a row does not fit.
-pub(in crate::db) struct Results(Vec<Rows>);
+pub(super) struct Results(Vec<Rows>);
 
 impl TransactionBuilder {
     /// A read. It needs no schema guard: its first statement fails if the database was never migrated.
-    pub(in crate::db) fn read() -> Self {
+    pub(super) fn read() -> Self {
         Self {
             checks_schema: true,
             ..Self::without_schema_guard(Mode::Read, Repeat::Safe)
@@ -37,24 +37,24 @@ impl TransactionBuilder {
     }
 
     /// A write that begins with the schema guard. It is not sent again after a lost response.
-    pub(in crate::db) fn write() -> Self {
+    pub(super) fn write() -> Self {
         Self::with_schema_guard(Mode::Write, Repeat::Never)
     }
 
     /// A write that begins with the schema guard and is sent again after a lost response. The caller's comment says why that is safe.
-    pub(in crate::db) fn repeatable_write() -> Self {
+    pub(super) fn repeatable_write() -> Self {
         Self::with_schema_guard(Mode::Write, Repeat::Safe)
     }
 
     /// A transaction that begins with the schema guard.
-    pub(in crate::db) fn with_schema_guard(mode: Mode, repeat: Repeat) -> Self {
+    pub(super) fn with_schema_guard(mode: Mode, repeat: Repeat) -> Self {
         let mut builder = Self::without_schema_guard(mode, repeat);
         builder.add(schema_guard());
         builder
     }
 
     /// A transaction that does not check the schema, usually because an earlier one of the same invocation has.
-    pub(in crate::db) const fn without_schema_guard(mode: Mode, repeat: Repeat) -> Self {
+    pub(super) const fn without_schema_guard(mode: Mode, repeat: Repeat) -> Self {
         Self {
             transaction: Transaction::new(mode, repeat, Vec::new()),
             checks_schema: false,
@@ -62,13 +62,13 @@ impl TransactionBuilder {
     }
 
     /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is [`Kind::Other`].
-    pub(in crate::db) const fn set_kind(&mut self, kind: Kind) {
+    pub(super) const fn set_kind(&mut self, kind: Kind) {
         self.transaction.kind = kind;
     }
 
     /// Adds a statement whose rows are not needed.
     #[inline(never)]
-    pub(in crate::db) fn add(&mut self, mut statement: Statement) {
+    pub(super) fn add(&mut self, mut statement: Statement) {
         if core::mem::take(&mut self.checks_schema) {
             statement.guard = Some(SCHEMA);
         }
@@ -76,14 +76,14 @@ impl TransactionBuilder {
     }
 
     /// Adds statements whose rows are not needed.
-    pub(in crate::db) fn add_all(&mut self, statements: Vec<Statement>) {
+    pub(super) fn add_all(&mut self, statements: Vec<Statement>) {
         for statement in statements {
             self.add(statement);
         }
     }
 
     /// Adds a statement whose rows are read as `T`. Use `()` for rows that are only counted.
-    pub(in crate::db) fn fetch<T>(&mut self, statement: Statement) -> Handle<T> {
+    pub(super) fn fetch<T>(&mut self, statement: Statement) -> Handle<T> {
         let position = self.transaction.statements.len();
         self.add(statement);
         Handle {
@@ -93,12 +93,12 @@ impl TransactionBuilder {
     }
 
     /// Adds a statement that may refuse the transaction. [`DatabaseError::refused_by`] then returns `name`.
-    pub(in crate::db) fn guard(&mut self, name: Guard, statement: Statement) {
+    pub(super) fn guard(&mut self, name: Guard, statement: Statement) {
         self.add(statement.named(name));
     }
 
     /// Sends the transaction, in one round trip.
-    pub(in crate::db) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
+    pub(super) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
         match database.run(self.transaction).await {
             Ok(rows) => Ok(Results(rows)),
             Err(error) => Err(Box::pin(classify_schema_error(database, error)).await),
@@ -106,7 +106,7 @@ impl TransactionBuilder {
     }
 
     /// Makes it a dry run.
-    pub(in crate::db) fn rolled_back(mut self) -> Self {
+    pub(super) fn rolled_back(mut self) -> Self {
         self.transaction = self.transaction.as_dry_run();
         self
     }
@@ -114,32 +114,32 @@ impl TransactionBuilder {
 
 impl Results {
     /// All rows of the statement.
-    pub(in crate::db) fn all<T: FromRow>(&self, handle: &Handle<T>) -> Result<Vec<T>, DatabaseError> {
+    pub(super) fn all<T: FromRow>(&self, handle: &Handle<T>) -> Result<Vec<T>, DatabaseError> {
         self.rows(handle.position)?.decode()
     }
 
     /// Its first row, if it has one.
-    pub(in crate::db) fn first<T: FromRow>(&self, handle: &Handle<T>) -> Result<Option<T>, DatabaseError> {
+    pub(super) fn first<T: FromRow>(&self, handle: &Handle<T>) -> Result<Option<T>, DatabaseError> {
         Ok(self.all(handle)?.into_iter().next())
     }
 
     /// The row of a statement that always returns one.
-    pub(in crate::db) fn one<T: FromRow>(&self, handle: &Handle<T>) -> Result<T, DatabaseError> {
+    pub(super) fn one<T: FromRow>(&self, handle: &Handle<T>) -> Result<T, DatabaseError> {
         self.first(handle)?.ok_or(DatabaseError::Shape)
     }
 
     /// How many rows it returned.
-    pub(in crate::db) fn count(&self, handle: &Handle<()>) -> Result<usize, DatabaseError> {
+    pub(super) fn count(&self, handle: &Handle<()>) -> Result<usize, DatabaseError> {
         Ok(self.rows(handle.position)?.rows.len())
     }
 
     /// How many rows it changed, not counting triggers.
-    pub(in crate::db) fn affected(&self, handle: &Handle<()>) -> Result<u64, DatabaseError> {
+    pub(super) fn affected(&self, handle: &Handle<()>) -> Result<u64, DatabaseError> {
         Ok(self.rows(handle.position)?.affected)
     }
 
     /// Takes its rows out, with the names of their columns.
-    pub(in crate::db) fn take(&mut self, handle: &Handle<()>) -> Result<Rows, DatabaseError> {
+    pub(super) fn take(&mut self, handle: &Handle<()>) -> Result<Rows, DatabaseError> {
         self.0
             .get_mut(handle.position)
             .map(core::mem::take)
@@ -152,7 +152,7 @@ impl Results {
 }
 
 /// Runs one statement as a read, and returns all its rows.
-pub(in crate::db) async fn read_all<T: FromRow>(
+pub(super) async fn read_all<T: FromRow>(
     database: &impl Database,
     statement: Statement,
 ) -> Result<Vec<T>, DatabaseError> {
@@ -160,7 +160,7 @@ pub(in crate::db) async fn read_all<T: FromRow>(
 }
 
 /// Runs one statement as a read, and returns its first row.
-pub(in crate::db) async fn read_first<T: FromRow>(
+pub(super) async fn read_first<T: FromRow>(
     database: &impl Database,
     statement: Statement,
 ) -> Result<Option<T>, DatabaseError> {

@@ -1,5 +1,9 @@
 //! The database client. It sends a transaction over Hrana, Turso's HTTP protocol, and retries it only if nothing has
 //! run or if the transaction is safe to repeat.
+#![allow(
+    async_fn_in_trait,
+    reason = "every implementation is single-threaded; no caller needs a Send bound"
+)]
 
 use core::time::Duration;
 
@@ -42,10 +46,6 @@ pub struct Reply {
 }
 
 /// Carries one request to the server: `fetch` in the Worker, HTTP or a function call natively.
-#[allow(
-    async_fn_in_trait,
-    reason = "every implementation is single-threaded; no caller needs a Send bound"
-)]
 pub trait Transport {
     /// POSTs `body` to `path` at `base_url`, or at the configured address where it is `None`. Bounded in time, the
     /// body included.
@@ -66,10 +66,6 @@ pub trait Transport {
 }
 
 /// Makes a single attempt to run a transaction.
-#[allow(
-    async_fn_in_trait,
-    reason = "every implementation is single-threaded; no caller needs a Send bound"
-)]
 pub trait Exchange {
     /// Sends the transaction once.
     ///
@@ -124,18 +120,14 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
             if reply.status != 200 {
                 return Err(error_of_status(reply.status));
             }
-            let (outcome, leaked) = read_sequence(&reply.body);
-            if let Some(stream) = leaked {
-                self.exchange.close(stream).await;
-            }
-            match outcome {
+            let response = read_sequence(&reply.body);
+            self.exchange.close(response.leaked).await;
+            match response.outcome {
                 Ok(()) => return Ok(()),
                 // Another migration runner has the lock. Anything that ran was rolled back when the stream closed.
-                Err(WireError::BeginBusy | WireError::Aborted) if lock_failures < BUSY_RETRIES_MAX => {
-                    self.clock
-                        .sleep(Duration::from_millis(BUSY_PAUSE_MS << lock_failures.min(6)))
-                        .await;
-                    lock_failures = lock_failures.saturating_add(1);
+                Err(WireError::Aborted) if lock_failures < BUSY_RETRIES_MAX => {
+                    self.clock.sleep(retry_pause(lock_failures)).await;
+                    lock_failures += 1;
                 }
                 Err(error) => return Err(database_error(error, &[])),
             }
@@ -146,7 +138,8 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
 impl<T: Transport> Pipeline<T> {
     /// Closes a stream that the server kept open, because servers allow only a few. A failure here does not change the
     /// transaction's result.
-    async fn close(&self, stream: LeakedStream) {
+    async fn close(&self, leaked: Option<LeakedStream>) {
+        let Some(stream) = leaked else { return };
         let body = close_request(&stream.baton);
         let _ = self.0.post(stream.base_url.as_deref(), PIPELINE, body).await;
     }
@@ -171,9 +164,7 @@ impl<T: Transport> Exchange for Pipeline<T> {
             status => return Err(WireError::Database(error_of_status(status))),
         }
         let response = read_response(&reply.body, transaction.statements.len());
-        if let Some(stream) = response.leaked {
-            self.close(stream).await;
-        }
+        self.close(response.leaked).await;
         response.outcome
     }
 }
@@ -198,22 +189,22 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
             let should_retry = match error {
                 // BEGIN did not get the lock. Nothing ran, so any transaction can be retried.
                 WireError::BeginBusy => {
-                    lock_failures = lock_failures.saturating_add(1);
+                    lock_failures += 1;
                     lock_failures <= BUSY_RETRIES_MAX
                 }
                 // Statements ran and were rolled back. Only a repeatable transaction is retried.
                 WireError::Aborted => {
-                    lock_failures = lock_failures.saturating_add(1);
+                    lock_failures += 1;
                     repeatable && lock_failures <= BUSY_RETRIES_MAX
                 }
                 // The response was lost, so the transaction may have been committed.
                 WireError::Database(DatabaseError::Ambiguous) => {
-                    lost_responses = lost_responses.saturating_add(1);
+                    lost_responses += 1;
                     repeatable && lost_responses <= LOST_RETRIES_MAX
                 }
                 // This may have been committed too. A retry adds load, so the transaction has to opt in.
                 WireError::Overloaded => {
-                    lost_responses = lost_responses.saturating_add(1);
+                    lost_responses += 1;
                     transaction.repeat == Repeat::EvenIfOverloaded && lost_responses <= LOST_RETRIES_MAX
                 }
                 WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
@@ -227,12 +218,14 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     error
                 });
             }
-            let doublings = lock_failures.saturating_add(lost_responses).saturating_sub(1);
-            self.clock
-                .sleep(Duration::from_millis(BUSY_PAUSE_MS << doublings.min(6)))
-                .await;
+            let earlier_retries = lock_failures.saturating_add(lost_responses).saturating_sub(1);
+            self.clock.sleep(retry_pause(earlier_retries)).await;
         }
     }
+}
+
+fn retry_pause(earlier_retries: u32) -> Duration {
+    Duration::from_millis(BUSY_PAUSE_MS << earlier_retries.min(6))
 }
 
 /// Whether the error promises that nothing was written. That holds only for the last attempt, and not for an earlier

@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde_json::{Value as Json, json};
 
 use super::response::BASE64;
+use crate::db::row::text_of;
 use crate::ports::database::{Mode, Statement, Transaction};
 
 /// A statement as it is sent. It borrows its texts, which can have megabytes.
@@ -75,8 +76,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
     };
     let count = transaction.statements.len();
     // Step 0 is BEGIN, so the statement at `index` follows step `index`. COMMIT and ROLLBACK are the last two steps.
-    let mut steps = Vec::with_capacity(count.saturating_add(3));
-    steps.push(bare_step(Json::Null, begin));
+    let mut steps = vec![bare_step(Json::Null, begin)];
     let statements = transaction.statements.iter().enumerate();
     steps.extend(statements.map(|(index, statement)| Step {
         condition: if_step_succeeded(index),
@@ -105,16 +105,13 @@ pub fn transaction_request(transaction: &Transaction) -> String {
 /// Worker's memory never shrinks.
 fn estimated_bytes(transaction: &Transaction) -> usize {
     const STEP_BYTES: usize = 500;
-    let texts = transaction.statements.iter().map(|statement| {
-        let args = statement.args.iter().map(|value| match value {
-            Value::Text(text) => text.len(),
-            Value::Null | Value::Integer(_) | Value::Real(_) | Value::Blob(_) => 0,
-        });
-        args.fold(statement.sql.len().saturating_add(STEP_BYTES), usize::saturating_add)
-    });
-    let bytes = texts.fold(0, usize::saturating_add);
+    let mut bytes = 0;
+    for statement in &transaction.statements {
+        let text_bytes: usize = statement.args.iter().filter_map(text_of).map(str::len).sum();
+        bytes += STEP_BYTES + statement.sql.len() + text_bytes;
+    }
     // Add an eighth, because quotation marks and line breaks are escaped as two characters.
-    bytes.saturating_add(bytes / 8)
+    bytes + bytes / 8
 }
 
 /// A step without arguments and rows.

@@ -39,17 +39,22 @@ pub enum WireError {
     Database(DatabaseError),
 }
 
+const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
+// These two are for failures that cannot be attributed to a statement.
+const FAILED: WireError = WireError::Database(DatabaseError::Failed { guard: None });
+const CONSTRAINT: WireError = WireError::Database(DatabaseError::Constraint { guard: None });
+
 /// A parsed response.
 #[derive(Debug)]
-pub struct TransactionResult {
-    /// One entry per statement, or the failure.
-    pub outcome: Result<Vec<Rows>, WireError>,
+pub struct TransactionResult<T = Vec<Rows>> {
+    /// A transaction's rows, with one entry for each statement, or the failure.
+    pub outcome: Result<T, WireError>,
     /// Set where the server kept the stream open although we asked to close it.
     pub leaked: Option<LeakedStream>,
 }
 
 /// A stream (server-side session) that the client must still close.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub struct LeakedStream {
     /// The server's handle of the stream.
     pub baton: String,
@@ -57,7 +62,7 @@ pub struct LeakedStream {
     pub base_url: Option<String>,
 }
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 struct PipelineResponse {
     #[serde(default)]
     baton: Option<String>,
@@ -139,7 +144,7 @@ const PROXY_ERROR_CAUSES: [(&str, &str); 4] = [
 
 impl StepError {
     /// Whether the error's code starts with `prefix`.
-    fn starts_with(&self, prefix: &str) -> bool {
+    fn has_code(&self, prefix: &str) -> bool {
         let Some(code) = self.code.as_deref() else {
             return false;
         };
@@ -160,24 +165,20 @@ impl StepError {
             "TRANSACTION_BUSY",
         ]
         .iter()
-        .any(|code| self.starts_with(code))
+        .any(|code| self.has_code(code))
     }
 
-    /// Whether the database refuses all writes, because of its quota, a full disk or read-only mode. The transaction
-    /// was rolled back.
-    fn is_refusal(&self) -> bool {
-        ["BLOCKED", "SQLITE_FULL", "SQLITE_READONLY"]
-            .iter()
-            .any(|code| self.starts_with(code))
-    }
-
-    /// The error for such a refusal. Its status is 200 because it arrived inside a successful HTTP response.
-    fn refusal(&self) -> WireError {
-        WireError::Database(if self.starts_with("SQLITE_FULL") {
-            DatabaseError::Full
+    /// The error to report if the database refuses all writes, because of a full disk, its quota or read-only mode. The
+    /// transaction was rolled back.
+    fn refusal(&self) -> Option<WireError> {
+        if self.has_code("SQLITE_FULL") {
+            Some(WireError::Database(DatabaseError::Full))
+        } else if self.has_code("BLOCKED") || self.has_code("SQLITE_READONLY") {
+            // The refusal arrived inside a successful HTTP response.
+            Some(WireError::Database(DatabaseError::Refused { status: 200 }))
         } else {
-            DatabaseError::Refused { status: 200 }
-        })
+            None
+        }
     }
 }
 
@@ -186,56 +187,58 @@ impl StepError {
 /// The transaction counts as committed only if COMMIT has a result (ROLLBACK, for a dry run), and as a success only if
 /// every statement has one.
 pub fn read_response(body: &[u8], count: usize) -> TransactionResult {
-    let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
-        return TransactionResult {
-            outcome: Err(ambiguous()),
-            leaked: None,
-        };
-    };
-    let leaked = pipeline.baton.map(|baton| LeakedStream {
-        baton,
-        base_url: pipeline.base_url,
-    });
-    let outcome = match pipeline.results.into_iter().next().map(StreamResult::into_result) {
-        Some(Ok(response)) => read_batch(response, count),
-        Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
-        // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
-        Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
-        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
-        // The batch as a whole was refused, and cannot have committed. For example, unparsable SQL runs nothing, and a
-        // transaction whose response grows too large is rolled back when its stream closes.
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
-        None => Err(ambiguous()),
-    };
-    TransactionResult { outcome, leaked }
+    read_pipeline(body, |result| match result {
+        Ok(response) => read_batch(response, count),
+        Err(error) => Err(request_failure(&error)),
+    })
 }
 
 /// Reads the response to a *sequence*, a whole SQL script sent as one text.
 ///
 /// Returns whether the script ran, and any stream that the server kept open. The response does not say which statement
 /// failed.
-pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
-    let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
-        return (Err(ambiguous()), None);
-    };
-    let leaked = pipeline.baton.map(|baton| LeakedStream {
+pub(super) fn read_sequence(body: &[u8]) -> TransactionResult<()> {
+    read_pipeline(body, |result| match result {
+        // Only this proves that the script ran to its end, its COMMIT included.
+        Ok(Some(response)) if response.kind == "sequence" => Ok(()),
+        Ok(_) => Err(AMBIGUOUS),
+        Err(error) if error.has_code("SQLITE_CONSTRAINT") => Err(CONSTRAINT),
+        Err(error) => Err(request_failure(&error)),
+    })
+}
+
+/// Parses the body, and passes its first result to `read`. The second is only that of closing the stream.
+fn read_pipeline<T>(
+    body: &[u8],
+    read: impl FnOnce(Result<Option<StreamResponse>, StepError>) -> Result<T, WireError>,
+) -> TransactionResult<T> {
+    // An unreadable body counts as one without results.
+    let PipelineResponse {
         baton,
-        base_url: pipeline.base_url,
-    });
-    let outcome = match pipeline.results.into_iter().next().map(StreamResult::into_result) {
-        // The one proof that the script ran to its end, its COMMIT included.
-        Some(Ok(Some(response))) if response.kind == "sequence" => Ok(()),
-        Some(Ok(_)) => Err(ambiguous()),
-        Some(Err(error)) if error.is_lost_lock() => Err(WireError::BeginBusy),
-        Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
-        Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
-        Some(Err(error)) if error.starts_with("SQLITE_CONSTRAINT") => {
-            Err(WireError::Database(DatabaseError::Constraint { guard: None }))
-        }
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
-        None => Err(ambiguous()),
-    };
-    (outcome, leaked)
+        base_url,
+        results,
+    } = serde_json::from_slice(body).unwrap_or_default();
+    TransactionResult {
+        outcome: results
+            .into_iter()
+            .next()
+            .map_or(Err(AMBIGUOUS), |first| read(first.into_result())),
+        leaked: baton.map(|baton| LeakedStream { baton, base_url }),
+    }
+}
+
+/// Classifies an error of the request as a whole.
+fn request_failure(error: &StepError) -> WireError {
+    if error.is_lost_lock() {
+        WireError::Aborted
+    } else if error.has_code("STREAM_") {
+        // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
+        AMBIGUOUS
+    } else {
+        // Nothing can have been committed. For example, unparsable SQL runs nothing, and a transaction whose response
+        // grows too large is rolled back when its stream closes.
+        error.refusal().unwrap_or(FAILED)
+    }
 }
 
 impl StreamResult {
@@ -249,10 +252,10 @@ impl StreamResult {
 }
 
 fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows>, WireError> {
-    let batch = response.and_then(|response| response.result).ok_or_else(ambiguous)?;
+    let batch = response.and_then(|response| response.result).ok_or(AMBIGUOUS)?;
     let steps = count.saturating_add(3);
     if batch.step_results.len() != steps || batch.step_errors.len() != steps {
-        return Err(ambiguous());
+        return Err(AMBIGUOUS);
     }
     let committed = batch
         .step_results
@@ -262,11 +265,8 @@ fn read_batch(response: Option<StreamResponse>, count: usize) -> Result<Vec<Rows
         return Err(first_failure(&batch, count));
     }
     // BEGIN comes first and COMMIT, ROLLBACK last; what lies between belongs to the statements.
-    let mut results = Vec::with_capacity(count);
-    for step in batch.step_results.into_iter().skip(1).take(count) {
-        results.push(rows_of(step.ok_or_else(ambiguous)?).ok_or_else(ambiguous)?);
-    }
-    Ok(results)
+    let statements = batch.step_results.into_iter().skip(1).take(count);
+    statements.map(|step| step.and_then(rows_of).ok_or(AMBIGUOUS)).collect()
 }
 
 /// Classifies a transaction without a commit by its first failed step. Step 0 is BEGIN.
@@ -278,35 +278,33 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
         .find_map(|(step, error)| error.as_ref().map(|error| (step, error)))
     else {
         // No result and no error: a statement ended the transaction by itself, or the response is not whole.
-        return ambiguous();
+        return AMBIGUOUS;
     };
     // `None` means that BEGIN failed, and `Some` has the index of the failed statement.
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
-        None if error.is_refusal() => error.refusal(),
-        None => WireError::Database(DatabaseError::Failed { guard: None }),
+        None => error.refusal().unwrap_or(FAILED),
         Some(_) if error.is_lost_lock() => WireError::Aborted,
         Some(statement) if statement >= count => commit_failure(batch, count, error),
-        Some(_) if error.is_refusal() => error.refusal(),
-        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
-        Some(statement) => WireError::Failed(statement),
+        Some(statement) if error.has_code("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
+        Some(statement) => error.refusal().unwrap_or(WireError::Failed(statement)),
     }
 }
 
 /// Classifies a failure of COMMIT itself. A deferred constraint certainly prevents the commit. Other errors, such as a
 /// lost connection to the primary, may come after it, unless ROLLBACK found the transaction still open.
 fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireError {
-    let failed = |step: usize| matches!(batch.step_errors.get(step), Some(Some(_)));
+    let commit_failed = matches!(batch.step_errors.get(count.saturating_add(1)), Some(Some(_)));
     let rolled_back = matches!(batch.step_results.get(count.saturating_add(2)), Some(Some(_)));
-    if !failed(count.saturating_add(1)) {
+    if !commit_failed {
         // ROLLBACK alone has an error: the response does not say what became of COMMIT.
-        ambiguous()
-    } else if error.starts_with("SQLITE_CONSTRAINT") {
-        WireError::Database(DatabaseError::Constraint { guard: None })
+        AMBIGUOUS
+    } else if error.has_code("SQLITE_CONSTRAINT") {
+        CONSTRAINT
     } else if rolled_back {
-        WireError::Database(DatabaseError::Failed { guard: None })
+        FAILED
     } else {
-        ambiguous()
+        AMBIGUOUS
     }
 }
 
@@ -342,8 +340,4 @@ fn value_from_wire(cell: Cell) -> Option<Value> {
         ("blob", _) => BASE64.decode(cell.base64).ok().map(Value::Blob),
         _ => None,
     }
-}
-
-fn ambiguous() -> WireError {
-    WireError::Database(DatabaseError::Ambiguous)
 }
