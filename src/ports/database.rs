@@ -39,15 +39,9 @@ impl Argument for Value {
     }
 }
 
-impl Argument for &Value {
+impl<A: Argument + Clone> Argument for &A {
     fn to_value(self) -> Value {
-        self.clone()
-    }
-}
-
-impl Argument for &&Value {
-    fn to_value(self) -> Value {
-        (*self).clone()
+        self.clone().to_value()
     }
 }
 
@@ -60,12 +54,6 @@ impl Argument for &str {
 impl Argument for String {
     fn to_value(self) -> Value {
         Value::Text(self)
-    }
-}
-
-impl Argument for &String {
-    fn to_value(self) -> Value {
-        Value::Text(self.clone())
     }
 }
 
@@ -190,43 +178,35 @@ pub struct Rows {
 
 /// Why a transaction did not take effect, or may not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.code())]
 pub enum DatabaseError {
     /// Nothing ran: the write lock could not be had, or the server refused the connection for now.
-    #[error("database_busy")]
     Busy,
     /// Nothing was committed: the server refuses us (token, address, protocol), or accepts no writes at all (quota).
     /// The operator has to fix it.
-    #[error("database_refused")]
     Refused {
         /// The HTTP status; 0 if the request could not be made, and 200 if the refusal was in the response's body.
         status: u16,
     },
     /// Nothing was committed: the database is full, or keeps its remaining space for the mails that it has accepted.
-    #[error("database_full")]
     Full,
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
-    #[error("schema_mismatch")]
     SchemaMismatch,
     /// An operator has blocked writes while the data is being moved or restored. Nothing was written.
-    #[error("database_closed")]
     Closed,
     /// A constraint refused a statement; everything was rolled back.
-    #[error("database_constraint")]
     Constraint {
         /// The statement's name, if it has one.
         guard: Option<Guard>,
     },
     /// A statement failed for another reason; everything was rolled back.
-    #[error("database_statement_failed")]
     Failed {
         /// The statement's name, if it has one.
         guard: Option<Guard>,
     },
     /// The response was lost or unreadable: the transaction may have been committed.
-    #[error("database_ambiguous")]
     Ambiguous,
     /// The response was read, but a row did not have the shape that its statement promises. The fault is on our side.
-    #[error("database_row_shape")]
     Shape,
 }
 
@@ -266,10 +246,6 @@ impl DatabaseError {
 }
 
 /// Runs transactions.
-#[allow(
-    async_fn_in_trait,
-    reason = "every implementation is single-threaded; no caller needs a Send bound"
-)]
 pub trait Database {
     /// Runs one transaction in one round trip (more only where nothing had run yet, or where it is safe to repeat).
     ///
@@ -331,11 +307,8 @@ impl Statement {
     /// Such a statement is never sent.
     pub(crate) fn ends_a_transaction(&self) -> bool {
         const WORDS: [&str; 6] = ["begin", "commit", "end", "release", "rollback", "savepoint"];
-        let text = after_comments(&self.sql);
-        let end = text
-            .find(|character: char| !character.is_ascii_alphabetic())
-            .unwrap_or(text.len());
-        let first = text.get(..end).unwrap_or_default();
+        let mut words = after_comments(&self.sql).split(|character: char| !character.is_ascii_alphabetic());
+        let first = words.next().unwrap_or_default();
         WORDS.iter().any(|word| word.eq_ignore_ascii_case(first))
     }
 }
@@ -380,13 +353,11 @@ fn after_comments(sql: &str) -> &str {
     let mut text = sql;
     loop {
         text = text.trim_start_matches(|character: char| character.is_whitespace() || character == ';');
-        let rest = match text.strip_prefix("--") {
-            Some(comment) => comment.split_once('\n').map(|(_, rest)| rest),
-            None => match text.strip_prefix("/*") {
-                Some(comment) => comment.split_once("*/").map(|(_, rest)| rest),
-                None => return text,
-            },
+        let (comment, terminator) = match text.split_at_checked(2) {
+            Some(("--", comment)) => (comment, "\n"),
+            Some(("/*", comment)) => (comment, "*/"),
+            _ => return text,
         };
-        text = rest.unwrap_or_default();
+        text = comment.split_once(terminator).map_or("", |(_, rest)| rest);
     }
 }

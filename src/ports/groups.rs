@@ -15,7 +15,7 @@ use core::time::Duration;
 use std::rc::Rc;
 
 use az::SaturatingAs as _;
-use futures_util::future::{Either, LocalBoxFuture, select};
+use futures_util::future::{LocalBoxFuture, select};
 
 use super::Clock;
 use crate::mail::time::Millis;
@@ -44,10 +44,12 @@ const HEARTBEAT: Duration = Duration::from_millis(250);
 /// A leader without a heartbeat for this long, or a group that stays open this long, is assumed to have crashed.
 const SILENCE_MAX: Duration = Duration::from_secs(1);
 
+type Waker = Box<dyn FnOnce()>;
+
 /// A one-shot signal by which one invocation wakes another.
 pub struct Signal {
     /// Wakes the waiter, which must resume in its own invocation's context and not within this call.
-    pub raise: Box<dyn FnOnce()>,
+    pub raise: Waker,
     /// Completes when the signal is raised.
     pub raised: LocalBoxFuture<'static, ()>,
 }
@@ -80,7 +82,7 @@ pub(crate) enum Turn {
 struct Group {
     calls: Vec<Call>,
     /// For each waiting member, the function that wakes it.
-    wakers: Vec<Option<Box<dyn FnOnce()>>>,
+    wakers: Vec<Option<Waker>>,
     /// The leader's heartbeats; 0 until there is a leader.
     beats: u64,
     outcome: Option<Rc<dyn Any>>,
@@ -105,15 +107,58 @@ impl Group {
     }
 }
 
+#[derive(Default)]
 struct Lane {
     name: String,
-    /// The group that accepts new members, and when it was opened.
-    open: Option<(Rc<RefCell<Group>>, Millis)>,
-    /// How many transactions have begun.
+    /// The group that accepts new members.
+    open_group: Option<Rc<RefCell<Group>>>,
+    opened_at: Millis,
     transactions_started: u64,
-    /// The open group is due at this time, or as soon as it has `expected` members.
+    /// When the open group is due.
     due_at: Millis,
-    expected: usize,
+    /// If set, the open group is due earlier, as soon as it has this many members.
+    expected_members: Option<usize>,
+}
+
+impl Lane {
+    /// The group that a new call joins. One that has been open for too long is replaced, since its members must have
+    /// crashed.
+    fn group_to_join(&mut self, now: Millis) -> Rc<RefCell<Group>> {
+        if let Some(group) = &self.open_group
+            && now.since(self.opened_at) <= SILENCE_MAX
+        {
+            return Rc::clone(group);
+        }
+        self.opened_at = now;
+        Rc::clone(self.open_group.insert(Rc::default()))
+    }
+
+    /// Closes `group`, and holds the next one back while its transaction runs. Returns the transaction's number.
+    fn begin_transaction(&mut self, group: &Rc<RefCell<Group>>, now: Millis) -> u64 {
+        self.open_group.take_if(|open| Rc::ptr_eq(open, group));
+        self.due_at = now.plus(HOLD_MAX);
+        self.expected_members = None;
+        self.transactions_started += 1;
+        self.transactions_started
+    }
+
+    /// Decides when the next group is due. It expects the callers of the `finished` group to return, in addition to
+    /// those that are already waiting.
+    fn schedule_next_group(&mut self, finished: &Group, clock: &impl Clock) {
+        let mut callers = finished.calls.len();
+        if let Some(open) = &self.open_group {
+            open.borrow_mut().wake();
+            callers += open.borrow().calls.len();
+        }
+        if callers >= BUSY_CALLERS && finished.calls.iter().all(|call| call.is_in_background) {
+            self.due_at = clock.now().plus(GATHER_IN_BACKGROUND);
+            self.expected_members = None;
+        } else {
+            let gather = GATHER_PER_CALLER.saturating_mul(callers.saturating_sub(1).saturating_as());
+            self.due_at = clock.now().plus(gather.min(GATHER_MAX));
+            self.expected_members = Some(callers);
+        }
+    }
 }
 
 /// The lanes of the invocations that have the same instance and database.
@@ -137,12 +182,7 @@ impl Groups {
             return None;
         }
         let lane = self.lane(&call.lane, now);
-        let group = {
-            let open = &mut lane.borrow_mut().open;
-            // Discard a group that has been open for too long, since its members must have crashed.
-            open.take_if(|(_, since)| now.since(*since) > SILENCE_MAX);
-            Rc::clone(&open.get_or_insert_with(|| (Rc::default(), now)).0)
-        };
+        let group = lane.borrow_mut().group_to_join(now);
         let mut joined = group.borrow_mut();
         if joined.overlaps(&call) {
             return None;
@@ -160,18 +200,17 @@ impl Groups {
 
     fn lane(&self, name: &str, now: Millis) -> Rc<RefCell<Lane>> {
         let mut lanes = self.lanes.borrow_mut();
-        let known = lanes.iter().find(|lane| lane.borrow().name == name).cloned();
-        known.unwrap_or_else(|| {
-            let lane = Rc::new(RefCell::new(Lane {
-                name: name.to_owned(),
-                open: None,
-                transactions_started: 0,
-                due_at: now,
-                expected: 1,
-            }));
-            lanes.push(Rc::clone(&lane));
-            lane
-        })
+        if let Some(lane) = lanes.iter().find(|lane| lane.borrow().name == name) {
+            return Rc::clone(lane);
+        }
+        let lane = Rc::new(RefCell::new(Lane {
+            name: name.to_owned(),
+            due_at: now,
+            expected_members: Some(1),
+            ..Lane::default()
+        }));
+        lanes.push(Rc::clone(&lane));
+        lane
     }
 }
 
@@ -192,57 +231,61 @@ impl Member {
     /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
     /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
-        // The number of heartbeats before the last wait, if that wait ran out.
-        let mut beats_at_timeout = None;
+        // Whether the last wait timed out without a heartbeat during it.
+        let mut is_overdue = false;
         loop {
-            let (beats, wait) = {
-                let (group, lane) = (self.group.borrow(), self.lane.borrow());
-                // The last wait timed out, and there was no heartbeat during it.
-                let is_overdue = beats_at_timeout == Some(group.beats);
-                let until_due = lane.due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
-                match (&group.outcome, group.beats) {
-                    (Some(outcome), _) => return Turn::Served(Rc::clone(outcome)),
-                    // There is no leader yet (0 heartbeats). Lead if the group is due, and otherwise wait until it is.
-                    (None, 0)
-                        if is_overdue
-                            || until_due.is_zero()
-                            || group.calls.len() >= lane.expected
-                            || group.is_full() =>
-                    {
-                        return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
-                    }
-                    (None, 0) => (0, until_due),
-                    // There is a leader. Keep waiting for as long as its heartbeats continue.
-                    (None, _) if is_overdue => return Turn::LeaderLost,
-                    (None, beats) => (beats, SILENCE_MAX),
-                }
-            };
-            let Signal { raise, raised } = (self.signal)();
-            self.replace_waker(Some(raise));
-            select(raised, pin!(clock.sleep(wait))).await;
-            // If our waker is still registered, nobody woke us and the wait timed out. Raise the signal ourselves then,
-            // since one that is never raised leaks its memory.
-            beats_at_timeout = self.replace_waker(None).map(|raise| {
-                raise();
-                beats
-            });
+            let until_due = self.lane.borrow().due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
+            if let Some(outcome) = &self.group.borrow().outcome {
+                return Turn::Served(Rc::clone(outcome));
+            }
+            let beats = self.group.borrow().beats;
+            let has_leader = beats > 0;
+            if has_leader && is_overdue {
+                return Turn::LeaderLost;
+            }
+            if !has_leader && (is_overdue || until_due.is_zero() || self.is_group_complete()) {
+                return Turn::Leads(
+                    self.group
+                        .borrow()
+                        .calls
+                        .iter()
+                        .map(|call| Rc::clone(&call.part))
+                        .collect(),
+                );
+            }
+            let was_woken = self.wait(clock, if has_leader { SILENCE_MAX } else { until_due }).await;
+            is_overdue = !was_woken && self.group.borrow().beats == beats;
         }
     }
 
-    fn replace_waker(&self, raise: Option<Box<dyn FnOnce()>>) -> Option<Box<dyn FnOnce()>> {
+    /// Whether the group need not wait for more members.
+    fn is_group_complete(&self) -> bool {
+        let group = self.group.borrow();
+        let expected = self.lane.borrow().expected_members;
+        group.is_full() || expected.is_some_and(|expected| group.calls.len() >= expected)
+    }
+
+    /// Waits until another invocation wakes this member. Returns false after a timeout.
+    async fn wait(&self, clock: &impl Clock, timeout: Duration) -> bool {
+        let Signal { raise, raised } = (self.signal)();
+        self.replace_waker(Some(raise));
+        select(raised, pin!(clock.sleep(timeout))).await;
+        // Whoever wakes a member removes its waker.
+        let Some(raise) = self.replace_waker(None) else {
+            return true;
+        };
+        // A signal that is never raised leaks its memory.
+        raise();
+        false
+    }
+
+    fn replace_waker(&self, raise: Option<Waker>) -> Option<Waker> {
         core::mem::replace(self.group.borrow_mut().wakers.get_mut(self.place)?, raise)
     }
 
     /// Closes the group, runs its transaction, and gives the outcome to all members.
     pub(crate) async fn lead(&self, clock: &impl Clock, transaction: LocalBoxFuture<'_, Rc<dyn Any>>) -> Rc<dyn Any> {
-        let number = {
-            let mut lane = self.lane.borrow_mut();
-            lane.open.take_if(|(open, _)| Rc::ptr_eq(open, &self.group));
-            // Hold the next group back while this transaction runs. No number of members reaches `usize::MAX`.
-            (lane.due_at, lane.expected) = (clock.now().plus(HOLD_MAX), usize::MAX);
-            lane.transactions_started = lane.transactions_started.wrapping_add(1);
-            lane.transactions_started
-        };
+        let number = self.lane.borrow_mut().begin_transaction(&self.group, clock.now());
         let members = self.group.borrow().calls.len();
         // This future never completes, so the `select` below always ends with the transaction.
         let heartbeats = async {
@@ -254,27 +297,13 @@ impl Member {
             }
             core::future::pending().await
         };
-        let (Either::Left((outcome, _)) | Either::Right((outcome, _))) = select(transaction, pin!(heartbeats)).await;
+        let (outcome, _) = select(transaction, pin!(heartbeats)).await.factor_first();
         let (mut group, mut lane) = (self.group.borrow_mut(), self.lane.borrow_mut());
         group.outcome = Some(Rc::clone(&outcome));
         group.wake();
         // Schedule the next group, unless a later transaction has already started.
         if lane.transactions_started == number {
-            let waiting = lane.open.as_ref().map_or(0, |(open, _)| {
-                open.borrow_mut().wake();
-                open.borrow().calls.len()
-            });
-            // Expect this group's callers to return, in addition to those already waiting. Under background load,
-            // gather for the full time however many arrive.
-            let callers = members.saturating_add(waiting);
-            let (expected, gather) = if callers >= BUSY_CALLERS && group.calls.iter().all(|call| call.is_in_background)
-            {
-                (usize::MAX, GATHER_IN_BACKGROUND)
-            } else {
-                let gather = GATHER_PER_CALLER.saturating_mul(callers.saturating_sub(1).saturating_as());
-                (callers, gather.min(GATHER_MAX))
-            };
-            (lane.due_at, lane.expected) = (clock.now().plus(gather), expected);
+            lane.schedule_next_group(&group, clock);
         }
         outcome
     }

@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::mail::time::Millis;
 
 /// How long keys are kept, and so how long a withdrawn one may still work.
-const KEPT_FOR: Duration = Duration::from_secs(5 * 60);
+const LIFETIME: Duration = Duration::from_secs(5 * 60);
 
 struct Fetched {
     url: String,
@@ -25,11 +25,10 @@ pub struct KeyCache(Rc<RefCell<Option<Fetched>>>);
 impl KeyCache {
     /// The keys from this address; none if they are too old.
     pub fn get(&self, url: &str, now: Millis) -> Vec<Value> {
-        let last = self.0.borrow();
-        let fresh = last
-            .as_ref()
-            .filter(|last| last.url == url && now < last.at.plus(KEPT_FOR));
-        fresh.map(|last| last.keys.clone()).unwrap_or_default()
+        match &*self.0.borrow() {
+            Some(last) if last.url == url && now < last.at.plus(LIFETIME) => last.keys.clone(),
+            _ => Vec::new(),
+        }
     }
 
     /// Replaces the keys.
@@ -47,7 +46,7 @@ mod tests {
         let (cache, now) = (KeyCache::default(), Millis::new(0));
         cache.put("a".to_owned(), vec![Value::Null], now);
         // A hit, a miss for another URL, and a miss after the expiry.
-        let asked = [("a", now), ("b", now), ("a", now.plus(KEPT_FOR))];
-        assert_eq!(asked.map(|(url, at)| cache.get(url, at).len()), [1, 0, 0]);
+        let reads = [("a", now), ("b", now), ("a", now.plus(LIFETIME))];
+        assert_eq!(reads.map(|(url, at)| cache.get(url, at).len()), [1, 0, 0]);
     }
 }

@@ -9,7 +9,7 @@ use core::pin::pin;
 use core::time::Duration;
 use std::rc::Rc;
 
-use futures_util::future::{Either, select};
+use futures_util::future::select;
 
 use super::Clock;
 use crate::mail::message::attachment::ATTACHMENT_BYTES_MAX;
@@ -148,7 +148,7 @@ impl Ledger {
     }
 
     /// Joins the line or renews the place in it, and returns the entry if it is granted now.
-    fn ask(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> Option<&mut Entry> {
+    fn request(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> Option<&mut Entry> {
         let bytes = bytes.min(budget.share_bytes_max());
         let is_same_request = |entry: &Entry| (entry.holder, entry.budget, entry.bytes) == (holder, budget, bytes);
         let existing_place = self.entries.iter().position(is_same_request);
@@ -160,11 +160,12 @@ impl Ledger {
             entry.waits_since = Some(now);
         }
         entry.renewed_at = now;
-        is_granted.then(|| {
-            self.round = self.round.max(entry.round);
-            entry.waits_since = None;
-            entry
-        })
+        if !is_granted {
+            return None;
+        }
+        self.round = self.round.max(entry.round);
+        entry.waits_since = None;
+        Some(entry)
     }
 }
 
@@ -204,13 +205,13 @@ impl Memory {
     /// A consumer never waits, since that would delay its other mails. Its place in the line is kept for a few seconds,
     /// for the retry.
     pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<Holder> {
+        // Dropping the holder borrows the ledger, so the holder is declared first and dropped last.
         let holder = self.holder("");
         let mut ledger = self.0.borrow_mut();
-        let granted = ledger.ask(CONSUMERS, "", Budget::Files, bytes, now);
+        let granted = ledger.request(CONSUMERS, "", Budget::Files, bytes, now)?;
         // Transfer a granted entry from the consumers' shared id to this holder, whose drop then frees it.
-        let is_granted = granted.map(|entry| entry.holder = holder.id).is_some();
-        drop(ledger);
-        is_granted.then_some(holder)
+        granted.holder = holder.id;
+        Some(holder)
     }
 
     /// Counts an upload that has lost its share.
@@ -252,7 +253,7 @@ impl Holder {
     /// this again soon.
     pub fn ask(&self, budget: Budget, bytes: usize, now: Millis) -> bool {
         let mut ledger = self.memory.0.borrow_mut();
-        let is_granted = ledger.ask(self.id, &self.app, budget, bytes, now).is_some();
+        let is_granted = ledger.request(self.id, &self.app, budget, bytes, now).is_some();
         drop(ledger);
         self.renew(now);
         is_granted
@@ -322,7 +323,7 @@ pub async fn holding<T>(holder: Option<&Holder>, clock: &impl Clock, work: impl 
             clock.sleep(RENEWAL).await;
         }
     };
-    let (Either::Left((result, _)) | Either::Right((result, _))) = select(pin!(work), pin!(renewals)).await;
+    let (result, _) = select(pin!(work), pin!(renewals)).await.factor_first();
     result
 }
 

@@ -69,12 +69,11 @@ pub struct QueueMessage {
 
 /// Why sending a batch to the queue failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.code())]
 pub enum BrokerError {
     /// The queue refused, or did not respond. It may have taken the batch all the same.
-    #[error("broker_refused")]
     Refused,
     /// There is no such queue binding.
-    #[error("broker_not_configured")]
     NotConfigured,
 }
 
@@ -157,16 +156,16 @@ pub const LINE_MEMBERS: [&str; 2] = ["code", "level"];
 /// Formats a log line as JSON. The common members are written last, so that no field can overwrite them.
 pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -> String {
     let mut line = Map::new();
-    line.extend(fields.iter().map(|(name, field)| {
+    for &(name, field) in fields {
         let value = match field {
-            Field::Code(code) => Value::from(*code),
-            Field::Number(number) => Value::from(*number),
-            Field::Id(id) => Value::from(*id),
+            Field::Code(text) | Field::Id(text) => text.into(),
+            Field::Number(number) => number.into(),
         };
-        ((*name).to_owned(), value)
-    }));
-    let members = LINE_MEMBERS.into_iter().zip([code.as_str(), level.as_str()]);
-    line.extend(members.map(|(name, value)| (name.to_owned(), Value::from(value))));
+        line.insert(name.to_owned(), value);
+    }
+    for (name, value) in LINE_MEMBERS.into_iter().zip([code.as_str(), level.as_str()]) {
+        line.insert(name.to_owned(), value.into());
+    }
     Value::Object(line).to_string()
 }
 
@@ -197,10 +196,6 @@ impl AlarmSink for NoAlarmSink {
 }
 
 /// Protects public forms: a rate limit for each visitor, and a check that the visitor is a person.
-#[allow(
-    async_fn_in_trait,
-    reason = "every implementation is single-threaded; no caller needs a Send bound"
-)]
 pub trait Gate {
     /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
     async fn has_room(&self, visitor: &str) -> bool;
@@ -227,7 +222,7 @@ pub struct Proof<'a> {
 /// All ports except the queue's, which only the publisher gets.
 pub trait World {
     /// The database.
-    type Database: crate::ports::database::Database;
+    type Database: database::Database;
     /// The provider.
     type Mailer: Mailer;
     /// Time.
