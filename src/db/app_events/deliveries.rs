@@ -3,68 +3,50 @@
 //! A *delivery* is one event that an endpoint has not accepted yet. A run of the webhook leases the due deliveries so
 //! that other runs skip them, posts them, and then deletes or reschedules them (`settle`).
 
+use core::time::Duration;
+
 use serde::Serialize;
 
 use super::{EARLIER_ROWS_MAX, EventRow, WINDOW_ROWS, start_feed};
+use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, derive_with, row};
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The most deliveries that one operation retries.
 pub const RETRY_ROWS_MAX: u32 = 10_000;
+/// How far back a newly configured webhook starts, because its first events are written before its first run.
+const FIRST_RUN_LOOKBACK: Duration = Duration::from_secs(300);
 
 /// The parameters of `lease`.
-#[derive(Clone, Copy, Debug)]
 pub struct LeaseRequest<'a> {
-    /// The names of all endpoints.
-    pub endpoints: &'a [&'a str],
-    /// The endpoints to lease deliveries for, as indexes into `endpoints`.
-    pub asked: &'a [usize],
-    /// The isolated apps, whose events never go to the endpoint that other apps share.
-    pub kept_apart: &'a [String],
-    /// The current names of all apps.
-    pub apps: &'a [&'a str],
+    /// The endpoints to lease deliveries for, as indexes into `Config::app_endpoints`.
+    pub endpoints: &'a [usize],
     /// The maximum number of deliveries to lease for each endpoint.
     pub rows_max: usize,
     /// A unique id for this lease.
     pub token: &'a str,
-    /// The time now.
-    pub now: Millis,
     /// When the lease ends.
     pub until: Millis,
     /// Detects slow endpoints. If another run's lease expires before this time, that run has been posting for longer
     /// than a fast endpoint needs, and `Delivery::is_behind` is set.
     pub fresh_from: Millis,
-    /// Used only on the webhook's very first run: events before this time are not posted.
-    pub first_since: Millis,
-    /// Events before this time are past their retention period.
-    pub kept_since: Millis,
 }
 
 /// A leased delivery.
+#[derive_with(row)]
 pub struct Delivery {
     /// Its event.
     pub event: EventRow,
     /// The number of failed attempts.
     pub tries: u32,
-    /// When the attempts began.
-    pub since: Millis,
+    /// When the attempts began (Unix ms).
+    pub since: i64,
     /// Whether its endpoint has a backlog: deliveries that failed, or that another run has held for a while.
     pub is_behind: bool,
-}
-
-impl FromRow for Delivery {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok(Self {
-            event: EventRow::from_row(row)?,
-            tries: row.get("tries")?,
-            since: Millis::new(row.get("since")?),
-            is_behind: row.get("is_behind")?,
-        })
-    }
 }
 
 /// The result of a lease.
@@ -78,7 +60,7 @@ pub struct Leased {
 
 /// The deliveries leased for one endpoint.
 pub struct Share {
-    /// The endpoint's index in `LeaseRequest::endpoints`.
+    /// The endpoint's index in `Config::app_endpoints`.
     pub endpoint: usize,
     /// Its leased deliveries.
     pub deliveries: Vec<Delivery>,
@@ -86,40 +68,38 @@ pub struct Share {
     pub has_more: bool,
 }
 
-#[derive_with(row)]
-struct CursorAdvance {
-    has_more: bool,
-}
-
 /// Turns new events into deliveries, and leases those that are due.
 ///
 /// The transaction is not retried. If the database's response is lost, the lease simply expires.
-pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Result<Leased, DatabaseError> {
-    let LeaseRequest { token, now, until, .. } = *request;
+pub async fn lease(
+    database: &impl Database,
+    config: &Config,
+    request: &LeaseRequest<'_>,
+    now: Millis,
+) -> Result<Leased, DatabaseError> {
+    let LeaseRequest { token, until, .. } = *request;
+    let endpoint_names = Vec::from_iter(config.app_endpoints.iter().map(|endpoint| &endpoint.name));
     let mut transaction = TransactionBuilder::write();
     // The first two steps act only on first use: they initialise the event log (feed) and the webhook's cursor in it.
     // The next two create deliveries for the `WINDOW_ROWS` events after the cursor, and advance the cursor.
-    start_feed(&mut transaction, request.kept_since);
+    start_feed(&mut transaction, now.minus(config.timing.retention));
     transaction.add(query!(
         "app_events/start_webhook",
-        since = request.first_since,
+        since = now.minus(FIRST_RUN_LOOKBACK),
         rows_max = EARLIER_ROWS_MAX
     ));
     transaction.add(query!(
         "app_events/create_deliveries",
         now = now,
         window = WINDOW_ROWS,
-        endpoints = json(&request.endpoints),
-        kept_apart = json(&request.kept_apart),
-        apps = json(&request.apps)
+        endpoints = json(&endpoint_names),
+        // The events of isolated apps never go to the endpoint that the other apps share.
+        kept_apart = json(&config.isolated_app_names()),
+        apps = json(&Vec::from_iter(config.producers.names()))
     ));
-    let cursor_advance = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
+    let has_more_events = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
-    for endpoint in request
-        .asked
-        .iter()
-        .filter_map(|at| request.endpoints.get(*at).copied())
-    {
+    for &endpoint in request.endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
         transaction.add(query!(
             "app_events/lease",
             endpoint = endpoint,
@@ -139,7 +119,7 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
     }
     let results = transaction.run(database).await?;
     let mut shares = Vec::new();
-    for (&endpoint, handle) in request.asked.iter().zip(&handles) {
+    for (&endpoint, handle) in request.endpoints.iter().zip(&handles) {
         let deliveries = results.all(handle)?;
         shares.push(Share {
             endpoint,
@@ -147,17 +127,14 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
             deliveries,
         });
     }
-    let has_more_events = results
-        .first(&cursor_advance)?
-        .is_some_and(|CursorAdvance { has_more }| has_more);
     Ok(Leased {
         shares,
-        has_more_events,
+        has_more_events: results.first(&has_more_events)? == Some(true),
     })
 }
 
 /// A delivery to reschedule, because it failed or was not attempted.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct PostponedDelivery {
     /// The sequence number of its event.
     pub seq: i64,
@@ -193,7 +170,6 @@ pub async fn settle(
 
 /// A delivery that has failed.
 #[derive(Clone, Debug)]
-#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct Undelivered {
     /// The event's sequence number.
@@ -202,12 +178,15 @@ pub struct Undelivered {
     pub outbox_id: String,
     /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
+    /// Whether the provider reported the event.
     pub is_provider_event: bool,
     /// When the event happened (Unix ms).
     pub at: i64,
     /// The name of the app that owns the endpoint; empty for the endpoint that apps share.
     pub endpoint: String,
+    /// The number of failed attempts.
     pub tries: u32,
+    /// Why the last attempt failed.
     pub last_error: String,
     /// When the next attempt is due (Unix ms); `None` if the delivery was given up.
     pub next_try_at: Option<i64>,

@@ -6,7 +6,7 @@
 
 use super::{EventRow, WINDOW_ROWS, start_feed};
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, derive_with, row};
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::message::content::CONTENT_BYTES_MAX;
 use crate::mail::time::Millis;
@@ -60,13 +60,11 @@ struct Bounds {
     last: i64,
 }
 
-/// An event, and the total number of the caller's events in the window, counted up to `limit + 1`.
-struct Match(EventRow, i64);
-
-impl FromRow for Match {
-    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
-        Ok(Self(EventRow::from_row(row)?, row.get("matches")?))
-    }
+#[derive_with(row)]
+struct Match {
+    event: EventRow,
+    /// The number of the caller's events in the window, counted up to `limit + 1`.
+    matches: usize,
 }
 
 /// Reads a page. If the feed has never been used, a second transaction initialises it and reads again. That is safe to
@@ -108,7 +106,7 @@ async fn read_in(
         .map(|bounds| build_page(request.after, &bounds, matches)))
 }
 
-fn build_page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
+fn build_page(after: Option<i64>, bounds: &Bounds, rows: Vec<Match>) -> Feed {
     let after = after.unwrap_or(bounds.kept_after);
     if after < bounds.kept_after {
         return Feed::Expired;
@@ -116,14 +114,14 @@ fn build_page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed 
     if after > bounds.last {
         return Feed::UnknownCursor;
     }
-    let next = match matches.last() {
+    let next = match rows.last() {
         // The window has more events than fit on this page, so the next page starts after the last one returned.
-        Some(Match(event, count)) if usize::try_from(*count) != Ok(matches.len()) => event.seq,
+        Some(last) if last.matches != rows.len() => last.event.seq,
         // The page has all of the caller's events in this window, so the cursor skips to the window's end.
         _ => after.saturating_add(WINDOW_ROWS).min(bounds.last),
     };
     Feed::Page {
-        events: matches.into_iter().map(|Match(event, _)| event).collect(),
+        events: rows.into_iter().map(|row| row.event).collect(),
         next,
         has_more: next < bounds.last,
     }

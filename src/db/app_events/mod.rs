@@ -6,7 +6,7 @@
 pub mod deliveries;
 pub mod feed;
 
-use crate::db::row::{derive_with, row};
+use crate::db::row::{derive_with, parts, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
@@ -21,7 +21,6 @@ const WINDOW_ROWS: i64 = 2_000;
 
 /// An event together with its mail. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
-#[allow(missing_docs, reason = "the fields are the columns of the fragment app_event")]
 #[derive_with(row)]
 pub struct EventRow {
     /// The event's sequence number.
@@ -30,7 +29,9 @@ pub struct EventRow {
     pub outbox_id: String,
     /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
+    /// Whether the provider reported it.
     pub is_provider_event: bool,
+    /// The reason code, or the kind of a bounce.
     pub cause: String,
     /// When the event happened (Unix ms).
     pub at: i64,
@@ -44,8 +45,11 @@ pub struct EventRow {
     pub created_at: i64,
     /// The id that the app sees: `outbox_id`, or the original's id if an operator sent this mail in place of another.
     pub email_id: String,
+    /// The mail.
     pub mail: StoredMail,
 }
+
+parts!(EventRow);
 
 /// Adds the statements that initialise the feed on first use. Events from before `kept_since` are left out.
 fn start_feed(transaction: &mut TransactionBuilder, kept_since: Millis) {

@@ -37,7 +37,9 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
             recipient_unclear: row.recipient_unclear.then_some(true),
         },
         detail: detail(event_type, row, view.as_ref(), &created_at),
-        ..view.map(|view| of_content(&view, row, config)).unwrap_or_default()
+        ..view
+            .map(|view| data_from_content(&view, row, config))
+            .unwrap_or_default()
     };
     Some(AppEvent {
         id: event_id(&row.outbox_id, row.seq),
@@ -48,17 +50,21 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
 }
 
 /// Builds the members that come from the mail's content. If the event concerns one recipient, `to` lists only that one.
-fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
+fn data_from_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let event_recipient = row.recipient_hash.as_ref().and_then(|hash| {
         // A recipient whom the mail server refused is missing from `to`, so for a bounce all the addresses that the app
         // specified are searched as well.
-        let refused = view.named().filter(|_| row.word == EventKind::Bounced.as_str());
-        let mut all = to.iter().map(|(role, address)| (*role, address)).chain(refused);
-        all.find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
+        let mut candidates = to.clone();
+        if row.word == EventKind::Bounced.as_str() {
+            candidates.extend(view.named().map(|(role, address)| (role, address.clone())));
+        }
+        candidates
+            .into_iter()
+            .find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
     });
-    if let Some((role, address)) = event_recipient {
-        to = vec![(role, address.clone())];
+    if let Some(recipient) = event_recipient {
+        to = vec![recipient];
     } else if to.iter().any(|(role, _)| *role == Role::To) {
         // Like a `To` header, the event omits `cc` and `bcc` recipients.
         to.retain(|(role, _)| *role == Role::To);

@@ -39,9 +39,9 @@ pub(super) struct EndpointState {
     /// Posts that wait for their response.
     pub(super) open_posts: usize,
     /// The number of posts started so far.
-    posts: usize,
+    started_posts: usize,
     /// How long its last response took.
-    took: Option<Duration>,
+    response_time: Option<Duration>,
     /// Since when posts are open and no response has come.
     silent_since: Option<Millis>,
     /// Whether its last post timed out or was cut off.
@@ -53,23 +53,23 @@ impl EndpointState {
     pub(super) fn begin(&mut self, now: Millis) -> Option<Rc<Delivery>> {
         let delivery = self.leased.pop_front()?;
         self.open_posts = self.open_posts.saturating_add(1);
-        self.posts = self.posts.saturating_add(1);
+        self.started_posts = self.started_posts.saturating_add(1);
         self.silent_since.get_or_insert(now);
         Some(delivery)
     }
 
-    /// Records the end of a post. `took` is its response time, or `None` if it timed out or was aborted.
-    pub(super) fn end(&mut self, took: Option<Duration>, now: Millis) {
+    /// Records the end of a post. `response_time` is `None` if it timed out or was aborted.
+    pub(super) fn end(&mut self, response_time: Option<Duration>, now: Millis) {
         self.open_posts = self.open_posts.saturating_sub(1);
-        self.took = took;
-        self.has_hung = took.is_none();
+        self.response_time = response_time;
+        self.has_hung = response_time.is_none();
         self.silent_since = (self.open_posts > 0).then_some(now);
     }
 
     /// When the endpoint will count as hanging unless it responds: after twice its last response time, and at least a
     /// second.
     pub(super) fn hangs_at(&self) -> Option<Millis> {
-        let usual = self.took.unwrap_or_default().saturating_mul(2);
+        let usual = self.response_time.unwrap_or_default().saturating_mul(2);
         Some(self.silent_since?.plus(usual.max(QUICK_TIME_MAX)))
     }
 
@@ -77,9 +77,9 @@ impl EndpointState {
         if self.has_hung || self.hangs_at().is_some_and(|at| at <= now) {
             return Speed::Hanging;
         }
-        match self.took {
+        match self.response_time {
             None => Speed::Unknown,
-            Some(took) if took < QUICK_TIME_MAX => Speed::Quick,
+            Some(response_time) if response_time < QUICK_TIME_MAX => Speed::Quick,
             Some(_) => Speed::Slow,
         }
     }
@@ -121,12 +121,13 @@ pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Mi
         !awaits_first_response
             && (speed == fastest || count_open_posts(states, speed, now) < limited_share(connections))
     };
-    let turns = states.iter().enumerate().filter_map(|(at, state)| {
-        let next = state.leased.front().filter(|_| may_post(state))?;
-        // Ties go to the endpoint with the fewest posts so far, then to one without a backlog (`is_behind`).
-        Some((state.open_posts, state.posts, next.is_behind, at))
+    let allowed = states.iter().enumerate().filter(|(_, state)| may_post(state));
+    let ranks = allowed.filter_map(|(index, state)| {
+        // Ties go to the endpoint with the fewest posts so far, then to one without a backlog.
+        let has_backlog = state.leased.front()?.is_behind;
+        Some((state.open_posts, state.started_posts, has_backlog, index))
     });
-    turns.min().map(|(.., at)| at)
+    ranks.min().map(|(.., index)| index)
 }
 
 /// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.

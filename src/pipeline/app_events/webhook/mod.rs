@@ -24,7 +24,7 @@ pub use run_state::RunState;
 
 use super::app_event;
 use crate::config::{AppEndpoint, Config};
-use crate::db::app_events::deliveries::{self, Delivery, LeaseRequest, Leased, PostponedDelivery};
+use crate::db::app_events::deliveries::{self, Delivery, PostponedDelivery};
 use crate::mail::app_event::next_try;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
@@ -34,51 +34,12 @@ use crate::provider::resend::signature::sign;
 
 /// How long an endpoint may take to respond.
 const POST_TIME_MAX: Duration = Duration::from_secs(10);
-/// How far back a newly configured webhook starts, because its first events are written before its first run.
-const FIRST_RUN_LOOKBACK: Duration = Duration::from_secs(300);
 
-/// A delivery with the result of its post; `None` if it was not tried.
-type DeliveryResult = (Rc<Delivery>, Option<Result<(), PostError>>);
-
-/// Step 1: leases up to `rows_max` due deliveries for each of the given endpoints. Returns `None` if the database
-/// failed.
-///
-/// A lease is a temporary lock against other runs. `token` is its unique id, and `until` is its expiry.
-async fn lease<W: World>(
-    world: &W,
-    config: &Config,
-    token: &str,
-    until: Millis,
-    endpoint_indexes: &[usize],
-    rows_max: usize,
-) -> Option<Leased> {
-    let now = world.clock().now();
-    let names: Vec<&str> = config
-        .app_endpoints
-        .iter()
-        .map(|endpoint| endpoint.name.as_str())
-        .collect();
-    let request = LeaseRequest {
-        endpoints: &names,
-        asked: endpoint_indexes,
-        // The apps whose events must never go to the endpoint that the other apps share.
-        kept_apart: &config.isolated_app_names(),
-        apps: &Vec::from_iter(config.producers.names()),
-        rows_max,
-        token,
-        now,
-        until,
-        // Detects a backlog. If another run's lease expires over a second before ours, that run has been posting for
-        // longer than a fast endpoint needs.
-        fresh_from: until.minus(connections::QUICK_TIME_MAX),
-        first_since: now.minus(FIRST_RUN_LOOKBACK),
-        // Older events are past their retention.
-        kept_since: now.minus(config.timing.retention),
-    };
-    let leased = deliveries::lease(world.database(), &request).await;
-    leased
-        .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
-        .ok()
+/// A delivery that is ready to be settled.
+struct DeliveryResult {
+    delivery: Rc<Delivery>,
+    /// `None` if it was not posted.
+    result: Option<Result<(), PostError>>,
 }
 
 /// Step 2: builds a delivery's event and posts it.
@@ -126,11 +87,9 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) 
         return true;
     }
     let now = world.clock().now();
-    let (mut delivered, mut put_off) = (Vec::new(), Vec::new());
-    for (delivery, result) in results {
-        let Delivery {
-            event, tries, since, ..
-        } = &*delivery;
+    let (mut delivered, mut postponed) = (Vec::new(), Vec::new());
+    for DeliveryResult { delivery, result } in results {
+        let event = &delivery.event;
         let (next_try_at, error) = match result {
             Some(Ok(())) => {
                 delivered.push(event.seq);
@@ -138,20 +97,25 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) 
             }
             Some(Err(error)) => {
                 // The next retry, with back-off; `None` gives the delivery up.
-                let at = next_try(*since, tries.saturating_add(1), now, random_number(world.random()));
+                let at = next_try(
+                    Millis::new(delivery.since),
+                    delivery.tries.saturating_add(1),
+                    now,
+                    random_number(world.random()),
+                );
                 log_failure(world, &event.outbox_id, error, at);
                 (at.map(Millis::get), Some(error.to_string()))
             }
             // Not posted in this run. A due time of 0 marks a delivery that has never been attempted.
-            None => (Some(if *tries == 0 { 0 } else { now.get() }), None),
+            None => (Some(if delivery.tries == 0 { 0 } else { now.get() }), None),
         };
-        put_off.push(PostponedDelivery {
+        postponed.push(PostponedDelivery {
             seq: event.seq,
             next_try_at,
             error,
         });
     }
-    let settled = deliveries::settle(world.database(), token, &delivered, &put_off).await;
+    let settled = deliveries::settle(world.database(), token, &delivered, &postponed).await;
     settled
         .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
         .is_ok()

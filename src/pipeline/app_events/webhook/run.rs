@@ -18,15 +18,16 @@ use futures_util::future::{LocalBoxFuture, join};
 
 use super::connections::{self, EndpointState, Speed};
 use super::run_state::RunState;
-use super::{DeliveryResult, POST_TIME_MAX, lease, post, settle};
+use super::{DeliveryResult, POST_TIME_MAX, post, settle};
 use crate::config::Config;
-use crate::db::app_events::deliveries::{Delivery, Leased};
+use crate::db::app_events::deliveries::{Delivery, LeaseRequest, Leased, lease};
 use crate::mail::app_event::AppEventType;
+use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
 use crate::ports::subrequests::{REQUEST, REQUEST_WITH_RETRY, Subrequests, WEBHOOK_END};
 use crate::ports::webhook::PostError;
-use crate::ports::{Clock as _, World, random_number};
+use crate::ports::{Clock as _, Log as _, World, random_number};
 
 /// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
@@ -43,53 +44,22 @@ const LEASE_EVENTS_MAX: usize = 30;
 /// Posts the events that are due, within the invocation's limits.
 ///
 /// If more are due, it calls `start_next`, which must start another run in a new invocation without awaiting it.
-/// `before` is the state from the previous run. Errors are logged, and a later run retries.
+/// Errors are logged, and a later run retries.
 pub async fn deliver_events<W: World>(
     world: &W,
     config: &Config,
-    before: RunState,
+    earlier_runs: RunState,
     start_next: impl AsyncFnOnce(RunState),
 ) {
-    let clock = world.clock();
-    let mut run = Run::new(world, config, before);
-    // Post until nothing is left. Once the limits are reached, stop early if only slow endpoints are being awaited
-    // while a faster one has events for the successor.
-    while !run.is_out_of_budget() || run.database.is_some() || !connections::must_hand_over(&run.states, clock.now()) {
+    let mut run = Run::new(world, config, earlier_runs);
+    while !run.must_hand_over_early() {
         run.use_connections();
-        if run.posts.is_empty() && run.database.is_none() {
+        if run.posts.is_empty() && run.database_step.is_none() {
             break;
         }
         run.await_next_response().await;
     }
-    let (has_more, mut next) = (
-        run.states.iter().any(EndpointState::has_unposted_events),
-        run.hand_over(),
-    );
-    // The result `None` marks a delivery that was leased but not posted.
-    let not_tried = run.states.iter_mut().flat_map(|state| state.leased.drain(..));
-    run.results.extend(not_tried.map(|delivery| (delivery, None)));
-    let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
-    // This runs while the last responses are awaited. Settling first frees the unposted deliveries for the successor.
-    let hand_over = async {
-        let is_settled = settle(world, &token, results).await;
-        if is_settled && !has_failed && next.runs_before <= RUNS_MAX && (has_more || !next.slow.is_empty()) {
-            if !has_more {
-                // Only the endpoints in `next.slow` may have more events. The successor would skip them until
-                // `next.until`, when their open posts have ended. So wait until then, and clear that restriction.
-                clock.sleep(Millis::new(next.until).since(clock.now())).await;
-                next.until = 0;
-            }
-            start_next(next).await;
-        }
-    };
-    let last_responses = async {
-        while !run.posts.is_empty() {
-            run.await_next_response().await;
-        }
-    };
-    join(hand_over, last_responses).await;
-    // Store the results that arrived during the handover.
-    settle(world, &token, run.results).await;
+    run.finish(start_next).await;
 }
 
 /// A post that awaits its response. Dropping the value aborts the post.
@@ -103,9 +73,8 @@ struct OpenPost<'a> {
 struct Run<'a, W> {
     world: &'a W,
     config: &'a Config,
-    /// The state from earlier runs: how many connections their open posts occupy, until when, and which endpoints to
-    /// skip meanwhile (`slow`).
-    before: RunState,
+    /// The connections and endpoints that earlier runs still occupy.
+    earlier_runs: RunState,
     /// A random value that marks this run's leases in the database.
     token: Rc<str>,
     ends_at: Millis,
@@ -117,9 +86,9 @@ struct Run<'a, W> {
     states: Vec<EndpointState>,
     posts: Vec<OpenPost<'a>>,
     /// The settle or lease that is running; it gives `None` if it fails.
-    database: Option<LocalBoxFuture<'a, Option<Leased>>>,
+    database_step: Option<LocalBoxFuture<'a, Option<Leased>>>,
     /// Whether a database step has failed. The run then starts no successor.
-    has_failed: bool,
+    has_database_failed: bool,
     /// The results that are not stored yet.
     results: Vec<DeliveryResult>,
     /// Whether `results` includes one from a quick endpoint.
@@ -127,20 +96,20 @@ struct Run<'a, W> {
 }
 
 impl<'a, W: World> Run<'a, W> {
-    fn new(world: &'a W, config: &'a Config, before: RunState) -> Self {
+    fn new(world: &'a W, config: &'a Config, earlier_runs: RunState) -> Self {
         let now = world.clock().now();
         let mut run = Self {
             world,
             config,
-            before: before.at(now),
+            earlier_runs: earlier_runs.at(now),
             token: format!("{:x}", random_number(world.random())).into(),
             ends_at: now.plus(RUN_TIME_MAX),
             subrequests: config.timing.subrequests(),
             leased_until: now,
             states: config.app_endpoints.iter().map(|_| EndpointState::default()).collect(),
             posts: Vec::new(),
-            database: None,
-            has_failed: false,
+            database_step: None,
+            has_database_failed: false,
             results: Vec::new(),
             has_quick_results: false,
         };
@@ -150,11 +119,10 @@ impl<'a, W: World> Run<'a, W> {
         run
     }
 
-    /// Marks every endpoint as possibly having due deliveries, except the slow ones that the previous run told us to
-    /// skip.
+    /// Marks every endpoint as possibly having due deliveries, except those that this run has to skip.
     fn expect_more(&mut self) {
-        for (at, state) in self.states.iter_mut().enumerate() {
-            state.has_more = !self.before.slow.contains(&at);
+        for (index, state) in self.states.iter_mut().enumerate() {
+            state.has_more = !self.earlier_runs.skipped_endpoints.contains(&index);
         }
     }
 
@@ -164,33 +132,49 @@ impl<'a, W: World> Run<'a, W> {
         !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
 
+    /// Whether the run can start no more posts, and awaits only slow endpoints while a faster one has events waiting.
+    fn must_hand_over_early(&self) -> bool {
+        self.is_out_of_budget()
+            && self.database_step.is_none()
+            && connections::must_hand_over(&self.states, self.world.clock().now())
+    }
+
     /// Gives out the free connections, to the database first.
     fn use_connections(&mut self) {
         let now = self.world.clock().now();
-        let connections = CONNECTIONS_MAX.saturating_sub(self.before.connections).max(1);
+        let connections = CONNECTIONS_MAX
+            .saturating_sub(self.earlier_runs.busy_connections)
+            .max(1);
         while !self.is_out_of_budget() {
-            // A running database step occupies a connection too. If none is free, a hanging post may have to be
-            // aborted.
-            if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
-                let hangs = |post: &OpenPost<'_>| {
-                    self.states.get(post.endpoint).map(|state| state.speed(now)) == Some(Speed::Hanging)
-                };
-                let must_abort_post =
-                    self.database.is_none() && connections::must_abort_post(&self.states, connections, now);
-                let Some(newest) = self.posts.iter().rposition(hangs).filter(|_| must_abort_post) else {
+            let in_use = self.posts.len() + usize::from(self.database_step.is_some());
+            if in_use < connections {
+                let has_begun = self.begin_database_step(now) || self.begin_post(connections, now).is_some();
+                if !has_begun {
                     return;
-                };
-                self.abort_post(newest, now);
-            } else if !self.begin_database_step(now) && self.begin_post(connections, now).is_none() {
+                }
+            } else if let Some(index) = self.post_to_abort(connections, now) {
+                self.abort_post(index, now);
+            } else {
                 return;
             }
         }
     }
 
+    /// The index of the newest hanging post, if a responsive endpoint needs its connection.
+    fn post_to_abort(&self, connections: usize, now: Millis) -> Option<usize> {
+        if self.database_step.is_some() || !connections::must_abort_post(&self.states, connections, now) {
+            return None;
+        }
+        self.posts.iter().rposition(|post| {
+            let state = self.states.get(post.endpoint);
+            state.is_some_and(|state| state.speed(now) == Speed::Hanging)
+        })
+    }
+
     /// Aborts the post at this index. That does not count as an attempt: the event is posted again when a connection is
     /// free.
-    fn abort_post(&mut self, at: usize, now: Millis) {
-        let post = self.posts.remove(at);
+    fn abort_post(&mut self, index: usize, now: Millis) {
+        let post = self.posts.remove(index);
         if let Some(state) = self.states.get_mut(post.endpoint) {
             state.end(None, now);
             state.leased.push_front(post.delivery);
@@ -199,12 +183,12 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Starts a post to the endpoint whose turn it is; `None` if no endpoint may post.
     fn begin_post(&mut self, connections: usize, now: Millis) -> Option<()> {
-        let at = connections::next_to_post(&self.states, connections, now)?;
-        let endpoint = self.config.app_endpoints.get(at)?;
-        let delivery = self.states.get_mut(at)?.begin(now)?;
+        let index = connections::next_to_post(&self.states, connections, now)?;
+        let endpoint = self.config.app_endpoints.get(index)?;
+        let delivery = self.states.get_mut(index)?.begin(now)?;
         self.subrequests.take(REQUEST);
         self.posts.push(OpenPost {
-            endpoint: at,
+            endpoint: index,
             began: now,
             response: post(self.world, self.config, endpoint, Rc::clone(&delivery)).boxed_local(),
             delivery,
@@ -212,76 +196,96 @@ impl<'a, W: World> Run<'a, W> {
         Some(())
     }
 
-    /// Starts a database step, and returns whether it did. The step leases deliveries for the endpoints that have none
-    /// left.
-    ///
-    /// It first settles the results so far if there are many, or if the quick endpoints are done and only slower ones
-    /// keep the run going.
-    fn begin_database_step(&mut self, now: Millis) -> bool {
-        let states = || self.states.iter().enumerate();
-        let endpoints_to_lease: Vec<usize> = states()
-            .filter(|(_, state)| state.needs_lease())
-            .map(|(at, _)| at)
-            .collect();
-        // `Speed` is ordered from fastest to slowest, so `>` means that only slower endpoints still have work.
-        let are_quick_endpoints_done =
-            self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
+    /// The indexes of the endpoints that meet the condition.
+    fn endpoints_where(&self, condition: impl Fn(&EndpointState) -> bool) -> Vec<usize> {
+        let matching = self.states.iter().enumerate().filter(|(_, state)| condition(state));
+        matching.map(|(index, _)| index).collect()
+    }
+
+    /// Whether to store the results before the run ends: if there are many, or if the quick endpoints are done and only
+    /// slower ones keep the run going.
+    fn should_settle(&self, now: Millis) -> bool {
+        let only_slower_have_work = connections::fastest(&self.states, now).is_some_and(|speed| speed != Speed::Quick);
+        let is_worthwhile = self.results.len() >= LEASE_EVENTS_MAX || (self.has_quick_results && only_slower_have_work);
         // The subrequests must cover the settle with one retry, then a lease and a post.
-        let should_settle = (are_quick_endpoints_done || self.results.len() >= LEASE_EVENTS_MAX)
-            && self.subrequests.has(REQUEST_WITH_RETRY + 2 * REQUEST);
-        if self.database.is_some() || (endpoints_to_lease.is_empty() && !should_settle) {
+        is_worthwhile && self.subrequests.has(REQUEST_WITH_RETRY + 2 * REQUEST)
+    }
+
+    /// Divides a lease's events evenly among the endpoints that need some now, and the quick ones that soon will.
+    fn events_per_endpoint(&self, now: Millis) -> usize {
+        let competing =
+            self.endpoints_where(|state| state.needs_lease() || (state.has_more && state.speed(now) == Speed::Quick));
+        let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
+        events_max.checked_div(competing.len()).unwrap_or(0).max(1)
+    }
+
+    /// Starts a database step if one is needed, and returns whether it did. The step may settle the results so far, and
+    /// then leases deliveries for the endpoints that have none left.
+    fn begin_database_step(&mut self, now: Millis) -> bool {
+        let endpoints = self.endpoints_where(EndpointState::needs_lease);
+        let should_settle = self.should_settle(now);
+        if self.database_step.is_some() || (endpoints.is_empty() && !should_settle) {
             return false;
         }
-        self.subrequests
-            .take(usize::from(!endpoints_to_lease.is_empty()) + usize::from(should_settle) * REQUEST_WITH_RETRY);
-        // Divide the events evenly among the endpoints that need a lease now, and the quick ones that soon will.
-        let competing_endpoints =
-            states().filter(|(_, state)| state.needs_lease() || (state.has_more && state.speed(now) == Speed::Quick));
-        let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
-        let rows_max = events_max.checked_div(competing_endpoints.count()).unwrap_or(0).max(1);
-        // A lease is identified by its expiry, so it must expire at least 1 ms after the previous one.
+        let mut results = Vec::new();
+        if should_settle {
+            self.subrequests.take(REQUEST_WITH_RETRY);
+            self.has_quick_results = false;
+            results.append(&mut self.results);
+        }
+        if !endpoints.is_empty() {
+            self.subrequests.take(REQUEST);
+        }
+        let rows_max = self.events_per_endpoint(now);
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
-        self.has_quick_results &= !should_settle;
-        let results = if should_settle {
-            core::mem::take(&mut self.results)
-        } else {
-            Vec::new()
-        };
         let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.token), self.leased_until);
         let step = async move {
-            settle(world, &token, results).await.then_some(())?;
-            if endpoints_to_lease.is_empty() {
+            if !settle(world, &token, results).await {
+                return None;
+            }
+            if endpoints.is_empty() {
                 return Some(Leased::default());
             }
-            lease(world, config, &token, until, &endpoints_to_lease, rows_max).await
+            let request = LeaseRequest {
+                endpoints: &endpoints,
+                rows_max,
+                token: &token,
+                until,
+                fresh_from: until.minus(connections::QUICK_TIME_MAX),
+            };
+            lease(world.database(), config, &request, world.clock().now())
+                .await
+                .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
+                .ok()
         };
-        self.database = Some(step.boxed_local());
+        self.database_step = Some(step.boxed_local());
         true
+    }
+
+    /// How long until the next endpoint counts as hanging. A single endpoint competes with no other, and needs no timer.
+    fn time_until_hanging(&self, now: Millis) -> Option<Duration> {
+        if self.states.len() <= 1 {
+            return None;
+        }
+        let times = self.states.iter().filter_map(EndpointState::hangs_at);
+        Some(times.filter(|time| *time > now).min()?.since(now))
     }
 
     /// Waits until a post or the database responds, or until an endpoint starts to count as hanging.
     async fn await_next_response(&mut self) {
         let clock = self.world.clock();
-        let now = clock.now();
-        let hangs_at = self
-            .states
-            .iter()
-            .filter_map(EndpointState::hangs_at)
-            .filter(|at| *at > now)
-            .min();
-        // A single endpoint competes with no other, so it needs no timer.
-        let wait = hangs_at.filter(|_| self.states.len() > 1).map(|at| at.since(now));
+        let wait = self.time_until_hanging(clock.now());
         let mut timer = pin!(clock.sleep(wait.unwrap_or_default()));
         poll_fn(|context| {
             let mut posts = self.posts.iter_mut().enumerate();
-            let responded = posts.find_map(|(at, post)| match post.response.poll_unpin(context) {
-                Poll::Ready(result) => Some((at, result)),
+            let responded = posts.find_map(|(index, post)| match post.response.poll_unpin(context) {
+                Poll::Ready(result) => Some((index, result)),
                 Poll::Pending => None,
             });
-            if let Some((at, result)) = responded {
-                self.end_post(at, result);
-            } else if let Some(Poll::Ready(leased)) = self.database.as_mut().map(|step| step.poll_unpin(context)) {
-                self.end_database(leased);
+            if let Some((index, result)) = responded {
+                self.end_post(index, result);
+            } else if let Some(Poll::Ready(leased)) = self.database_step.as_mut().map(|step| step.poll_unpin(context)) {
+                self.end_database_step(leased);
             } else if wait.is_none() || timer.poll_unpin(context).is_pending() {
                 return Poll::Pending;
             }
@@ -290,21 +294,28 @@ impl<'a, W: World> Run<'a, W> {
         .await;
     }
 
-    fn end_post(&mut self, at: usize, result: Result<(), PostError>) {
-        let (post, now) = (self.posts.remove(at), self.world.clock().now());
+    fn end_post(&mut self, index: usize, result: Result<(), PostError>) {
+        let (post, now) = (self.posts.remove(index), self.world.clock().now());
         if let Some(state) = self.states.get_mut(post.endpoint) {
-            state.end((result != Err(PostError::TimedOut)).then(|| now.since(post.began)), now);
+            let has_responded = result != Err(PostError::TimedOut);
+            state.end(has_responded.then(|| now.since(post.began)), now);
             self.has_quick_results |= state.speed(now) == Speed::Quick;
         }
-        self.results.push((post.delivery, Some(result)));
+        self.results.push(DeliveryResult {
+            delivery: post.delivery,
+            result: Some(result),
+        });
     }
 
     /// Distributes the leased deliveries to their endpoints. After a database error (`None`), the run leases no more.
-    fn end_database(&mut self, leased: Option<Leased>) {
-        self.database = None;
+    fn end_database_step(&mut self, leased: Option<Leased>) {
+        self.database_step = None;
         let Some(leased) = leased else {
-            self.has_failed = true;
-            return self.states.iter_mut().for_each(|state| state.has_more = false);
+            self.has_database_failed = true;
+            for state in &mut self.states {
+                state.has_more = false;
+            }
+            return;
         };
         for share in leased.shares {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
@@ -313,7 +324,10 @@ impl<'a, W: World> Run<'a, W> {
                     // An event of a type that the endpoint does not subscribe to is settled as delivered, without a
                     // post. So unsubscribing from a type also stops its pending retries.
                     match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
-                        Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
+                        Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push(DeliveryResult {
+                            delivery,
+                            result: Some(Ok(())),
+                        }),
                         _ => state.leased.push_back(delivery),
                     }
                 }
@@ -326,25 +340,57 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
+    /// Settles all deliveries, and starts a successor if events may be left.
+    async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
+        let (world, token) = (self.world, Rc::clone(&self.token));
+        let has_unposted_events = self.states.iter().any(EndpointState::has_unposted_events);
+        let mut next = self.prepare_successor();
+        let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
+        let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
+
+        let mut results = core::mem::take(&mut self.results);
+        let unposted = self.states.iter_mut().flat_map(|state| state.leased.drain(..));
+        results.extend(unposted.map(|delivery| DeliveryResult { delivery, result: None }));
+        let hand_over = async {
+            // Settling comes first, because it frees the unposted deliveries for the successor.
+            if settle(world, &token, results).await && needs_successor {
+                if !has_unposted_events {
+                    // Only the endpoints that the successor would skip may have events, so wait until it need not.
+                    let clock = world.clock();
+                    clock.sleep(Millis::new(next.busy_until).since(clock.now())).await;
+                    next.busy_until = 0;
+                }
+                start_next(next).await;
+            }
+        };
+        let last_responses = async {
+            while !self.posts.is_empty() {
+                self.await_next_response().await;
+            }
+        };
+        join(hand_over, last_responses).await;
+        // Store the results that arrived during the handover.
+        settle(world, &token, self.results).await;
+    }
+
     /// Returns the state for the next run, and aborts enough open posts to leave it half of the connections.
     ///
     /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
-    fn hand_over(&mut self) -> RunState {
+    fn prepare_successor(&mut self) -> RunState {
         let now = self.world.clock().now();
-        let mut next = self.before.clone();
+        let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
         if let Some(newest) = self.posts.last() {
             // Forget the posts of earlier runs if they have ended by now.
             next = next.at(now);
-            next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
-            let states = self.states.iter().enumerate();
-            let slow = states.filter(|(_, state)| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
-            next.slow.extend(slow.map(|(at, _)| at));
-            let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.connections);
+            next.busy_until = next.busy_until.max(newest.began.plus(POST_TIME_MAX).get());
+            let slow = self.endpoints_where(|state| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
+            next.skipped_endpoints.extend(slow);
+            let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.busy_connections);
             while self.posts.len() > posts_to_keep {
                 self.abort_post(posts_to_keep, now);
             }
-            next.connections = next.connections.saturating_add(self.posts.len());
+            next.busy_connections = next.busy_connections.saturating_add(self.posts.len());
         }
         next
     }

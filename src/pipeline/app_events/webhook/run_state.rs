@@ -11,17 +11,17 @@ pub struct RunState {
     /// The number of runs before this one.
     pub(super) runs_before: usize,
     /// The number of connections on which earlier runs still await responses.
-    pub(super) connections: usize,
+    pub(super) busy_connections: usize,
     /// The indexes of the slow endpoints, which the run skips while those connections are busy.
-    pub(super) slow: Vec<usize>,
+    pub(super) skipped_endpoints: Vec<usize>,
     /// When those connections are free at the latest (Unix ms).
-    pub(super) until: i64,
+    pub(super) busy_until: i64,
 }
 
 impl RunState {
-    /// Returns the state at `now`. Once `until` has passed, the earlier posts have ended and restrict nothing.
+    /// Returns the state at `now`. Once `busy_until` has passed, the earlier posts have ended and restrict nothing.
     pub(super) fn at(self, now: Millis) -> Self {
-        if now.get() < self.until {
+        if now.get() < self.busy_until {
             return self;
         }
         Self {
@@ -32,8 +32,8 @@ impl RunState {
 
     /// Encodes the state as a URL path segment: its numbers, separated by hyphens.
     pub fn to_text(&self) -> String {
-        let mut text = format!("{}-{}-{}", self.runs_before, self.connections, self.until);
-        text.extend(self.slow.iter().map(|at| format!("-{at}")));
+        let mut text = format!("{}-{}-{}", self.runs_before, self.busy_connections, self.busy_until);
+        text.extend(self.skipped_endpoints.iter().map(|at| format!("-{at}")));
         text
     }
 
@@ -42,9 +42,9 @@ impl RunState {
         let mut numbers = text.split('-');
         Some(Self {
             runs_before: numbers.next()?.parse().ok()?,
-            connections: numbers.next().unwrap_or("0").parse().ok()?,
-            until: numbers.next().unwrap_or("0").parse().ok()?,
-            slow: numbers.map(|at| at.parse().ok()).collect::<Option<_>>()?,
+            busy_connections: numbers.next().unwrap_or("0").parse().ok()?,
+            busy_until: numbers.next().unwrap_or("0").parse().ok()?,
+            skipped_endpoints: numbers.map(|at| at.parse().ok()).collect::<Option<_>>()?,
         })
     }
 }
