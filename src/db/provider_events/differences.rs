@@ -11,16 +11,15 @@ use crate::provider::without_reports;
 
 /// A range of sequence numbers whose mails were recorded but are missing from the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the two ends of the gap")]
 #[derive_with(row)]
 pub struct Gap {
+    /// The first missing number.
     pub first: i64,
+    /// The last missing number.
     pub last: i64,
 }
 
 /// A provider event that matches no mail.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct UnmatchedEvent {
     /// The provider's id for the mail that the event is about.
@@ -32,7 +31,6 @@ pub struct UnmatchedEvent {
 }
 
 /// One day's discrepancies. Each list is cut off at `rows_max` entries.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differences {
     /// The gaps in the mails' sequence numbers.
     pub missing: Vec<Gap>,
@@ -55,8 +53,8 @@ pub async fn differences(
     let mut transaction = TransactionBuilder::read();
     let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day = day));
     let missing = transaction.fetch(query!("provider_events/missing", day = day, rows_max = rows_max));
-    let owed = transaction.fetch(query!("provider_events/overdue_mails", end = end, rows_max = rows_max));
-    let silent = transaction.fetch(query!(
+    let overdue = transaction.fetch(query!("provider_events/overdue_mails", end = end, rows_max = rows_max));
+    let without_events = transaction.fetch(query!(
         "provider_events/mails_without_events",
         // Providers that never send events are exempt.
         without_reports = json(&without_reports()),
@@ -64,7 +62,7 @@ pub async fn differences(
         end = end,
         rows_max = rows_max
     ));
-    let strays = transaction.fetch(query!(
+    let unmatched = transaction.fetch(query!(
         "provider_events/unmatched_events",
         day = day,
         end = end,
@@ -76,8 +74,8 @@ pub async fn differences(
     }
     Ok(Some(Differences {
         missing: results.all(&missing)?,
-        owed: results.all(&owed)?,
-        silent: results.all(&silent)?,
-        strays: results.all(&strays)?,
+        owed: results.all(&overdue)?,
+        silent: results.all(&without_events)?,
+        strays: results.all(&unmatched)?,
     }))
 }

@@ -16,7 +16,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::shared::{Item, share};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::delivery::{BounceKind, Details, EventKind};
+use crate::mail::delivery::{Details, EventKind};
 use crate::mail::sorting::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -24,54 +24,50 @@ use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// For how long the relay keeps trying to match an event to a mail, in ms.
-const WAITED_MS_MAX: i64 = 86_400_000;
+const MATCHING_PERIOD_MS: i64 = 86_400_000;
 /// How many of the newest unmatched events one run of the relay examines. Events about mails that other programs sent
 /// through the same account never match.
-const WAITING_ROWS_MAX: i64 = 200;
+const UNMATCHED_ROWS_MAX: i64 = 200;
 
-/// An event to record.
-#[derive(Clone, Copy, Debug)]
-pub struct NewProviderEvent<'a> {
+/// An event to record. The SQL statements read its JSON form.
+#[derive(Clone, Serialize)]
+pub struct NewProviderEvent {
     /// The event's id: the same for every repetition of it.
-    pub event_id: &'a str,
-    /// The event type.
-    pub event_type: EventKind,
+    pub event_id: String,
+    /// The name of its [`EventKind`].
+    #[serde(rename = "news")]
+    pub event_type: &'static str,
     /// For a bounce: its kind.
-    pub bounce: Option<BounceKind>,
+    pub detail: Option<&'static str>,
+    /// When it happened, by the provider's clock (Unix ms).
+    pub at: i64,
+    /// The provider's name.
+    pub provider: &'static str,
+    /// `PROVIDER_SCOPE`: a label for our account at the provider. Message ids are looked up within an account.
+    pub provider_scope: String,
+    /// The provider's id of the mail.
+    pub message_id: String,
+    /// Sealpost's id of the mail, if the event carries it as a tag.
+    pub tagged_id: Option<String>,
+    /// The recipient, if the event names exactly one. If it names several, nobody is suppressed on a guess.
+    pub recipient_hash: Option<String>,
+    /// Whether the event names nobody, and so is about the mail's only recipient.
+    #[serde(rename = "of_the_row")]
+    pub names_nobody: bool,
+    /// Whether `recipient_hash` is reliable even if the mail has several recipients.
+    pub is_exact: bool,
     /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
-    /// When it happened, by the provider's clock.
-    pub at: Millis,
-    /// The provider's name.
-    pub provider: &'a str,
-    /// `PROVIDER_SCOPE`: a label for our account at the provider. Message ids are looked up within an account.
-    pub provider_scope: &'a str,
-    /// The provider's id of the mail.
-    pub message_id: &'a str,
-    /// Sealpost's id of the mail, if the event carries it as a tag.
-    pub tagged_id: Option<&'a str>,
-    /// Whom it is about.
-    pub about: About<'a>,
-    /// Whether the event names a recipient, and its provider always names the affected one. `about` is then reliable
-    /// even if the mail has several recipients.
-    pub is_exact: bool,
     /// Further fields of the event, which are passed on to the app.
-    pub details: &'a Details,
-}
-
-/// Whom an event is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum About<'a> {
-    /// The recipient with this hash.
-    Recipient(&'a str),
-    /// The event names nobody, so it is about the mail's only recipient.
-    OnlyRecipient,
-    /// The event names several recipients and does not say which one is meant. Nobody is suppressed on a guess.
-    Unclear,
+    #[serde(skip)]
+    pub details: Details,
+    /// Whether to try the fast path of [`store_event`]. It must be false for a failure or a complaint.
+    #[serde(skip)]
+    pub is_ordinary: bool,
 }
 
 /// The result of recording an event.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone)]
 #[derive_with(row)]
 pub struct StoredEvent {
     /// Its position among the events of its transaction.
@@ -92,45 +88,20 @@ pub struct StoredEvent {
     pub known: bool,
 }
 
-/// An event in the JSON form that the SQL statements read.
-#[derive(Clone, Serialize)]
-struct EventJson {
-    event_id: String,
-    #[serde(rename = "news")]
-    event_type: &'static str,
-    detail: Option<&'static str>,
-    at: i64,
-    provider: String,
-    provider_scope: String,
-    message_id: String,
-    tagged_id: Option<String>,
-    recipient_hash: Option<String>,
-    /// Whether the event names nobody, and so is about the mail's only recipient.
-    of_the_row: bool,
-    is_exact: bool,
-    is_refusal: bool,
-    #[serde(skip)]
-    details: Details,
-    /// Whether to use the fast path; see `store_event`.
-    #[serde(skip)]
-    is_ordinary: bool,
-}
-
-impl Item for EventJson {
+impl Item for NewProviderEvent {
     /// Returns the ids that the event reads or writes. Events that share one are never batched into one transaction.
     ///
     /// A fast-path (ordinary) event returns only its own id, because delivery results do not depend on the order of
     /// events.
     fn touches(&self) -> Vec<String> {
-        let about = [&self.message_id]
-            .into_iter()
-            .chain(&self.tagged_id)
-            .chain(&self.recipient_hash);
-        about
-            .filter(|_| !self.is_ordinary)
-            .chain([&self.event_id])
-            .cloned()
-            .collect()
+        let mut ids = Vec::new();
+        if !self.is_ordinary {
+            ids.push(self.message_id.clone());
+            ids.extend(self.tagged_id.clone());
+            ids.extend(self.recipient_hash.clone());
+        }
+        ids.push(self.event_id.clone());
+        ids
     }
 
     fn bytes(&self) -> usize {
@@ -155,33 +126,14 @@ impl Item for EventJson {
 /// [`DatabaseError`]; nothing was written then, unless it is `Ambiguous`, which means that it may have committed.
 pub async fn store_event(
     world: &impl World,
-    provider_event: &NewProviderEvent<'_>,
+    mut event: NewProviderEvent,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
-    let mut event = EventJson {
-        event_id: provider_event.event_id.to_owned(),
-        event_type: provider_event.event_type.as_str(),
-        detail: provider_event.bounce.map(BounceKind::as_str),
-        at: provider_event.at.get(),
-        provider: provider_event.provider.to_owned(),
-        provider_scope: provider_event.provider_scope.to_owned(),
-        message_id: provider_event.message_id.to_owned(),
-        tagged_id: provider_event.tagged_id.map(str::to_owned),
-        recipient_hash: match provider_event.about {
-            About::Recipient(hash) => Some(hash.to_owned()),
-            About::OnlyRecipient | About::Unclear => None,
-        },
-        of_the_row: provider_event.about == About::OnlyRecipient,
-        is_exact: provider_event.is_exact,
-        is_refusal: provider_event.is_refusal,
-        details: provider_event.details.clone(),
-        is_ordinary: !provider_event.event_type.is_failure(),
-    };
     // At most two rounds: the fast path, then the full one. `share` batches concurrent events that have the same lane
     // name, and `shared.first` is this event's position in its batch.
     loop {
         let lane = if event.is_ordinary { "ordinary events" } else { "events" };
-        let store = async |list: &[EventJson], now| store_list(world.database(), list, now).await;
+        let store = async |list: &[NewProviderEvent], now| store_list(world.database(), list, now).await;
         let shared = share(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
         match shared.result.iter().find(|stored| stored.position == shared.first) {
             Some(stored) => return Ok(stored.clone()),
@@ -193,7 +145,7 @@ pub async fn store_event(
 
 async fn store_list(
     database: &impl Database,
-    events: &[EventJson],
+    events: &[NewProviderEvent],
     now: Millis,
 ) -> Result<Vec<StoredEvent>, DatabaseError> {
     let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
@@ -239,25 +191,24 @@ pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>)
 /// The statements that match and process events which arrived before their mail's message id was stored. `settlements`
 /// lists the mails that have just got one.
 pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec<Statement> {
-    let mut statements = vec![query!("provider_events/join_settled", changes = &settlements)];
-    statements.extend(apply_delivery_effects(now));
-    statements
+    with_delivery_effects(vec![query!("provider_events/join_settled", changes = settlements)], now)
 }
 
 /// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
 /// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
-    let mut statements = vec![query!("provider_events/record_bounces", changes = &changes, now = now)];
-    statements.extend(apply_delivery_effects(now));
-    statements
+    with_delivery_effects(
+        vec![query!("provider_events/record_bounces", changes = changes, now = now)],
+        now,
+    )
 }
 
 /// The statements with which the relay matches and processes events whose mail got its message id in any other way.
 pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "provider_events/join_late",
-        since = now.get().saturating_sub(WAITED_MS_MAX),
-        rows_max = WAITING_ROWS_MAX
+        since = now.get().saturating_sub(MATCHING_PERIOD_MS),
+        rows_max = UNMATCHED_ROWS_MAX
     )];
     statements.extend(apply_all_effects(now));
     statements
@@ -265,7 +216,7 @@ pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
 
 /// Corrects the mails' states by what the events prove about acceptance, and then updates deliveries and suppressions.
 fn apply_all_effects(now: Millis) -> Vec<Statement> {
-    let mut statements = vec![
+    let statements = vec![
         // Undo an operator's "sent" if the message id that they entered turns out to be another mail's.
         query!("provider_events/disprove", now = now),
         // Mark mails as sent, or as `unknown` if their message id belongs to another mail. Then record duplicates.
@@ -277,17 +228,17 @@ fn apply_all_effects(now: Millis) -> Vec<Statement> {
         // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
     ];
-    statements.extend(apply_delivery_effects(now));
-    statements
+    with_delivery_effects(statements, now)
 }
 
-/// Updates delivery and suppressions for mails that are known to be sent, and marks their events as processed.
-fn apply_delivery_effects(now: Millis) -> [Statement; 3] {
-    [
+/// Appends the statements that update delivery and suppressions for sent mails, and mark their events as processed.
+fn with_delivery_effects(mut statements: Vec<Statement>, now: Millis) -> Vec<Statement> {
+    statements.extend([
         delivery(now, None, None),
         query!("provider_events/suppress", now = now),
         query!("provider_events/processed", now = now),
-    ]
+    ]);
+    statements
 }
 
 /// A JSON object that lets SQL compare event types. For each type, `word` is the resulting `delivery`, `rank` its

@@ -8,13 +8,14 @@
 use serde::Serialize;
 
 use super::events::match_early_events;
+use crate::config::Timing;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
-use crate::mail::time::Millis;
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::Provider;
 use crate::provider::summary::SUMMARY_CHARS_MAX;
@@ -23,7 +24,7 @@ use crate::provider::summary::SUMMARY_CHARS_MAX;
 const AMBIGUOUS_MAILS_MAX: i64 = 20;
 
 /// A mail that the provider may have accepted under a message id that we never learned.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone)]
 pub struct AmbiguousMail {
     /// The mail's id.
     pub id: String,
@@ -72,8 +73,8 @@ pub async fn ambiguous_mails(
         has_the_id: mail.has_the_id,
         status: mail.status,
         first_call_at: mail.first_call_at,
+        // `summarize` parses the start of the stored request into a list of mails; the last one is used.
         subject: mail
-            // `summarize` parses the start of the stored request into a list of mails; the last one is used.
             .body_start
             .and_then(|body| provider.summarize(&body).pop()?.subject)
             .or_else(|| subject_of(&mail.stored)),
@@ -105,7 +106,6 @@ pub async fn due(
 const CURSOR_ROWS_MAX: i64 = 100;
 
 /// The parameters of `begin`.
-#[derive(Clone, Debug)]
 pub struct BeginRequest<'a> {
     /// The ids of the mails, without duplicates.
     pub ids: &'a [&'a str],
@@ -115,20 +115,13 @@ pub struct BeginRequest<'a> {
     pub now: Millis,
     /// When the mails are due again if this look-up never finishes.
     pub look_up_at: Millis,
-    /// The length of a sender's lease on a mail, in ms. An attempt without a recorded end may have lasted this long.
-    pub lease_ms: i64,
-    /// How long after an attempt's end the provider may still have accepted the mail, in ms.
-    pub call_ms: i64,
     /// The maximum number of API calls for one mail.
     pub calls_max: u32,
     /// The time between two calls under the rate limit, in ms; 0 without a limit.
     pub call_interval_ms: i64,
-    /// The longest that this look-up waits for its first slot, in ms.
-    pub rate_limit_wait_ms_max: i64,
 }
 
 /// An `unknown` mail, as far as a look-up needs it.
-#[derive(Clone)]
 #[derive_with(row)]
 pub struct UnknownMail {
     /// The mail's id.
@@ -156,29 +149,45 @@ pub struct UnknownMail {
 }
 
 /// The mails of a look-up, and the slots for its calls.
-#[derive(Clone)]
 pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
     pub mails: Vec<UnknownMail>,
     /// The time of the first slot (Unix ms). `calls_max` consecutive slots are reserved for each mail.
-    pub first_slot_at: i64,
+    first_slot_at: i64,
+    /// The time between two slots, in ms.
+    interval_ms: i64,
     /// False if no slots were reserved, because the first was too far in the future.
     pub has_slots: bool,
+}
+
+impl LookUpPlan {
+    /// The time of the slot that follows this many calls (Unix ms).
+    pub fn slot_after(&self, calls: u32) -> i64 {
+        self.first_slot_at
+            .saturating_add(i64::from(calls).saturating_mul(self.interval_ms))
+    }
 }
 
 /// Reads the mails to look up, and reserves slots of the rate limit, which look-ups share with sending.
 ///
 /// Not retried if the database's response is lost. No call is made then, and the mails are due again at `look_up_at`.
-pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
+pub async fn begin(
+    database: &impl Database,
+    timing: &Timing,
+    request: &BeginRequest<'_>,
+) -> Result<LookUpPlan, DatabaseError> {
     let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
+    let wait_ms_max = whole_ms(timing.rate_limit_wait);
     let mut transaction = TransactionBuilder::write();
     let mails = transaction.fetch(query!(
         "provider_events/look_up_cases",
         ids = &ids,
         due_only = due_only,
         now = now,
-        lease_ms = request.lease_ms,
-        call_ms = request.call_ms,
+        // An attempt without a recorded end may have lasted for its sender's whole lease.
+        lease_ms = whole_ms(timing.lease),
+        // The provider may have accepted the mail this long after the attempt's end.
+        call_ms = whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
         cursor_rows_max = CURSOR_ROWS_MAX
     ));
     let first_slot = transaction.fetch::<i64>(query!("provider_events/first_slot", ids = &ids, now = now));
@@ -189,7 +198,7 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
         now = now,
         interval_ms = request.call_interval_ms,
         calls_max = request.calls_max,
-        latest_ms = request.rate_limit_wait_ms_max
+        latest_ms = wait_ms_max
     ));
     transaction.add(query!(
         "provider_events/postpone_look_up",
@@ -201,16 +210,17 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     let results = transaction.run(database).await?;
     let first_slot_at = results.one(&first_slot)?;
     // `take_look_up_slots.sql` reserves nothing if the wait is too long. `has_slots` repeats its condition.
-    let wait = first_slot_at.saturating_sub(request.now.get());
+    let wait = first_slot_at.saturating_sub(now.get());
     Ok(LookUpPlan {
         mails: results.all(&mails)?,
         first_slot_at,
-        has_slots: wait <= request.rate_limit_wait_ms_max,
+        interval_ms: request.call_interval_ms,
+        has_slots: wait <= wait_ms_max,
     })
 }
 
 /// The result of looking up one mail.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct Finding {
     /// The mail's id.
     pub id: String,
@@ -223,7 +233,6 @@ pub struct Finding {
 }
 
 /// Reserved slots that were not used, and are released.
-#[derive(Clone, Copy, Debug)]
 pub struct UnusedSlots<'a> {
     /// The provider.
     pub provider: &'a str,
@@ -234,7 +243,6 @@ pub struct UnusedSlots<'a> {
 }
 
 /// A mail's state after a look-up.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct LookedUp {
     /// The mail's id.

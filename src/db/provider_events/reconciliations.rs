@@ -14,7 +14,6 @@ const GRACE_MS: i64 = 7_200_000;
 
 /// One day's counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct Reconciliation {
     /// The start of the UTC day (Unix ms).
@@ -68,17 +67,17 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         end = end,
         now = now
     );
-    let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
+    let counts: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let store_counts = query!(
         "provider_events/store_reconciliation",
-        day = day.day,
-        at = day.at,
-        recorded = day.recorded,
-        counted = day.counted,
-        sent = day.sent,
-        heard = day.heard,
-        strays = day.strays,
-        owed = day.owed
+        day = counts.day,
+        at = counts.at,
+        recorded = counts.recorded,
+        counted = counts.counted,
+        sent = counts.sent,
+        heard = counts.heard,
+        strays = counts.strays,
+        owed = counts.owed
     );
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(store_counts);
@@ -117,16 +116,19 @@ pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconci
 
 /// A mail that the provider accepted, and that has no final event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct Undelivered {
+    /// The mail's id.
     pub id: String,
+    /// Its sequence number.
     pub seq: i64,
+    /// Its family (kind of mail).
     pub family: String,
     /// When the mail was recorded as sent (Unix ms).
     pub settled_at: i64,
     /// The progress that the provider has reported, if any: `scheduled`, `sent` or `delayed`.
     pub delivery: Option<String>,
+    /// The provider's id for it.
     pub provider_message_id: Option<String>,
 }
 

@@ -15,12 +15,9 @@ use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
 /// A mail with an unknown outcome, without personal data. Times are Unix ms.
 #[derive(Clone, Debug)]
-#[allow(
-    missing_docs,
-    reason = "the fields are the columns of the outbox, documented in the migrations"
-)]
 #[derive_with(row)]
 pub struct UnknownRow {
+    /// The mail's id.
     pub id: String,
     /// Its sequence number, which rises in the order of recording.
     pub seq: i64,
@@ -28,7 +25,9 @@ pub struct UnknownRow {
     pub family: String,
     /// The reason code for its state.
     pub cause: String,
+    /// When it last changed.
     pub updated_at: i64,
+    /// The number of attempts to send it.
     pub attempt_count: u32,
     /// The number of attempts that the provider may have accepted.
     pub doubts: u32,

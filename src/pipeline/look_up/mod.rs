@@ -18,10 +18,10 @@ use core::time::Duration;
 use self::search::{Search, SearchEnd, SearchResult, SearchStop};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, UnknownMail, UnusedSlots, begin, finish};
+use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, begin, finish};
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
-use crate::mail::time::{Millis, whole_ms};
+use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -127,66 +127,34 @@ pub async fn look_up<W: World>(
     world: &W,
     config: &Config,
     ids: &[&str],
-    look_up_request: &LookUpRequest<'_>,
+    request: &LookUpRequest<'_>,
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.clock().now();
-    let timing = &config.timing;
-    // Only Resend offers look-ups, so its rate limit applies.
-    let interval = config.timing_of(crate::provider::resend::NAME).call_interval_ms();
-    let request = BeginRequest {
+    let begin_request = BeginRequest {
         ids,
-        due_only: look_up_request.attribution.is_none(),
+        due_only: request.attribution.is_none(),
         now,
         look_up_at: now.plus(RETRY_WAIT_BASE),
-        lease_ms: whole_ms(timing.lease),
-        call_ms: whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
-        calls_max: look_up_request.calls_max,
-        call_interval_ms: interval,
-        rate_limit_wait_ms_max: whole_ms(timing.rate_limit_wait),
+        calls_max: request.calls_max,
+        // Only Resend offers look-ups, so its rate limit applies.
+        call_interval_ms: config.timing_of(crate::provider::resend::NAME).call_interval_ms(),
     };
-    let plan = begin(world.database(), &request).await?;
+    let plan = begin(world.database(), &config.timing, &begin_request).await?;
     if plan.mails.is_empty() {
         return Ok(Vec::new());
     }
-    let mut search = Search::new(world, config, &plan, look_up_request.ends_at);
+    let mut search = Search::new(world, config, &plan, request.ends_at);
     let mut searched = Vec::with_capacity(plan.mails.len());
     for unknown in &plan.mails {
-        searched.push(search.search_for(unknown, look_up_request.calls_max).await);
+        searched.push(search.search_for(unknown, request.calls_max).await);
     }
     let now = world.clock().now();
-    // The time at which the rate-limit slots of this many calls end.
-    let end_of_slots = |calls: u32| {
-        plan.first_slot_at
-            .saturating_add(i64::from(calls).saturating_mul(interval))
-    };
-    let first_provider = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
-    let unused = UnusedSlots {
-        provider: first_provider.unwrap_or_default(),
-        // The database frees the unused slots only if the rate limit is still booked until exactly this time. If none
-        // were reserved, `i64::MIN` matches nothing.
-        taken_until: if plan.has_slots {
-            end_of_slots(search.calls_max())
-        } else {
-            i64::MIN
-        },
-        used_until: end_of_slots(search.calls()),
-    };
-    let findings: Vec<Finding> = plan
-        .mails
-        .iter()
-        .zip(&searched)
-        .map(|(unknown, searched)| searched.finding(unknown, look_up_request, now))
-        .collect();
+    let findings = Vec::from_iter(searched.iter().map(|result| result.finding(request, now)));
     // An operator looks up one mail at a time, and its result goes into the operator log.
     let result = searched.first().map_or("not_now", SearchResult::code);
-    let attribution = look_up_request.attribution.map(|attribution| (attribution, result));
-    let rows = finish(world.database(), now, &findings, &unused, attribution).await?;
-    let reports: Vec<LookUpReport> = plan
-        .mails
-        .iter()
-        .zip(searched)
-        .map(|(unknown, searched)| searched.report(unknown, &rows))
-        .collect();
+    let attribution = request.attribution.map(|attribution| (attribution, result));
+    let rows = finish(world.database(), now, &findings, &search.unused_slots(), attribution).await?;
+    let reports = Vec::from_iter(searched.iter().map(|result| result.report(&rows)));
     for report in &reports {
         log_report(world, report);
     }
@@ -213,7 +181,7 @@ fn log_report<W: World>(world: &W, report: &LookUpReport) {
     }
 }
 
-impl SearchResult {
+impl SearchResult<'_> {
     /// The code of the result, before anything is written.
     const fn code(&self) -> &'static str {
         match &self.end {
@@ -237,39 +205,47 @@ impl SearchResult {
         }
     }
 
-    /// Builds the update for the mail's row.
-    ///
-    /// A look-up does not count towards [`LOOK_UPS_MAX`] if a missing permission or a rate limit cut it short, if it
-    /// made no call, or if an operator started it.
-    fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
-        let made_no_call = self.calls == 0;
-        // A wait of `None` selects the doubling back-off below.
-        let (message_id, was_full_search, wait) = match &self.end {
-            SearchEnd::Found(id) => (Some(id.clone()), true, None),
-            SearchEnd::Stopped(SearchStop::UsedUp) if made_no_call => (None, false, Some(RETRY_WAIT_BASE)),
+    /// The provider's id of the mail, if the search found it.
+    fn message_id(&self) -> Option<String> {
+        if let SearchEnd::Found(id) = &self.end {
+            Some(id.clone())
+        } else {
+            None
+        }
+    }
+
+    /// How long to wait if the search made no call, or if a missing permission or a rate limit cut it short. `None`
+    /// after a full search.
+    fn wait_if_cut_short(&self) -> Option<Duration> {
+        match self.end {
+            SearchEnd::Stopped(SearchStop::UsedUp) if self.calls == 0 => Some(RETRY_WAIT_BASE),
             // Too little is stored about the mail to search for it, and that will hardly change soon.
-            SearchEnd::Incomplete if made_no_call => (None, false, Some(RETRY_WAIT_CAP)),
-            SearchEnd::NotFound
-            | SearchEnd::Incomplete
-            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::UsedUp) => (None, true, None),
-            SearchEnd::Stopped(SearchStop::Throttled(wait)) => (None, false, Some(*wait)),
+            SearchEnd::Incomplete if self.calls == 0 => Some(RETRY_WAIT_CAP),
+            SearchEnd::Stopped(SearchStop::Throttled(wait)) => Some(wait),
             SearchEnd::Stopped(SearchStop::Restricted | SearchStop::NotOffered | SearchStop::NoSlot) => {
-                (None, false, Some(RETRY_WAIT_BASE))
+                Some(RETRY_WAIT_BASE)
             }
-        };
-        let counts = request.attribution.is_none() && was_full_search;
-        let look_ups = unknown.look_ups.saturating_add(u32::from(counts));
-        let wait = wait.unwrap_or_else(|| {
-            RETRY_WAIT_BASE
-                .saturating_mul(1 << unknown.look_ups.min(16))
-                .min(RETRY_WAIT_CAP)
-        });
+            SearchEnd::Found(_)
+            | SearchEnd::NotFound
+            | SearchEnd::Incomplete
+            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::UsedUp) => None,
+        }
+    }
+
+    /// Builds the update for the mail's row. Only a full search by the relay counts towards [`LOOK_UPS_MAX`].
+    fn finding(&self, request: &LookUpRequest<'_>, now: Millis) -> Finding {
+        let wait = self.wait_if_cut_short();
+        let counts = request.attribution.is_none() && wait.is_none();
+        let look_ups = self.mail.look_ups.saturating_add(u32::from(counts));
+        let backoff = RETRY_WAIT_BASE
+            .saturating_mul(1 << self.mail.look_ups.min(16))
+            .min(RETRY_WAIT_CAP);
         Finding {
-            id: unknown.id.clone(),
-            message_id,
+            id: self.mail.id.clone(),
+            message_id: self.message_id(),
             look_ups,
             look_up_at: if look_ups < LOOK_UPS_MAX {
-                now.plus(wait).get()
+                now.plus(wait.unwrap_or(backoff)).get()
             } else {
                 NEVER_MS
             },
@@ -277,19 +253,16 @@ impl SearchResult {
     }
 
     /// The mail's row overrides the search, since somebody else may have proved it `sent` meanwhile.
-    fn report(self, unknown: &UnknownMail, rows: &[LookedUp]) -> LookUpReport {
-        let conclusion = self.conclusion();
-        let sent = rows
-            .iter()
-            .find(|row| row.id == unknown.id && row.status == Status::Sent);
-        let found = match self.end {
-            SearchEnd::Found(id) => Some(id),
-            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => None,
+    fn report(&self, rows: &[LookedUp]) -> LookUpReport {
+        let id = self.mail.id.clone();
+        let (conclusion, message_id) = match rows.iter().find(|row| row.id == id && row.status == Status::Sent) {
+            Some(sent) => (LookUpResult::Sent, sent.provider_message_id.clone()),
+            None => (self.conclusion(), self.message_id()),
         };
         LookUpReport {
-            id: unknown.id.clone(),
-            conclusion: if sent.is_some() { LookUpResult::Sent } else { conclusion },
-            message_id: sent.map_or(found, |row| row.provider_message_id.clone()),
+            id,
+            conclusion,
+            message_id,
             pages: self.pages,
             candidates: self.candidates,
         }

@@ -7,7 +7,7 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail};
+use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail, UnusedSlots};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::pipeline::view::MailView;
@@ -26,7 +26,7 @@ const CANDIDATES_MAX: usize = 10;
 const KNOWN_IDS_MAX: usize = 3;
 
 /// Why a search stopped before it had a result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub(super) enum SearchStop {
     /// The API key lacks permission to read mails.
     Restricted,
@@ -43,7 +43,6 @@ pub(super) enum SearchStop {
 }
 
 /// How the search for one mail ended.
-#[derive(Clone, Debug)]
 pub(super) enum SearchEnd {
     /// The provider has the mail under this message id.
     Found(String),
@@ -54,13 +53,15 @@ pub(super) enum SearchEnd {
 }
 
 /// How the search for one mail ended, and how much it read.
-#[derive(Clone, Debug)]
-pub(super) struct SearchResult {
+pub(super) struct SearchResult<'a> {
+    pub(super) mail: &'a UnknownMail,
     pub(super) end: SearchEnd,
     pub(super) pages: usize,
     pub(super) candidates: usize,
     /// Calls that were made for this mail.
     pub(super) calls: u32,
+    /// Whether a record that may be the mail was skipped, or could not be read.
+    has_unchecked_records: bool,
 }
 
 /// What makes a record in the provider's list a candidate. Listed records have no tags, so a candidate must be read in
@@ -118,10 +119,7 @@ impl<'a> SearchCriteria<'a> {
 pub(super) struct Search<'a, W> {
     world: &'a W,
     config: &'a Config,
-    /// The earliest time for the first call, in Unix ms.
-    first_slot_at: i64,
-    /// The time between two slots, in ms. It follows Resend's rate limit, because only Resend supports look-ups.
-    interval: i64,
+    plan: &'a LookUpPlan,
     /// Calls that were made; each took a slot.
     calls: u32,
     /// The calls that may be made for the mails so far, the current one included.
@@ -135,12 +133,11 @@ pub(super) struct Search<'a, W> {
 
 impl<'a, W: World> Search<'a, W> {
     /// A search whose first call is at the plan's first slot.
-    pub(super) fn new(world: &'a W, config: &'a Config, plan: &LookUpPlan, ends_at: Millis) -> Self {
+    pub(super) fn new(world: &'a W, config: &'a Config, plan: &'a LookUpPlan, ends_at: Millis) -> Self {
         Self {
             world,
             config,
-            first_slot_at: plan.first_slot_at,
-            interval: config.timing_of(provider::resend::NAME).call_interval_ms(),
+            plan,
             calls: 0,
             calls_max: 0,
             ends_at,
@@ -150,30 +147,36 @@ impl<'a, W: World> Search<'a, W> {
         }
     }
 
-    /// Calls that were made so far.
-    pub(super) const fn calls(&self) -> u32 {
-        self.calls
-    }
-
-    /// Calls that could have been made for the mails so far.
-    pub(super) const fn calls_max(&self) -> u32 {
-        self.calls_max
+    /// The reserved slots that the search has not used.
+    pub(super) fn unused_slots(&self) -> UnusedSlots<'a> {
+        let plan = self.plan;
+        let provider = plan.mails.first().and_then(|mail| mail.provider.as_deref());
+        UnusedSlots {
+            provider: provider.unwrap_or_default(),
+            // The database frees the slots only if the rate limit is still booked until exactly this time. If none
+            // were reserved, `i64::MIN` matches nothing.
+            taken_until: if plan.has_slots {
+                plan.slot_after(self.calls_max)
+            } else {
+                i64::MIN
+            },
+            used_until: plan.slot_after(self.calls),
+        }
     }
 
     /// Searches for one mail, with `calls_max` calls plus those that earlier mails left unused.
-    pub(super) async fn search_for(&mut self, unknown: &UnknownMail, calls_max: u32) -> SearchResult {
+    pub(super) async fn search_for(&mut self, mail: &'a UnknownMail, calls_max: u32) -> SearchResult<'a> {
         self.calls_max = self.calls_max.saturating_add(calls_max);
         let mut searched = SearchResult {
+            mail,
             end: SearchEnd::NotFound,
             pages: 0,
             candidates: 0,
             calls: 0,
+            has_unchecked_records: false,
         };
         let calls_before = self.calls;
-        searched.end = self
-            .search(unknown, &mut searched)
-            .await
-            .unwrap_or_else(SearchEnd::Stopped);
+        searched.end = self.search(&mut searched).await.unwrap_or_else(SearchEnd::Stopped);
         searched.calls = self.calls.saturating_sub(calls_before);
         searched
     }
@@ -182,93 +185,88 @@ impl<'a, W: World> Search<'a, W> {
     ///
     /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
     /// our mail for ever.
-    async fn search(&mut self, unknown: &UnknownMail, searched: &mut SearchResult) -> Result<SearchEnd, SearchStop> {
-        let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
+    async fn search(&mut self, searched: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
+        let provider = searched.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
         // Build a dummy query, without sending it, to find out whether the provider supports look-ups.
         let dummy_query = LookUp::Page { after: None };
         if self.provider.look_up_call(&Access::default(), &dummy_query).is_none() {
             return Err(SearchStop::NotOffered);
         }
-        let stored_ids: Vec<String> = serde_json::from_str(&unknown.message_ids).unwrap_or_default();
-        let mut all_checked = true;
+        let stored_ids: Vec<String> = serde_json::from_str(&searched.mail.message_ids).unwrap_or_default();
         for id in stored_ids.iter().filter(|id| is_message_id(id)).take(KNOWN_IDS_MAX) {
-            match self.check_candidate(unknown, id, searched).await? {
-                IsOurs::Yes => return Ok(SearchEnd::Found(id.clone())),
-                IsOurs::No => {}
-                IsOurs::CannotSay => all_checked = false,
+            if self.is_our_mail(id, searched).await? {
+                return Ok(SearchEnd::Found(id.clone()));
             }
         }
-        let Some(criteria) = SearchCriteria::of(unknown, self.provider, self.config) else {
+        self.search_list(&stored_ids, searched).await
+    }
+
+    /// Pages backwards through the provider's list until the mail's first attempt. It skips `stored_ids`.
+    async fn search_list(
+        &mut self,
+        stored_ids: &[String],
+        searched: &mut SearchResult<'_>,
+    ) -> Result<SearchEnd, SearchStop> {
+        let Some(criteria) = SearchCriteria::of(searched.mail, self.provider, self.config) else {
             return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
         // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
-        let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
-        let mut after = cursor.map(str::to_owned);
-        // True if the search has covered the list back to the mail's first attempt, or to its end.
-        let covered_period = loop {
-            if searched.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
-                break false;
-            }
-            // `cursor.take()` is `Some` only for the first page.
-            let page = match (self.page(after.as_deref()).await, cursor.take()) {
-                (Ok(Some(page)), None) => page,
-                (Ok(Some(page)), Some(_)) if !page.mails.is_empty() => page,
-                // The cursor led nowhere, so start again from the newest mail.
-                (Ok(_) | Err(SearchStop::NoResponse), Some(_)) => {
-                    after = None;
-                    continue;
-                }
-                (Ok(None), None) => return Err(SearchStop::NoResponse),
-                (Err(stop), _) => return Err(stop),
+        let mut after = searched.mail.cursor.clone().filter(|id| is_message_id(id));
+        while searched.pages < PAGES_MAX && self.calls_left() >= PAGE_CALLS_MIN {
+            let starts_at_cursor = searched.pages == 0 && after.is_some();
+            let query = LookUp::Page {
+                after: after.as_deref(),
             };
-            searched.pages = searched.pages.saturating_add(1);
-            all_checked = all_checked && page.unreadable == 0;
+            let page = self.call(query, Provider::parse_page).await?;
+            if starts_at_cursor && page.as_ref().is_none_or(|page| page.mails.is_empty()) {
+                // The cursor led nowhere, so start again from the newest mail.
+                after = None;
+                continue;
+            }
+            let page = page.ok_or(SearchStop::NoResponse)?;
+            searched.pages += 1;
+            searched.has_unchecked_records |= page.unreadable > 0;
             for id in criteria.candidates_in(&page) {
                 if stored_ids.iter().chain(&candidates).any(|seen| seen == id) {
                     continue;
                 }
                 if candidates.len() >= CANDIDATES_MAX || self.calls_left() == 0 {
-                    all_checked = false;
+                    searched.has_unchecked_records = true;
                     break;
                 }
                 candidates.push(id.to_owned());
-                match self.check_candidate(unknown, id, searched).await? {
-                    IsOurs::Yes => return Ok(SearchEnd::Found(id.to_owned())),
-                    IsOurs::No => {}
-                    IsOurs::CannotSay => all_checked = false,
+                if self.is_our_mail(id, searched).await? {
+                    return Ok(SearchEnd::Found(id.to_owned()));
                 }
             }
             let oldest = page.mails.last();
-            let is_before = |mail: &ProviderRecord| mail.created_at.is_some_and(|at| at < criteria.from);
-            if !page.has_more || oldest.is_some_and(is_before) {
-                break true;
+            let has_covered_period = oldest
+                .and_then(|mail| mail.created_at)
+                .is_some_and(|at| at < criteria.from);
+            if has_covered_period || !page.has_more {
+                return Ok(if searched.has_unchecked_records {
+                    SearchEnd::Incomplete
+                } else {
+                    SearchEnd::NotFound
+                });
             }
-            let Some(oldest) = oldest else { break false };
+            let Some(oldest) = oldest else { break };
             after = Some(oldest.id.clone());
-        };
-        Ok(if all_checked && covered_period {
-            SearchEnd::NotFound
-        } else {
-            SearchEnd::Incomplete
-        })
+        }
+        Ok(SearchEnd::Incomplete)
     }
 
-    /// Fetches a full record, and identifies it by its tags or, without tags, by its Message-ID.
-    async fn check_candidate(
-        &mut self,
-        unknown: &UnknownMail,
-        id: &str,
-        searched: &mut SearchResult,
-    ) -> Result<IsOurs, SearchStop> {
-        searched.candidates = searched.candidates.saturating_add(1);
-        match self.mail(id).await {
-            Ok(Some(mail)) => Ok(mail.is_of(&unknown.id, &self.config.sender.environment)),
-            // The record is missing or unreadable. Continue, since the next candidate may be our mail.
-            Ok(None) | Err(SearchStop::NoResponse) => Ok(IsOurs::CannotSay),
-            Err(stop) => Err(stop),
-        }
+    /// Fetches a full record, and returns whether its tags or its Message-ID prove that it is our mail.
+    async fn is_our_mail(&mut self, id: &str, searched: &mut SearchResult<'_>) -> Result<bool, SearchStop> {
+        searched.candidates += 1;
+        let is_ours = match self.call(LookUp::Mail(id), Provider::parse_record).await? {
+            Some(record) if record.id == id => record.is_of(&searched.mail.id, &self.config.sender.environment),
+            _ => IsOurs::CannotSay,
+        };
+        searched.has_unchecked_records |= is_ours == IsOurs::CannotSay;
+        Ok(is_ours == IsOurs::Yes)
     }
 
     /// The calls that may still be made for the current mail.
@@ -276,50 +274,17 @@ impl<'a, W: World> Search<'a, W> {
         self.calls_max.saturating_sub(self.calls)
     }
 
-    /// One mail; `None` where the provider has none of this id.
-    async fn mail(&mut self, id: &str) -> Result<Option<ProviderRecord>, SearchStop> {
-        let provider = self.provider;
-        let read = |response: &CallResult, now| provider.parse_record(response, now);
-        match self.call(LookUp::Mail(id), read).await? {
-            LookUpResult::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
-            LookUpResult::NotFound => Ok(None),
-            LookUpResult::Restricted => self.stop(SearchStop::Restricted),
-            LookUpResult::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
-            LookUpResult::NotNow => Err(SearchStop::NoResponse),
-        }
-    }
-
-    /// Fetches one page; `None` if the provider does not recognise the cursor.
-    async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, SearchStop> {
-        let provider = self.provider;
-        let read = |response: &CallResult, now| provider.parse_page(response, now);
-        match self.call(LookUp::Page { after }, read).await? {
-            LookUpResult::Found(page) => Ok(Some(page)),
-            LookUpResult::NotFound => Ok(None),
-            LookUpResult::Restricted => self.stop(SearchStop::Restricted),
-            LookUpResult::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
-            LookUpResult::NotNow => Err(SearchStop::NoResponse),
-        }
-    }
-
-    /// Stops the search for all further mails too, since the reason concerns the whole account.
-    fn stop<T>(&mut self, stop: SearchStop) -> Result<T, SearchStop> {
-        self.stopped = Some(stop);
-        Err(stop)
-    }
-
-    /// One call at the next slot.
+    /// Makes one call at the next slot. `None` if the provider does not know the id, or gives no usable response.
     async fn call<T>(
         &mut self,
         query: LookUp<'_>,
-        read: impl FnOnce(&CallResult, Millis) -> LookUpResult<T>,
-    ) -> Result<LookUpResult<T>, SearchStop> {
+        parse: fn(&'static dyn Provider, &CallResult, Millis) -> LookUpResult<T>,
+    ) -> Result<Option<T>, SearchStop> {
         if let Some(stop) = self.stopped {
             return Err(stop);
         }
         let clock = self.world.clock();
-        let slot = i64::from(self.calls).saturating_mul(self.interval);
-        let slot = Millis::new(self.first_slot_at.saturating_add(slot));
+        let slot = Millis::new(self.plan.slot_after(self.calls));
         let begins = slot.max(clock.now());
         if self.calls >= self.calls_max || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
             return Err(SearchStop::UsedUp);
@@ -330,6 +295,14 @@ impl<'a, W: World> Search<'a, W> {
         }
         self.calls = self.calls.saturating_add(1);
         let response = self.world.mailer().look_up(self.provider.name(), query).await;
-        Ok(read(&response, clock.now()))
+        let stop = match parse(self.provider, &response, clock.now()) {
+            LookUpResult::Found(found) => return Ok(Some(found)),
+            LookUpResult::NotFound | LookUpResult::NotNow => return Ok(None),
+            LookUpResult::Restricted => SearchStop::Restricted,
+            LookUpResult::Throttled(wait) => SearchStop::Throttled(wait),
+        };
+        // The reason concerns the whole account, so it stops the search for all further mails too.
+        self.stopped = Some(stop);
+        Err(stop)
     }
 }

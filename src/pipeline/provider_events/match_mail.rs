@@ -40,14 +40,14 @@ pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Mill
         (None, Some(first_call)) => first_call <= at.plus(skew) && at.since(first_call) <= LATE_MAX,
         (_, None) => false,
     };
-    let mut alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
+    let alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
     if alike.iter().any(|candidate| candidate.status.phase() == Phase::Open) {
         return MailMatch::CallRunning;
     }
     // Accept a match only if it is the only one, and has a subject.
-    match (alike.pop(), alike.is_empty()) {
-        (Some(mail), true) if mail.subject.is_some() => MailMatch::Found(mail.id),
-        (Some(_), _) | (None, _) => MailMatch::Undecidable,
+    match alike.as_slice() {
+        [mail] if mail.subject.is_some() => MailMatch::Found(mail.id.clone()),
+        _ => MailMatch::Undecidable,
     }
 }
 

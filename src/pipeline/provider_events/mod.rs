@@ -22,7 +22,7 @@ pub use queue::consume_events;
 
 use self::match_mail::{MailMatch, match_mail};
 use crate::config::Config;
-use crate::db::provider_events::events::{About, NewProviderEvent, StoredEvent, store_event};
+use crate::db::provider_events::events::{NewProviderEvent, StoredEvent, store_event};
 use crate::db::provider_events::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
@@ -105,15 +105,15 @@ pub async fn record_event<W: World>(
     event_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
-    let provider_event = match provider.parse_event(body, &config.sender.environment) {
-        Reading::About(provider_event) => provider_event,
+    let event = match provider.parse_event(body, &config.sender.environment) {
+        Reading::About(event) => event,
         Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
         Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
         Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
     // `Each` means that the event applies to every one of several recipients.
-    let Named::Each(addresses) = &provider_event.named else {
-        return record(world, config, provider, provider_event, (event_id, body)).await;
+    let Named::Each(addresses) = &event.named else {
+        return record(world, config, provider, event, event_id, body).await;
     };
     // Record one event for each recipient. After a crash midway the provider resends it, and the recorded ones are
     // duplicates.
@@ -122,9 +122,9 @@ pub async fn record_event<W: World>(
         let recipient_event = DeliveryEvent {
             named: Named::One(address.clone()),
             event_id: Some(format!("{event_id}.{place}")),
-            ..provider_event.clone()
+            ..event.clone()
         };
-        outcome = record(world, config, provider, recipient_event, (event_id, body)).await?;
+        outcome = record(world, config, provider, recipient_event, event_id, body).await?;
         if matches!(outcome, EventOutcome::Unreadable(_)) {
             break;
         }
@@ -137,63 +137,62 @@ async fn record<W: World>(
     world: &W,
     config: &Config,
     provider: &dyn Provider,
-    mut provider_event: DeliveryEvent,
-    (event_id, body): (&str, &[u8]),
+    mut event: DeliveryEvent,
+    event_id: &str,
+    body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
     let now = world.clock().now();
-    if provider_event.at > now.plus(AHEAD_MAX) {
+    if event.at > now.plus(AHEAD_MAX) {
         // An event from the future would outrank every later one.
         return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
     }
-    let hash = match &provider_event.named {
+    let hash = match &event.named {
         Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
         Named::Each(_) | Named::Several | Named::Nobody => None,
     };
     // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
     // sent.
-    let may_be_deleted = config.timing.delete_after.is_some() && provider_event.event_type == EventKind::Complained;
+    let may_be_deleted = config.timing.delete_after.is_some() && event.event_type == EventKind::Complained;
     // Step 0. A provider's parser sets `subject` only if the event has to be matched by it. A match is treated as if
     // the event had been tagged with the mail's id.
-    if let (Some(subject), Some(hash), false) = (&provider_event.subject, &hash, may_be_deleted) {
-        let candidates = ambiguous_mails(world.database(), provider, hash, &provider_event.message_id, |mail| {
+    if !may_be_deleted
+        && let Some(subject) = &event.subject
+        && let Some(hash) = &hash
+    {
+        let candidates = ambiguous_mails(world.database(), provider, hash, &event.message_id, |mail| {
             MailView::of(mail, config)?.sent_subject()
         })
         .await?;
-        match match_mail(candidates, subject, provider_event.at, config.timing.skew) {
-            MailMatch::Found(id) => provider_event.tagged_id = Some(id),
+        match match_mail(candidates, subject, event.at, config.timing.skew) {
+            MailMatch::Found(id) => event.tagged_id = Some(id),
             MailMatch::CallRunning => return Ok(EventOutcome::TooEarly),
             MailMatch::Undecidable => {}
         }
     }
-    let details = provider.event_details(body, provider_event.event_type);
     let new = NewProviderEvent {
-        details: &details,
-        event_id: provider_event.event_id.as_deref().unwrap_or(event_id),
-        event_type: provider_event.event_type,
-        bounce: provider_event.bounce,
-        is_refusal: provider_event.is_refusal,
-        at: provider_event.at,
+        event_id: event.event_id.as_deref().unwrap_or(event_id).to_owned(),
+        event_type: event.event_type.as_str(),
+        detail: event.bounce.map(BounceKind::as_str),
+        at: event.at.get(),
         provider: provider.name(),
-        provider_scope: &config.provider_scope,
-        message_id: &provider_event.message_id,
-        tagged_id: provider_event.tagged_id.as_deref(),
-        about: match (&provider_event.named, &hash) {
-            (Named::One(_), Some(hash)) => About::Recipient(hash),
-            // The event names no recipient, so it concerns the mail as a whole.
-            (Named::Nobody, _) => About::OnlyRecipient,
-            (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
-        },
-        // Whether `about` is reliable even if the mail has several recipients.
+        provider_scope: config.provider_scope.clone(),
+        message_id: event.message_id.clone(),
+        tagged_id: event.tagged_id.clone(),
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
+        recipient_hash: hash,
+        names_nobody: event.named == Named::Nobody,
+        is_refusal: event.is_refusal,
+        details: provider.event_details(body, event.event_type),
+        is_ordinary: !event.event_type.is_failure(),
     };
-    match store_event(world, &new, now).await {
+    match store_event(world, new, now).await {
         Ok(recorded) => {
-            log_event(world, &provider_event, &recorded);
+            log_event(world, &event, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {
                 (true, Some(_)) => EventOutcome::Known,
                 (true, None) => EventOutcome::StillUnmatched,
-                (_, Some(_)) => EventOutcome::Recorded,
-                (_, None) => EventOutcome::Unmatched,
+                (false, Some(_)) => EventOutcome::Recorded,
+                (false, None) => EventOutcome::Unmatched,
             })
         }
         // The database refuses this very event, and would refuse it again.
@@ -220,9 +219,9 @@ fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
     EventOutcome::Skipped
 }
 
-fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &StoredEvent) {
+fn log_event<W: World>(world: &W, event: &DeliveryEvent, recorded: &StoredEvent) {
     let log = world.log();
-    let event_type = ("news", Field::Code(provider_event.event_type.as_str()));
+    let event_type = ("news", Field::Code(event.event_type.as_str()));
     if recorded.known {
         log.write(Level::Info, LogCode::ProviderEventKnown, &[event_type]);
         return;
@@ -230,11 +229,7 @@ fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &Sto
     let Some(id) = recorded.outbox_id.as_deref() else {
         // It may be about another program's mail on the same account. A bounce or a complaint is logged as a warning,
         // so that it is not overlooked.
-        let level = if suppresses(provider_event) {
-            Level::Warn
-        } else {
-            Level::Info
-        };
+        let level = if suppresses(event) { Level::Warn } else { Level::Info };
         log.write(level, LogCode::ProviderEventWaits, &[event_type]);
         return;
     };
@@ -252,16 +247,16 @@ fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &Sto
     if recorded.conflict {
         log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }
-    if suppresses(provider_event) && (recorded.recipient_unclear || provider_event.named == Named::Several) {
+    if suppresses(event) && (recorded.recipient_unclear || event.named == Named::Several) {
         log.write(Level::Alarm, LogCode::ProviderEventRecipientUnclear, &[id]);
     }
-    if provider_event.bounce == Some(BounceKind::Undetermined) {
+    if event.bounce == Some(BounceKind::Undetermined) {
         log.write(Level::Warn, LogCode::BounceUndetermined, &[id]);
     }
 }
 
 /// Whether the event suppresses its recipient.
-fn suppresses(provider_event: &DeliveryEvent) -> bool {
-    provider_event.event_type == EventKind::Complained
-        || (provider_event.event_type == EventKind::Bounced && provider_event.bounce == Some(BounceKind::Permanent))
+fn suppresses(event: &DeliveryEvent) -> bool {
+    event.event_type == EventKind::Complained
+        || (event.event_type == EventKind::Bounced && event.bounce == Some(BounceKind::Permanent))
 }

@@ -50,7 +50,7 @@ async fn record_message<W: World>(
     // Events arrive as objects, which the Worker has serialised to JSON and prefixed with this mark.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
     // The hash serves as the event's id unless it has its own, so that a redelivery is recognised.
-    let id: String = hex::encode(Sha256::digest(body));
+    let id = hex::encode(Sha256::digest(body));
     let recorded = match record_event(world, config, provider, &id, body).await {
         // Store an unreadable event for an operator, and then acknowledge it.
         Ok(EventOutcome::Unreadable(reason)) => quarantine_provider_event(world, reason, &id, body)
