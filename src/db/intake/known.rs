@@ -29,7 +29,6 @@ pub async fn conflicting_positions(
 }
 
 /// An intent that is recorded already.
-#[derive(Clone, Copy, Debug)]
 #[derive_with(row)]
 pub struct Known {
     /// Its position in the request.

@@ -146,14 +146,14 @@ pub struct NewKey {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fingerprint: Option<String>,
     /// True if the key is only used to look up earlier mails, and is not stored for a new one.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
-    pub is_sought: bool,
+    #[serde(rename = "is_sought", skip_serializing_if = "core::ops::Not::not")]
+    pub is_lookup_only: bool,
 }
 
 impl NewIntent {
     /// The key under which it is recorded if it is new.
     pub fn key(&self) -> &str {
-        let first = self.keys.iter().find(|key| !key.is_sought);
+        let first = self.keys.iter().find(|key| !key.is_lookup_only);
         first.map_or("", |first| &first.key)
     }
 }
@@ -256,28 +256,20 @@ impl<'a> Recording<'a> {
     /// Adds the statements that insert the new mails with their keys, contents and attachments.
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
-        let intents_to_insert = || intents.iter().filter(|intent| !intent.again);
-        let contents = intents_to_insert()
-            .filter(|intent| !intent.content.is_empty())
-            .map(|intent| (ContentRow { id: &intent.id }, &*intent.content));
-        let attached = intents_to_insert().flat_map(|intent| {
-            let bodies = intent.attachments.iter().enumerate();
-            bodies.map(|(position, file)| {
+        let (mut contents, mut attachments, mut recipients) = (Vec::new(), Vec::new(), Vec::new());
+        for intent in intents.iter().filter(|intent| !intent.again) {
+            let id = &intent.id;
+            if !intent.content.is_empty() {
+                contents.push((ContentRow { id }, &*intent.content));
+            }
+            for (position, file) in intent.attachments.iter().enumerate() {
                 let object = file.object.as_ref().map(|(key, _)| key.as_str());
-                (
-                    AttachmentRow {
-                        id: &intent.id,
-                        position,
-                        object,
-                    },
-                    file.body.as_str(),
-                )
-            })
-        });
-        let with_several_recipients = intents_to_insert().filter(|intent| !intent.recipients.is_empty());
-        let recipients: Vec<_> = with_several_recipients
-            .map(|intent| (&intent.id, &intent.recipients))
-            .collect();
+                attachments.push((AttachmentRow { id, position, object }, file.body.as_str()));
+            }
+            if !intent.recipients.is_empty() {
+                recipients.push((id, &intent.recipients));
+            }
+        }
         transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),
@@ -292,7 +284,7 @@ impl<'a> Recording<'a> {
         for contents in lists(contents) {
             transaction.add(contents.bind(query!("intake/record_contents"), CONTENT_PARAMETERS));
         }
-        for attached in lists(attached) {
+        for attached in lists(attachments) {
             transaction.add(query!(
                 "intake/record_attachments",
                 attachments = attached.items,

@@ -13,7 +13,7 @@ use crate::ports::database::{DatabaseError, Guard};
 
 /// Aborts a request that reuses a deduplication key for a mail with another fingerprint (hash of recipient and
 /// content).
-const OTHER_FINGERPRINT: Guard = Guard("other_meaning");
+pub const OTHER_FINGERPRINT: Guard = Guard("other_meaning");
 
 /// A request to record.
 pub struct Intake<'a> {
@@ -28,20 +28,14 @@ pub struct Intake<'a> {
 }
 
 /// The result of recording a request.
-#[derive(Clone, Debug)]
-pub enum Recorded {
-    /// Every intent has a mail, new or existing.
-    Committed {
-        /// The mail of each intent.
-        rows: Vec<RecordedIntent>,
-        /// How many requests shared the transaction.
-        requests: usize,
-        /// The pauses and suppressions that may hold the new mails back. They are not read for the Resend-compatible
-        /// API (`via_emails`), whose response cannot show them.
-        holds: Holds,
-    },
-    /// A key was reused for a different mail. Nothing was written.
-    FingerprintConflict,
+pub struct Recorded {
+    /// The mail of each intent, new or existing.
+    pub rows: Vec<RecordedIntent>,
+    /// How many requests shared the transaction.
+    pub requests: usize,
+    /// The pauses and suppressions that may hold the new mails back. They are not read for the Resend-compatible API
+    /// (`via_emails`), whose response cannot show them.
+    pub holds: Holds,
 }
 
 impl Item for NewIntent {
@@ -70,6 +64,9 @@ impl Item for NewIntent {
 ///
 /// Safe to repeat: the ids are chosen beforehand, a mail is inserted only if its key is unknown, and the result is read
 /// back by key. A second run therefore returns the same ids.
+///
+/// # Errors
+/// If a key is reused for a different mail, [`OTHER_FINGERPRINT`] refuses the transaction.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
     let is_batch = intents.len() > 1 && intents.iter().any(|intent| intent.via_emails);
@@ -106,25 +103,19 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
     // `:owners` assume a single app, so each app has its own lane of shared transactions.
     let may_share = !intake.is_urgent && !is_batch && revisions.is_empty();
     let lane = may_share.then(|| format!("intakes {}", text_of(&owners(intents)).unwrap_or_default()));
-    match share(world, lane, intents, now, record_list).await {
-        Ok(shared) => {
-            let (rows, holds) = &*shared.result;
-            // The rows cover all requests. Pick this request's, which start at `shared.first`, and renumber them from
-            // 0.
-            let rows_of_request = rows.iter().filter_map(|row| {
-                let position = row.position.checked_sub(shared.first)?;
-                (position < intents.len()).then(|| RecordedIntent {
-                    position,
-                    ..row.clone()
-                })
-            });
-            Ok(Recorded::Committed {
-                rows: rows_of_request.collect(),
-                requests: shared.callers,
-                holds: holds.clone().unwrap_or_default(),
-            })
-        }
-        Err(error) if error.refused_by() == Some(OTHER_FINGERPRINT) => Ok(Recorded::FingerprintConflict),
-        Err(error) => Err(error),
-    }
+    let shared = share(world, lane, intents, now, record_list).await?;
+    let (rows, holds) = &*shared.result;
+    // The rows cover all requests. Pick this request's, which start at `shared.first`, and renumber them from 0.
+    let rows_of_request = rows.iter().filter_map(|row| {
+        let position = row.position.checked_sub(shared.first)?;
+        (position < intents.len()).then(|| RecordedIntent {
+            position,
+            ..row.clone()
+        })
+    });
+    Ok(Recorded {
+        rows: rows_of_request.collect(),
+        requests: shared.callers,
+        holds: holds.clone().unwrap_or_default(),
+    })
 }

@@ -110,9 +110,10 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
             attachments,
         };
         let provider_error = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
-        let (Body::Data(data), None) = (&content.body, &provider_error) else {
+        if provider_error.is_some() {
             return provider_error;
-        };
+        }
+        let Body::Data(data) = &content.body else { return None };
         // Render the template once, so that missing or invalid data is reported to the caller before the mail is
         // recorded. If rendering succeeds, `.err()?` returns `None`.
         let context = Context::of(content, family_settings, &self.config.sender.company);

@@ -14,13 +14,15 @@ use std::sync::Arc;
 use crate::config::{Config, KeySpaces, Owners};
 use crate::db::intake::former::Former;
 use crate::db::intake::record::NewKey;
+use crate::mail::family::Family;
 use crate::mail::intent::Intent;
 use crate::mail::proof::identity::Identity;
 use crate::mail::proof::keys::{Secret, business_keys, facts_for, fingerprint, send_id_hash};
 
 /// The hashes by which an intent finds earlier mails, and by which later intents find its mail.
+#[derive(Default)]
 pub(crate) struct Hashes {
-    /// Hashes of the key and revision. Those marked `is_sought` are only looked up, and the others are also stored.
+    /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
     pub(crate) keys: Vec<NewKey>,
     /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
     pub(crate) facts: Vec<String>,
@@ -33,49 +35,22 @@ pub(crate) struct Hashes {
 impl Hashes {
     pub(super) fn of_intent(config: &Config, owners: &Arc<Owners>, intent: &Intent) -> Self {
         let family = config.policy.family(&intent.family);
-        // `emails_request` is set for a request to the Resend-compatible `/emails`.
-        let mut spaces = match intent.emails_request {
-            Some(_) => owners.emails_key_spaces(),
-            None => owners.key_spaces(&intent.family),
-        };
-        // `emails_request` is empty if that request had no idempotency key. No repeat can then match it, so it needs no
-        // hashes in the additional spaces (`stored`).
-        if intent.emails_request.as_ref().is_some_and(String::is_empty) {
-            spaces.stored.clear();
-        }
-        let (identity, revision) = (&intent.identity, intent.revision);
-        let mut hashes = Self::of_key(config, owners, &spaces, identity, revision, &|secret| {
+        let spaces = key_spaces(owners, intent);
+        let mut hashes = Self::of_key(config, owners, &spaces, &intent.identity, intent.revision, &|secret| {
             fingerprint(secret, intent)
         });
-        // A key can consist of several fields, hashed in the order that the family declares. If the family's fields
-        // have changed, the original order is unknown, so look up every permutation, without a fingerprint.
-        let is_declared = |fields: &[(String, _)]| {
-            family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields))
-        };
-        let permutations = match identity {
-            Identity::Tuple(fields) if !is_declared(fields) => identity.permutations(),
-            Identity::Tuple(_) | Identity::Caller(_) => Vec::new(),
-        };
-        for reordered in &permutations {
-            let other = Self::of_key(config, owners, &spaces, reordered, revision, &|_| String::new());
-            hashes.keys.extend(other.keys.into_iter().map(|key| NewKey {
-                fingerprint: None,
-                is_sought: true,
-                ..key
-            }));
-            hashes.former.shared_keys.extend(other.former.shared_keys);
+        for identity in possible_field_orders(&intent.identity, family) {
+            let no_fingerprint = |_: &Secret| String::new();
+            let reordered = Self::of_key(config, owners, &spaces, &identity, intent.revision, &no_fingerprint);
+            hashes.also_look_up(reordered);
         }
         // Only mails from templates can share one-time codes and links among their revisions.
         if family.is_some_and(|family| family.template.is_some()) && intent.emails_request.is_none() {
-            let facts = |space| facts_for(&config.keys, space, identity);
-            hashes.facts = [&spaces.current]
-                .into_iter()
-                .chain(&spaces.stored)
-                .flat_map(|space| facts(space.as_str()))
-                .collect();
-            // Earlier spaces matter only if this mail may inherit one-time codes, or has its own (`content.secret`).
-            if revision > 0 || !intent.content.secret.is_empty() {
-                hashes.former.former_facts = spaces.former().flat_map(facts).collect();
+            let hash_without_revision = |space| facts_for(&config.keys, space, &intent.identity);
+            hashes.facts = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
+            let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
+            if may_have_codes {
+                hashes.former.former_facts = spaces.former().flat_map(hash_without_revision).collect();
             }
         }
         if let Some(name) = &intent.send_id {
@@ -95,50 +70,84 @@ impl Hashes {
         revision: u32,
         fingerprint: &dyn Fn(&Secret) -> String,
     ) -> Self {
-        let mut keys = Vec::new();
-        // Keys are stored in `current`, and in the `stored` spaces that survive renaming the app. The `sought` spaces
-        // are only searched. They come first, because a match there takes precedence.
-        let sought = spaces.sought.iter().map(|space| (space, true));
-        let stored = [&spaces.current]
-            .into_iter()
-            .chain(&spaces.stored)
-            .map(|space| (space, false));
-        for (space, is_sought) in sought.chain(stored) {
+        let mut hashes = Self::default();
+        hashes.former.owners = Arc::clone(owners);
+        let mut add_keys = |space: &str, is_lookup_only| {
             for secret in config.keys.accepted() {
-                let fingerprint = (*space == spaces.current).then(|| fingerprint(secret));
-                keys.extend(
-                    business_keys(secret, space, identity, revision)
-                        .into_iter()
-                        .map(|key| NewKey {
-                            key,
-                            secret_id: secret.id().to_owned(),
-                            fingerprint: fingerprint.clone(),
-                            is_sought,
-                        }),
-                );
+                let fingerprint = (space == spaces.current).then(|| fingerprint(secret));
+                for key in business_keys(secret, space, identity, revision) {
+                    hashes.keys.push(NewKey {
+                        key,
+                        secret_id: secret.id().to_owned(),
+                        fingerprint: fingerprint.clone(),
+                        is_lookup_only,
+                    });
+                }
             }
-        }
-        // An app with private keys may have used the space that all apps share before.
-        let shared = |space| {
-            config
-                .keys
-                .accepted()
-                .flat_map(move |secret| business_keys(secret, space, identity, revision))
         };
-        Self {
-            keys,
-            facts: Vec::new(),
-            send_id: None,
-            former: Former {
-                owners: Arc::clone(owners),
-                shared_keys: spaces.shared.as_deref().into_iter().flat_map(shared).collect(),
-                ..Former::default()
-            },
+        // The spaces that are only searched come first, because a match there takes precedence.
+        for space in &spaces.sought {
+            add_keys(space, true);
         }
+        for space in spaces_to_store_in(spaces) {
+            add_keys(space, false);
+        }
+        // An app with private keys may previously have used the space that all apps share.
+        if let Some(space) = &spaces.shared {
+            let hash = |secret| business_keys(secret, space, identity, revision);
+            hashes.former.shared_keys = config.keys.accepted().flat_map(hash).collect();
+        }
+        hashes
+    }
+
+    /// Adds the keys of `other`, which are then looked up but not stored.
+    fn also_look_up(&mut self, other: Self) {
+        self.keys.extend(other.keys.into_iter().map(|key| NewKey {
+            fingerprint: None,
+            is_lookup_only: true,
+            ..key
+        }));
+        self.former.shared_keys.extend(other.former.shared_keys);
     }
 
     /// The key in the current space, under the secret that new mails get.
     pub(crate) fn current_key(&self) -> NewKey {
-        self.keys.iter().find(|key| !key.is_sought).cloned().unwrap_or_default()
+        self.keys
+            .iter()
+            .find(|key| !key.is_lookup_only)
+            .cloned()
+            .unwrap_or_default()
+    }
+}
+
+/// The spaces of the intent's family, or those of the Resend-compatible `/emails` if it came through that API.
+fn key_spaces(owners: &Owners, intent: &Intent) -> KeySpaces {
+    let Some(request_hash) = &intent.emails_request else {
+        return owners.key_spaces(&intent.family);
+    };
+    let mut spaces = owners.emails_key_spaces();
+    // The hash is empty if the request had no idempotency key. No repeat can match it, so the current space suffices.
+    if request_hash.is_empty() {
+        spaces.stored.clear();
+    }
+    spaces
+}
+
+/// The current space, followed by those that survive renaming the app.
+fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
+    [&spaces.current].into_iter().chain(&spaces.stored).map(String::as_str)
+}
+
+/// A key of several fields is hashed in the order that its family declares. If the family no longer declares these
+/// fields, that order is unknown, and this returns the permutations to try.
+fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
+    let Identity::Tuple(fields) = identity else {
+        return Vec::new();
+    };
+    let is_declared = family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields));
+    if is_declared {
+        Vec::new()
+    } else {
+        identity.permutations()
     }
 }

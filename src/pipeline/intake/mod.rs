@@ -31,7 +31,7 @@ pub(crate) use rows::{default_deadlines, hash_recipients, mark_as_bulk, new_inte
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
-use crate::db::intake::request::{Intake, Recorded, record};
+use crate::db::intake::request::{Intake, OTHER_FINGERPRINT, record};
 use crate::db::intake::revisions::RevisionKey;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
@@ -135,29 +135,31 @@ pub(crate) async fn record_parsed<W: World>(
         // invited to send the mail right away.
         when_alone: &|| offer(world, &new, config, now),
     };
-    // `requests` is how many API requests shared the transaction. `holds` has the current pauses and suppressions.
-    let (recorded, requests, holds) = match record(world, intake, now).await? {
-        Recorded::Committed { rows, requests, holds } => (rows, requests, holds),
-        Recorded::FingerprintConflict => return Err(explain_conflict(world, &unique, &new).await),
+    let recorded = match record(world, intake, now).await {
+        Err(error) if error.refused_by() == Some(OTHER_FINGERPRINT) => {
+            return Err(explain_conflict(world, &unique, &new).await?.into());
+        }
+        result => result?,
     };
-    files::delete_duplicates(world, &unique, &recorded).await;
-    let mut accepted = build_response(&new, &unique, &first_of, &recorded, config, now)
-        .ok_or(IntakeError::Database(DatabaseError::Shape))?;
-    let conditions = holds.with(config.program());
-    for (accepted_intent, asked) in accepted.mails.iter_mut().zip(intents.iter().zip(&new)) {
-        let row = recorded.iter().find(|row| row.id == accepted_intent.id);
-        match row.and_then(|row| obstacle(asked, row, &conditions, config, now)) {
-            Some(Obstacle::Waits(cause)) => accepted_intent.waits_for = Some(cause.to_owned()),
-            Some(Obstacle::Stopped(cause)) => accepted_intent.stopped_by = Some(cause.to_owned()),
+    files::delete_duplicates(world, &unique, &recorded.rows).await;
+    let mut accepted =
+        build_response(&new, &unique, &first_of, &recorded.rows, config, now).ok_or(DatabaseError::Shape)?;
+    let conditions = recorded.holds.with(config.program());
+    for (mail, (intent, new)) in accepted.mails.iter_mut().zip(intents.iter().zip(&new)) {
+        let row = recorded.rows.iter().find(|row| row.id == mail.id);
+        match row.and_then(|row| obstacle(intent, new, row, &conditions, config, now)) {
+            Some(Obstacle::Waits(cause)) => mail.waits_for = Some(cause.to_owned()),
+            Some(Obstacle::Stopped(cause)) => mail.stopped_by = Some(cause.to_owned()),
             None => {}
         }
     }
-    disable_inline_send_if_busy(&mut accepted.to_publish, requests);
-    let duplicates = accepted
-        .mails
-        .iter()
-        .filter(|accepted_intent| accepted_intent.duplicate)
-        .count();
+    disable_inline_send_if_busy(&mut accepted.to_publish, recorded.requests);
+    log_recorded(world, &accepted, &new);
+    Ok(accepted)
+}
+
+fn log_recorded(world: &impl World, accepted: &Accepted, new: &[NewIntent]) {
+    let duplicates = accepted.mails.iter().filter(|mail| mail.duplicate).count();
     let expired = new.iter().filter(|intent| intent.status == Status::Expired).count();
     let fields = [
         ("intents", Field::count(accepted.mails.len())),
@@ -166,7 +168,6 @@ pub(crate) async fn record_parsed<W: World>(
         ("closedBefore", Field::count(expired)),
     ];
     world.log().write(Level::Info, LogCode::IntentsRecorded, &fields);
-    Ok(accepted)
 }
 
 /// Returns for each intent the error, if any, with which the current settings refuse it.
@@ -202,45 +203,35 @@ pub(crate) async fn refuse_unless_duplicate<W: World>(
 
 /// Refuses a request that has one idempotency key twice with different fingerprints.
 fn refuse_two_fingerprints(new: &[NewIntent]) -> Result<(), Problem> {
-    let contradicts = |intent: &NewIntent| first_with_same_key(new, intent).fingerprint != intent.fingerprint;
-    let errors: Vec<FieldError> = new
-        .iter()
-        .enumerate()
-        .filter(|(_, intent)| contradicts(intent))
-        .map(|(position, _)| other_fingerprint(position))
-        .collect();
-    if errors.is_empty() {
+    let problem = conflict_problem(new, |intent| {
+        first_with_same_key(new, intent).fingerprint != intent.fingerprint
+    });
+    if problem.errors.is_empty() {
         Ok(())
     } else {
-        Err(conflict_problem(errors))
+        Err(problem)
     }
 }
 
 /// Finds out which intents conflict with recorded mails, since the failed transaction does not report that.
-async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
-    match conflicting_positions(world.database(), unique).await {
-        Ok(positions) => {
-            // Errors are matched by key, so that a key that occurs twice in the request is reported at both positions.
-            let conflicting_keys: Vec<&str> = positions
-                .iter()
-                .filter_map(|position| unique.get(*position))
-                .map(|intent| intent.idempotency_key.as_str())
-                .collect();
-            let errors = all
-                .iter()
-                .enumerate()
-                .filter(|(_, intent)| conflicting_keys.contains(&intent.idempotency_key.as_str()))
-                .map(|(position, _)| other_fingerprint(position))
-                .collect();
-            IntakeError::Request(conflict_problem(errors))
-        }
-        Err(error) => IntakeError::Database(error),
-    }
+async fn explain_conflict<W: World>(
+    world: &W,
+    unique: &[NewIntent],
+    all: &[NewIntent],
+) -> Result<Problem, DatabaseError> {
+    let positions = conflicting_positions(world.database(), unique).await?;
+    // Intents are matched by key, so that a key that occurs twice in the request is reported at both positions.
+    Ok(conflict_problem(all, |intent| {
+        let mut conflicting = positions.iter().filter_map(|position| unique.get(*position));
+        conflicting.any(|other| other.idempotency_key == intent.idempotency_key)
+    }))
 }
 
-fn conflict_problem(errors: Vec<FieldError>) -> Problem {
+/// The refusal with an error for each intent that conflicts.
+fn conflict_problem(intents: &[NewIntent], conflicts: impl Fn(&NewIntent) -> bool) -> Problem {
+    let conflicting = intents.iter().enumerate().filter(|(_, intent)| conflicts(intent));
     Problem {
-        errors,
+        errors: conflicting.map(|(position, _)| other_fingerprint(position)).collect(),
         ..Problem::new(RefusalCode::KeyKnownWithOtherFingerprint)
     }
 }
@@ -276,12 +267,15 @@ pub(crate) fn build_response(
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
-            duplicate_of: duplicate.then_some(if !row.by_key { "id" } else { "key" }),
+            duplicate_of: duplicate.then_some(if row.by_key { "key" } else { "id" }),
             status: row.status,
             cause: row.cause.clone(),
             waits_for: None,
             stopped_by: None,
-            secret: secret_origin(row),
+            secret: row
+                .secret
+                .as_deref()
+                .map(|origin| if origin == "stored" { "stored" } else { "reused" }),
         });
         let due_at = intent.not_before.unwrap_or(0);
         // A `publish_count` of 1 means that this request, not the relay, is to queue the mail. A cause means that a
@@ -301,13 +295,4 @@ pub(crate) fn build_response(
         }
     }
     Some(Accepted { mails, to_publish })
-}
-
-/// Whether the mail has this request's one-time codes and links (`stored`), or an earlier request's (`reused`).
-fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
-    match row.secret.as_deref() {
-        Some("stored") => Some("stored"),
-        Some(_) => Some("reused"),
-        None => None,
-    }
 }

@@ -29,7 +29,8 @@ pub(super) enum Obstacle<'a> {
 /// predicted suppression is reported as a wait, since it may be lifted in time. Only a stored final state counts as
 /// stopped.
 pub(super) fn obstacle<'a>(
-    (intent, new): (&Intent, &NewIntent),
+    intent: &Intent,
+    new: &NewIntent,
     row: &'a RecordedIntent,
     conditions: &Conditions<'_>,
     config: &Config,
@@ -52,9 +53,8 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // Recipients are checked only if this request queues the mail (`publish_count`) and it is due now. A mail without
-    // `not_before` is due, because `None` compares below any `Some`.
-    let is_queued_and_due = new.publish_count > 0 && row.not_before <= Some(now.get());
+    // Recipients are checked only if this request queues the mail (`publish_count`) and it is due now.
+    let is_queued_and_due = new.publish_count > 0 && row.not_before.is_none_or(|at| at <= now.get());
     if is_queued_and_due {
         mail.recipient_hash.clone_from(&new.recipient_hash);
         mail.recipients.clone_from(&new.recipients);

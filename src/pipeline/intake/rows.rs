@@ -40,62 +40,51 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    rows_of(world, config, intents, &[], now, LargeFiles::ToStore)
+    build_rows(world, config, intents, &[], now, world.file_store().is_some())
 }
 
-/// Like `new_intents`, for intents that apps wrote into the database earlier, at the times in `asked_at`. Default
+/// Like `new_intents`, for intents that apps wrote into the database earlier, at the times in `requested_at`. Default
 /// deadlines count from those times, and all files stay in the database.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
-    asked_at: &[Millis],
+    requested_at: &[Millis],
     now: Millis,
 ) -> Vec<NewIntent> {
-    rows_of(world, config, intents, asked_at, now, LargeFiles::InDatabase)
+    build_rows(world, config, intents, requested_at, now, false)
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum LargeFiles {
-    /// Large files go to the file store, if one is configured.
-    ToStore,
-    InDatabase,
-}
-
-fn rows_of<W: World>(
+fn build_rows<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
-    asked_at: &[Millis],
+    requested_at: &[Millis],
     now: Millis,
-    large: LargeFiles,
+    has_store: bool,
 ) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
-    let has_store = large == LargeFiles::ToStore && world.file_store().is_some();
     let mut database_space = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
-    for (at, intent) in intents.iter().enumerate() {
+    for (index, intent) in intents.iter().enumerate() {
         let id = outbox_id(&intent.prefix, now, world.random());
+        let mut attachments = Vec::new();
         // An intent that the settings refuse is never inserted, so its files are not needed.
-        let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
-        let attachments = files.enumerate().map(|(position, attachment)| {
-            let size = attachment.content.size();
-            // Small files stay in the database, until the request has used up its allowance there.
-            let stays_in_database = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_space);
-            database_space = database_space.saturating_sub(if stays_in_database { size } else { 0 });
-            new_attachment(
-                attachment,
-                (!stays_in_database).then(|| object_key(config, &id, position)),
-            )
-        });
-        let attachments = attachments.collect();
-        let times = send_times(
-            world.zones(),
-            config,
-            intent,
-            asked_at.get(at).copied().unwrap_or(now),
-            now,
-        );
+        if intent.refusal.is_none() {
+            for (position, attachment) in intent.attachments.iter().enumerate() {
+                let size = attachment.content.size();
+                // Small files stay in the database, until the request has used up its allowance there.
+                let store_key = if has_store && size > SMALL_FILE_BYTES_MAX.min(database_space) {
+                    Some(object_key(config, &id, position))
+                } else {
+                    database_space = database_space.saturating_sub(size);
+                    None
+                };
+                attachments.push(new_attachment(attachment, store_key));
+            }
+        }
+        let requested_at = requested_at.get(index).copied().unwrap_or(now);
+        let times = send_times(world.zones(), config, intent, requested_at, now);
         let hashes = Hashes::of_intent(config, &owners, intent);
         let mut row = new_intent(config, intent, hashes, times, id, attachments, now);
         // Mails of one `/emails/batch` request may share a provider call, unless they have attachments (which batch
@@ -132,14 +121,19 @@ fn new_attachment(attachment: &Attachment, key: Option<String>) -> NewAttachment
     }
 }
 
+/// The size of an attachment's row, plus that of its bytes in base64 if those are in the file store.
+fn encoded_bytes(file: &NewAttachment) -> usize {
+    file.body.len() + file.object.as_ref().map_or(0, |(_, bytes)| base64_len(bytes.len()))
+}
+
 /// All recipients by their hashes.
 pub(crate) fn hash_recipients(config: &Config, recipients: &Recipients) -> Vec<Recipient> {
-    let hash_recipients = recipients.iter().map(|(role, address)| Recipient {
+    let hashed = recipients.iter().map(|(role, address)| Recipient {
         hash: recipient_hash(&config.recipient_secret, address),
         domain_hash: domain_hash(&config.recipient_secret, address),
         is_to: role == Role::To,
     });
-    hash_recipients.collect()
+    hashed.collect()
 }
 
 /// Marks the rows as bulk mails, whatever their family. The relay then queues them gradually, so that current mails do
@@ -161,7 +155,7 @@ struct SendTimes {
     /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
     /// Whether the mail expires before it may be sent.
-    never: bool,
+    expires_first: bool,
     /// The end of its window, or else its family's default deadline.
     not_after: Option<Millis>,
 }
@@ -184,7 +178,7 @@ pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis)
 }
 
 /// Combines window, delay, quiet hours and the default deadline.
-fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Millis, now: Millis) -> SendTimes {
+fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, requested_at: Millis, now: Millis) -> SendTimes {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
     let (family, zone) = (
@@ -193,16 +187,16 @@ fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Mi
     );
     let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
     // The default deadline counts from the time that the app asked for, or from the end of quiet hours at that time.
-    let due = opens.unwrap_or(asked_at).max(asked_at);
+    let due = opens.unwrap_or(requested_at).max(requested_at);
     let by_default = || family?.default_deadline(outside_quiet_hours(zones, family?, zone, due));
     let not_after = intent.window.closes.or_else(by_default);
-    let never = not_after.is_some_and(|end| permitted >= end);
+    let expires_first = not_after.is_some_and(|end| permitted >= end);
     let not_before = if permitted > at { Some(permitted) } else { opens };
     SendTimes {
         due,
         // The database requires `not_before < not_after`, so a mail that is never sent keeps its window's start.
-        not_before: if never { intent.window.opens } else { not_before },
-        never,
+        not_before: if expires_first { intent.window.opens } else { not_before },
+        expires_first,
         not_after,
     }
 }
@@ -221,31 +215,25 @@ fn new_intent(
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
     let current_key = hashes.current_key();
-    // If this request fails to queue the mail, the relay does so from this time on.
-    let grace = now.plus(config.timing.pending_grace);
     let family = config.policy.family(&intent.family);
     // A family in shadow mode records mails and never sends them. One on hold keeps them waiting.
     let (status, cause) = match family.map(|family| family.mode) {
         Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
-        Some(Mode::Live | Mode::Hold) | None if times.never => (Status::Expired, Cause::WindowMissed),
+        Some(Mode::Live | Mode::Hold) | None if times.expires_first => (Status::Expired, Cause::WindowMissed),
         Some(Mode::Hold) => (Status::Pending, Cause::Held),
         Some(Mode::Live) | None => (Status::Pending, Cause::Recorded),
     };
     // A mail that is due before the relay's next run is queued at once, with a delay. The relay queues later mails when
     // they are due, and bulk mails as the rate limit allows.
     let bulk = family.is_some_and(|family| family.bulk);
-    let publishes_now = status == Status::Pending
-        && cause == Cause::Recorded
-        && !bulk
-        && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
-    let relay_at = match (status, not_before) {
-        (Status::Shadowed | Status::Expired, _) => None,
-        // Scheduled and bulk mails are left to the relay, as soon as they are due.
-        (_, Some(at)) if !publishes_now => Some(at.max(now)),
-        (Status::Pending, None) if bulk && cause == Cause::Recorded => Some(now),
-        // For all others the relay is only a backstop, after a grace period.
-        (_, Some(at)) => Some(at.plus(config.timing.pending_grace).max(grace)),
-        (_, None) => Some(grace),
+    let publishes_now =
+        cause == Cause::Recorded && !bulk && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
+    let earliest = not_before.unwrap_or(now).max(now);
+    let relay_is_backstop = publishes_now || (cause == Cause::Held && not_before.is_none());
+    let relay_at = if relay_is_backstop {
+        earliest.plus(config.timing.pending_grace)
+    } else {
+        earliest
     };
     let content = intent.content.to_json();
     // A revision may inherit an earlier one's codes and links, whose size is not known yet. `hashes.facts` finds those
@@ -255,17 +243,13 @@ fn new_intent(
     } else {
         INHERITED_SECRET_BYTES_MAX
     };
-    let stored_bytes = |file: &NewAttachment| file.object.as_ref().map_or(0, |(_, bytes)| base64_len(bytes.len()));
-    let attachment_bytes: usize = attachments
-        .iter()
-        .flat_map(|file| [file.body.len(), stored_bytes(file)])
-        .sum();
+    let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
     let recipients = hash_recipients(config, &intent.content.recipients);
     let (recipient_hash, domain_hash) = recipients
         .first()
         .map(|first| (first.hash.clone(), first.domain_hash.clone()))
         .unwrap_or_default();
-    let template = family.and_then(|family: &Family| family.template);
+    let template = family.and_then(|family| family.template);
     let stored = StoredMail {
         family: intent.family.clone(),
         template: template.map(str::to_owned),
@@ -319,7 +303,7 @@ fn new_intent(
         id,
         status,
         cause: cause.as_str(),
-        relay_at: relay_at.map(Millis::get),
+        relay_at: (status == Status::Pending).then_some(relay_at.get()),
         publish_count: u8::from(publishes_now),
         not_before: not_before.map(Millis::get),
         not_after: times.not_after.map(Millis::get),

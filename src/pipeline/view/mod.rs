@@ -118,11 +118,11 @@ impl<'a> MailView<'a> {
         let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
         ShownHead {
             from: shown(from),
-            reply_to: reply_to
-                .into_iter()
-                .filter(|_| !self.is_withheld())
-                .map(shown)
-                .collect(),
+            reply_to: if self.is_withheld() {
+                Vec::new()
+            } else {
+                reply_to.into_iter().map(shown).collect()
+            },
             headers: Vec::from_iter(
                 headers
                     .iter()
@@ -133,8 +133,9 @@ impl<'a> MailView<'a> {
 
     /// The `Message-ID` that the provider gets for the mail `id` under today's settings: the app's own, or else ours.
     pub(crate) fn message_id(&self, id: &str) -> Option<String> {
-        // Return `None` if the provider does not let us set this header.
-        provider::named(self.config.providers.of_family(&self.mail.family)).filter(|one| one.takes_message_id())?;
+        if !provider::named(self.config.providers.of_family(&self.mail.family))?.takes_message_id() {
+            return None;
+        }
         let (head, sender) = (&self.unmasked_content().head, &self.config.sender);
         if let Some((_, app_message_id)) = head
             .headers
@@ -156,31 +157,33 @@ impl<'a> MailView<'a> {
     ///
     /// One that `ALLOWED_RECIPIENTS` excludes is replaced by `REDIRECT_TO`, under the current settings.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
-        let (allowed, mut actual_recipients) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
+        let allowed = self.config.allowed.as_ref();
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
         let is_redirect =
-            |candidate: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&candidate.email));
-        for (position, (role, named)) in self.named().enumerate() {
-            let address = if self.mail.left_out.contains(&position) {
-                redirect_to.filter(|_| allowed.is_some_and(|allowed| !allowed.admits(&named.email)))
-            } else {
-                Some(named)
-            };
-            // List the redirect address only once.
-            let address = address.filter(|candidate| {
-                !(is_redirect(candidate) && actual_recipients.iter().any(|(_, other)| is_redirect(other)))
-            });
-            actual_recipients.extend(address.map(|address| (role, address.clone())));
+            |address: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&address.email));
+        let mut recipients = Vec::new();
+        for (position, (role, mut address)) in self.named().enumerate() {
+            if self.mail.left_out.contains(&position) {
+                let is_excluded = allowed.is_some_and(|allowed| !allowed.admits(&address.email));
+                match redirect_to {
+                    Some(redirect_to) if is_excluded => address = redirect_to,
+                    _ => continue,
+                }
+            }
+            let repeats_redirect = is_redirect(address) && recipients.iter().any(|(_, other)| is_redirect(other));
+            if !repeats_redirect {
+                recipients.push((role, address.clone()));
+            }
         }
-        actual_recipients
+        recipients
     }
 
     /// The mailboxes in `to`, `cc` and `bcc` to which the mail went or is to go.
     pub(crate) fn mailboxes(&self) -> [Vec<String>; 3] {
         let all = self.recipients();
         [Role::To, Role::Cc, Role::Bcc].map(|role| {
-            let own = all.iter().filter(|(own, _)| *own == role);
-            own.map(|(_, address)| mailbox(address)).collect()
+            let with_role = all.iter().filter(|(other, _)| *other == role);
+            with_role.map(|(_, address)| mailbox(address)).collect()
         })
     }
 
@@ -228,8 +231,8 @@ impl<'a> MailView<'a> {
 
     /// Whether the mail went out with another template than today's.
     pub(crate) fn has_template_changed(&self) -> bool {
-        let then = self.mail.template.as_deref().zip(self.mail.template_version.as_deref());
-        then.is_some_and(|(name, version)| self.config.policy.version_of(name) != Some(version))
+        let sent_with = self.mail.template.as_deref().zip(self.mail.template_version.as_deref());
+        sent_with.is_some_and(|(name, version)| self.config.policy.version_of(name) != Some(version))
     }
 
     /// The subject alone, which spares the rendering of the rest.
@@ -295,18 +298,14 @@ impl<'a> MailView<'a> {
         if !self.has_secrets() {
             return part.to_owned();
         }
-        // Strip the HTML tags, and check that no secret appears in the remaining text.
-        let is_clean = |hidden: &String| {
-            let text = String::from_iter(
-                hidden
-                    .split('<')
-                    .map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text))
-                    .flat_map(|text| [text, " "]),
-            );
-            self.secrets.hide(&text) == text
-        };
-        let hidden = (part.len() <= SEARCHED_BYTES_MAX).then(|| self.hide(part));
-        hidden.filter(is_clean).unwrap_or_else(|| HIDDEN_CODE.to_owned())
+        if part.len() <= SEARCHED_BYTES_MAX {
+            let masked = self.hide(part);
+            let text = without_html_tags(&masked);
+            if self.secrets.hide(&text) == text {
+                return masked;
+            }
+        }
+        HIDDEN_CODE.to_owned()
     }
 
     /// Hides the secrets in a text of the app, such as a file's name.
@@ -369,6 +368,14 @@ impl<'a> MailView<'a> {
         };
         fill(self.mail.template.as_deref()?, &content.template_data(data), &context).ok()
     }
+}
+
+/// Replaces each tag with a space.
+fn without_html_tags(html: &str) -> String {
+    html.split('<')
+        .map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text))
+        .flat_map(|text| [text, " "])
+        .collect()
 }
 
 /// An address as people write it.

@@ -43,11 +43,9 @@ impl MailView<'_> {
         let values = self.content.secrets();
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
-            let (real, redacted) = (
-                self.render(&self.content, Parts::All).map(join_parts),
-                self.redacted(Parts::All).map(join_parts),
-            );
-            if let Some((real, redacted)) = real.as_ref().zip(redacted.as_ref()) {
+            let real = self.render(&self.content, Parts::All).map(join_parts);
+            let redacted = self.redacted(Parts::All).map(join_parts);
+            if let (Some(real), Some(redacted)) = (&real, &redacted) {
                 secrets.add_difference(real, redacted);
             }
             if self.has_template_changed() || real.is_none() || redacted.is_none() {
