@@ -77,7 +77,7 @@ fn unreadable_messages_are_quarantined_and_acknowledged() {
         // `MARK` occurs only in the input, so this checks that no body is logged.
         prop_assert!(!world.logs.take().contains(MARK));
         // Drop the recorded requests, which would otherwise pile up over all cases.
-        world.transport.take_requests();
+        world.transport.take_round_trips();
         let quarantined_bodies = quarantined_bodies(world.database());
         for (body, bytes) in &quarantined_bodies {
             prop_assert!(body.len() <= KEPT_BYTES_MAX && body.len() <= *bytes);

@@ -28,10 +28,14 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
     intents.extend((1..20).map(|run| report(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
     world.transport.reset_round_trips();
     let ids = world.record(&intents).await;
-    assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
+    assert_eq!(
+        world.transport.take_round_trips(),
+        2,
+        "recorded, and marked as published"
+    );
     world.deliver().await;
     // Any batch takes three round trips: claiming the mails, storing their requests, and writing the results.
-    assert_eq!(world.transport.take_requests(), 3);
+    assert_eq!(world.transport.take_round_trips(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 21]);
     let hash = |bytes: &[u8]| -> String { hex::encode(Sha256::digest(bytes)) };
     // These are the bytes that `file` generates.
@@ -63,7 +67,7 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
             calls,
             "a consumer loads only one mail of this size at a time"
         );
-        assert_eq!(world.transport.take_requests(), 3);
+        assert_eq!(world.transport.take_round_trips(), 3);
         world.clock.advance(SECOND);
     }
     world.run_queue_for(2 * MINUTE, 10 * SECOND).await;

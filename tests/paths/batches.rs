@@ -86,7 +86,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     // Count the database round trips of the delivery alone.
     world.transport.reset_round_trips();
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
-    assert_eq!(world.transport.take_requests(), 3);
+    assert_eq!(world.transport.take_round_trips(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 100]);
     let mut paths = world.mailer.paths();
     paths.sort();
@@ -400,7 +400,7 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     .await;
     world.transport.reset_round_trips();
     world.deliver().await;
-    assert_eq!(world.transport.take_requests(), 3, "no more round trips");
+    assert_eq!(world.transport.take_round_trips(), 3, "no more round trips");
     assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
     // One batch is for New York and US/Eastern, and one for Tokyo and Seoul.
     assert_eq!(world.mailer.calls(), 2);

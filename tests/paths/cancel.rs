@@ -42,7 +42,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
         ] {
             world.transport.reset_round_trips();
             let response = world.cancel(id).await;
-            assert_eq!(world.transport.take_requests(), 1, "one transaction");
+            assert_eq!(world.transport.take_round_trips(), 1, "one transaction");
             let reported = (response.status, &response.body["canceled"], &response.body["status"]);
             assert_eq!(reported, (200, &json!(canceled), &json!(status)));
         }

@@ -137,7 +137,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
     assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
-    assert_eq!(world.transport.take_requests(), 3);
+    assert_eq!(world.transport.take_round_trips(), 3);
     // Of the 90 distinct mails, one is suppressed and one is corrupt.
     assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (88, 88));
     assert_eq!(world.state(&ids[0]).await, state("suppressed", "recipient_suppressed"));
@@ -157,7 +157,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
         assert_eq!(world.deliver_due().await, 100);
         // Of the 50 subrequests, 8 are reserved, which leaves 42 for provider calls.
         assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
-        assert_eq!(world.transport.take_requests(), 3 + lost_responses);
+        assert_eq!(world.transport.take_round_trips(), 3 + lost_responses);
         world.run_queue_for(10 * SECOND, 2 * SECOND).await;
         assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (100, 100));
     }

@@ -177,7 +177,7 @@ async fn retrying_crashed_mails_singly_stays_within_the_subrequest_budget() {
     world.clock.advance(CLAIM_EXPIRY);
     world.transport.reset_round_trips();
     world.deliver_ids(&ids).await;
-    let used = world.transport.take_requests() + world.mailer.calls();
+    let used = world.transport.take_round_trips() + world.mailer.calls();
     // More than 19 calls means that some of the four crashed mails went out beside the 19 healthy ones.
     assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
 }

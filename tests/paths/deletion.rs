@@ -402,7 +402,7 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     {
         world.config = config_with(&[("SUBREQUEST_BUDGET", ""), ("DELETE_AFTER_DAYS", delete_after_days)]);
         world.tick().await;
-        assert!(world.transport.take_requests() < 50);
+        assert!(world.transport.take_round_trips() < 50);
         let found = query_integer(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
         assert_eq!((found, mail_count(&world).await), (unpruned_mails, remaining_mails));
     }

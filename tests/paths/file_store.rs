@@ -35,7 +35,11 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
         .as_str()
         .unwrap()
         .to_owned();
-    assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
+    assert_eq!(
+        world.transport.take_round_trips(),
+        2,
+        "recorded, and marked as published"
+    );
     // A file's key in the store is the environment, the mail's id and the attachment's position. The small attachment
     // stays in the database.
     assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
@@ -207,7 +211,7 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
     };
     world.transport.reset_round_trips();
     world.tick().await;
-    let with_an_empty_store = world.transport.take_requests();
+    let with_an_empty_store = world.transport.take_round_trips();
     put("production/em_1/0".to_owned()).await;
     put("test/old/0".to_owned()).await;
     world.clock.advance(HOUR);
@@ -224,5 +228,5 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
     let plain = TestWorld::new().await;
     plain.transport.reset_round_trips();
     plain.tick().await;
-    assert_eq!(plain.transport.take_requests(), with_an_empty_store);
+    assert_eq!(plain.transport.take_round_trips(), with_an_empty_store);
 }

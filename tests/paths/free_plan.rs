@@ -27,7 +27,7 @@ async fn cost(world: &TestWorld, work: impl Future) -> Cost {
     work.await;
     Cost {
         rows_read: world.transport.rows_read() - before,
-        round_trips: world.transport.take_requests() as u64,
+        round_trips: world.transport.take_round_trips() as u64,
     }
 }
 

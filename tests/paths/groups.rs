@@ -40,7 +40,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
     join_all(notices(20).map(async |intent| world.record(&[intent]).await)).await;
     // Recording takes two transactions (1 + 19 mails). Marking them as queued takes three (1 + 1 + 18), because the
     // first of the nineteen finds no transaction running.
-    assert_eq!(world.transport.take_requests(), 2 + 3);
+    assert_eq!(world.transport.take_round_trips(), 2 + 3);
     assert_eq!(world.count_in_state("enqueued").await, 20);
     world.deliver().await;
     let ids = message_ids(&world);
@@ -52,7 +52,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
         });
         // All twenty provider events are recorded (`heard`), in two transactions (1 + 19).
         assert_eq!(join_all(posts).await, ["heard"; 20]);
-        assert_eq!(world.transport.take_requests(), 2);
+        assert_eq!(world.transport.take_round_trips(), 2);
     }
     // Each bounce and suppression must belong to the right mail. The bounce's text was set to its message id above.
     let matched_bounces = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
@@ -71,7 +71,7 @@ async fn a_group_is_bounded_and_a_large_request_runs_alone() {
             record(&world, intent)
         });
         assert!(join_all(all).await.iter().all(Result::is_ok));
-        assert_eq!(world.transport.take_requests(), transactions);
+        assert_eq!(world.transport.take_round_trips(), transactions);
     }
 }
 
@@ -83,7 +83,7 @@ async fn a_group_shares_the_failure_of_an_unreachable_database() {
         assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
     // The first request and the group of the others make three attempts each.
-    assert_eq!(world.transport.take_requests(), 2 * 3);
+    assert_eq!(world.transport.take_round_trips(), 2 * 3);
 }
 
 #[tokio::test]

@@ -21,13 +21,17 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         };
         let response = respond(&world, &world.config, &request).await;
         // One round trip records the mails before the response.
-        assert_eq!((response.status, world.transport.take_requests()), (202, 1), "{count}");
+        assert_eq!(
+            (response.status, world.transport.take_round_trips()),
+            (202, 1),
+            "{count}"
+        );
         // The background work queues the mails, and marks them as queued.
         world.run_background_work(&response).await;
-        assert_eq!(world.transport.take_requests(), 1, "after the response, for {count}");
+        assert_eq!(world.transport.take_round_trips(), 1, "after the response, for {count}");
         assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
         // The consumer claims the mails, stores their provider requests, and writes the results.
-        assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
+        assert_eq!(world.transport.take_round_trips(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
         assert_eq!(
             world.count_in_state("sent").await,

@@ -47,7 +47,11 @@ async fn a_mail_found_at_the_provider_becomes_sent_without_another_send() {
     let world = TestWorld::new().await;
     let id = unknown_mail(&world).await;
     let response = look_up(&world, &id).await;
-    assert_eq!(world.transport.take_requests(), 2, "one round trip before, one after");
+    assert_eq!(
+        world.transport.take_round_trips(),
+        2,
+        "one round trip before, one after"
+    );
     let first = json!("00000000-0000-4000-8000-000000000001");
     assert_eq!(
         (&response.body["result"], &response.body["messageId"]),
@@ -272,7 +276,7 @@ async fn look_ups_stay_within_the_subrequest_budget() {
         let world = TestWorld::with(config_with(&settings)).await;
         unknown_mails(&world, count).await;
         world.tick().await;
-        let used = world.transport.take_requests() + look_up_calls(&world);
+        let used = world.transport.take_round_trips() + look_up_calls(&world);
         assert!(used <= budget.parse().unwrap(), "{used} requests of {budget}");
     }
 }

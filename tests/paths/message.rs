@@ -50,7 +50,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     // Count the database round trips of this one request.
     world.transport.reset_round_trips();
     let mail = message(&world, &id).await;
-    assert_eq!(world.transport.take_requests(), 1);
+    assert_eq!(world.transport.take_round_trips(), 1);
     let pdf = |position, name, bytes| {
         json!({ "position": position, "canBeDownloaded": true,
         "name": name, "contentType": "application/pdf", "bytes": bytes, "inline": false })

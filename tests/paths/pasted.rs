@@ -190,7 +190,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;
                 world.transport.reset_round_trips();
                 let response = ok(operator_post(&world, path, &json!({ "q": query, "limit": 1 })).await);
-                responses.push((response, world.transport.take_requests()));
+                responses.push((response, world.transport.take_round_trips()));
             }
             assert_eq!(responses[0], responses[1], "{path} {guess}");
         }

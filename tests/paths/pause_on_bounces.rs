@@ -200,7 +200,7 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     // Lose the response to the transaction that creates the pause, whose SQL contains this word.
     world
         .transport
-        .fault_next_containing("suspects", DatabaseFault::LoseResponse);
+        .fault_next_containing("affected_families", DatabaseFault::LoseResponse);
     assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());

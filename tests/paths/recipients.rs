@@ -65,7 +65,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         world.transport.reset_round_trips();
         world.deliver().await;
         assert_eq!(
-            (world.transport.take_requests(), recipient_initials(&world)),
+            (world.transport.take_round_trips(), recipient_initials(&world)),
             // A delivery takes three database round trips, however many recipients it has.
             (3, vec!["ab/c/d".to_owned()]),
             "{provider}"

@@ -82,7 +82,7 @@ async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
         world.transport.reset_round_trips();
         world.broker.batches.set(0);
         let tick = world.tick().await;
-        let requests = world.transport.take_requests() + world.broker.batches.get();
+        let requests = world.transport.take_round_trips() + world.broker.batches.get();
         assert!(requests <= 15 && tick.published > 0, "{requests} requests for {tick:?}");
         ticks += 1;
     }

@@ -88,7 +88,7 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
     ];
     assert_eq!(calls[0].headers, headers.map(|(name, value)| (name, value.to_owned())));
     assert_eq!(
-        world.transport.take_requests(),
+        world.transport.take_round_trips(),
         0,
         "without a rate limit, the database is not used"
     );

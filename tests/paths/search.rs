@@ -168,7 +168,7 @@ async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_t
     let selection = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
     world.transport.reset_round_trips();
     let revealed = operator_post(&world, "/v1/mails/reveal", &selection).await.body;
-    assert_eq!(world.transport.take_requests(), 1);
+    assert_eq!(world.transport.take_round_trips(), 1);
     let expected = json!([
         { "id": ids[2], "to": ["Ada <n2@example.com>"], "subject": "Subject of n2" },
         { "id": ids[1], "to": [], "subject": null },

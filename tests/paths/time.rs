@@ -333,7 +333,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         [AckOrRetry::Acknowledge; 2]
     );
     assert_eq!(
-        world.transport.take_requests(),
+        world.transport.take_round_trips(),
         2,
         "without a call, the third round trip for results is not needed"
     );

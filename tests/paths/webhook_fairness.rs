@@ -206,7 +206,7 @@ async fn a_run_keeps_to_its_subrequests_and_to_the_time_that_the_platform_gives_
             follow_up_runs += 1
         })
         .await;
-        let requests = world.transport.take_requests();
+        let requests = world.transport.take_round_trips();
         let posts = world.app.take_posted().len();
         assert!(
             posts >= 2 && requests + posts + follow_up_runs <= budget as usize,

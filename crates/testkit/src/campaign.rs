@@ -187,7 +187,7 @@ pub async fn run_campaign(count: usize) -> Measurements {
             let before = rows_read();
             let tick = world.tick().await;
             tenth.rows_read += rows_read() - before;
-            let request_count = world.transport.take_requests() + world.broker.batches.get();
+            let request_count = world.transport.take_round_trips() + world.broker.batches.get();
             // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
             assert!(
                 request_count <= 3 * tick.published.div_ceil(100) + 2,
@@ -206,7 +206,7 @@ pub async fn run_campaign(count: usize) -> Measurements {
                 break;
             }
         } else {
-            let request_count = world.transport.take_requests();
+            let request_count = world.transport.take_round_trips();
             assert!(request_count <= 3, "{request_count} round trips for a batch");
             tenth.round_trips += request_count;
             tenth.rows_read += rows_read() - rows_read_before;

@@ -53,6 +53,17 @@ struct Inner {
     largest_round_trip_bytes: Cell<usize>,
 }
 
+impl Drop for Inner {
+    /// Fails a test whose fault never happened, for example because a statement no longer contains the text.
+    fn drop(&mut self) {
+        let unused = self.one_time_faults.get_mut();
+        assert!(
+            unused.is_empty() || std::thread::panicking(),
+            "no request triggered these faults: {unused:?}"
+        );
+    }
+}
+
 impl EngineTransport {
     /// An empty database.
     pub fn new() -> Self {
@@ -119,11 +130,11 @@ impl EngineTransport {
 
     /// Resets the count of requests and the recorded bodies.
     pub fn reset_round_trips(&self) {
-        self.take_requests();
+        self.take_round_trips();
     }
 
     /// Returns the number of requests, and resets the count and the recorded bodies.
-    pub fn take_requests(&self) -> usize {
+    pub fn take_round_trips(&self) -> usize {
         self.0.bodies.borrow_mut().clear();
         self.0.requests.replace(0)
     }
@@ -133,7 +144,7 @@ impl EngineTransport {
         self.0.executed.get()
     }
 
-    /// The bodies of the requests since the last `take_requests`.
+    /// The bodies of the requests since the last `take_round_trips`.
     pub fn bodies(&self) -> Vec<String> {
         self.0.bodies.borrow().clone()
     }
