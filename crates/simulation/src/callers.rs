@@ -13,7 +13,7 @@ use serde_json::{Value as Json, json};
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHER_FAULTS;
+use super::faults::{CALLER_TIMEOUT, CONFLICTING_REQUEST, INVOCATION_CRASH};
 use super::ledger::{self, Replayed};
 use super::oracle::Role;
 use super::ports::Worker;
@@ -177,7 +177,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
             }
             Some(CallerResponse::Failed | CallerResponse::Crashed) => {}
             // The caller gave up waiting. Count that for the coverage report, and retry.
-            None => sim.count_fault(OTHER_FAULTS[6]),
+            None => sim.count_fault(CALLER_TIMEOUT),
         }
         sim.kernel.sleep(1_000 << attempt).await;
     }
@@ -185,8 +185,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
 
 /// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
 fn check_conflict(sim: &Rc<Sim>, request: &Request) {
-    // Count the conflict for the coverage report.
-    sim.count_fault(OTHER_FAULTS[7]);
+    sim.count_fault(CONFLICTING_REQUEST);
     sim.oracle.report().checked(Invariant::I2);
     let was_contradicted = sim
         .oracle
@@ -237,8 +236,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     });
     let (slot_on_crash, world) = (Rc::clone(&response), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        // Count the crash for the coverage report.
-        world.count_fault(OTHER_FAULTS[0]);
+        world.count_fault(INVOCATION_CRASH);
         world.note(|| format!("#{invocation} dies"));
         slot_on_crash.borrow_mut().get_or_insert(CallerResponse::Crashed);
     });

@@ -16,7 +16,7 @@ use serde_json::Value as Json;
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHER_FAULTS;
+use super::faults::INVOCATION_CRASH;
 use super::oracle::Role;
 use super::ports::Worker;
 use super::sim::{Instance, Sim};
@@ -78,8 +78,7 @@ pub async fn request_instance(
     let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
     let (slot_on_crash, world) = (Rc::clone(&responded), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        // Count the crash for the coverage report. Entry 0 is the name for a crashed invocation.
-        world.count_fault(OTHER_FAULTS[0]);
+        world.count_fault(INVOCATION_CRASH);
         world.note(|| format!("#{invocation} dies"));
         slot_on_crash.borrow_mut().get_or_insert(None);
     });

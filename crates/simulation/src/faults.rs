@@ -1,5 +1,5 @@
 //! The faults that the simulation can inject, their names in the coverage report, and the random selection of faults
-//! for one run. Other modules refer to the names by their index, so keep the order of each list.
+//! for one run. Keep the order of the lists and variants: it decides which faults a seed or a saved run selects.
 
 use sealpost_provider_model::fault::FaultKind;
 
@@ -88,58 +88,161 @@ pub fn provider_name(kind: FaultKind) -> &'static str {
     known.expect("a known fault").1
 }
 
-/// Faults of the queue.
-pub const QUEUE: [&str; 6] = [
-    "queue: refused",
-    "queue: stored, and answered with an error",
-    "queue: delivered twice",
-    "queue: message vanished",
-    "queue: batch in another order",
-    "queue: input that nobody understands",
+/// A fault of the queue.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum QueueFault {
+    Refused,
+    ErrorAfterStoring,
+    Duplicated,
+    Lost,
+    Reordered,
+    InvalidMessage,
+}
+
+pub const QUEUE: [QueueFault; 6] = [
+    QueueFault::Refused,
+    QueueFault::ErrorAfterStoring,
+    QueueFault::Duplicated,
+    QueueFault::Lost,
+    QueueFault::Reordered,
+    QueueFault::InvalidMessage,
 ];
 
-/// Crashes ("death"), outages, and faults of cron, clocks and callers. "Other meaning" is a key reused with other data.
-pub const OTHER_FAULTS: [&str; 13] = [
-    "death: at an await",
-    "death: of an instance with all it does",
-    "schedule: tick skipped",
-    "schedule: ticks overlap",
-    "clocks: instances differ",
-    "versions: two at once",
-    "caller: gave up waiting",
-    "caller: other meaning",
-    "outage: database",
-    "outage: provider",
-    "outage: queue",
-    "worker: not run for a while",
-    // A poison mail, which crashes every invocation that sends it.
-    "death: of everybody who touches one row",
+impl QueueFault {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Refused => "queue: refused",
+            Self::ErrorAfterStoring => "queue: stored, and answered with an error",
+            Self::Duplicated => "queue: delivered twice",
+            Self::Lost => "queue: message vanished",
+            Self::Reordered => "queue: batch in another order",
+            Self::InvalidMessage => "queue: input that nobody understands",
+        }
+    }
+}
+
+// The remaining faults are only counted, so they need nothing but a name.
+pub const INVOCATION_CRASH: &str = "death: at an await";
+pub const INSTANCE_CRASH: &str = "death: of an instance with all it does";
+pub const SKIPPED_TICK: &str = "schedule: tick skipped";
+pub const OVERLAPPING_TICKS: &str = "schedule: ticks overlap";
+pub const CLOCK_SKEW: &str = "clocks: instances differ";
+pub const MIXED_VERSIONS: &str = "versions: two at once";
+pub const CALLER_TIMEOUT: &str = "caller: gave up waiting";
+/// An app reuses a key with other data.
+pub const CONFLICTING_REQUEST: &str = "caller: other meaning";
+pub const DATABASE_OUTAGE: &str = "outage: database";
+pub const PROVIDER_OUTAGE: &str = "outage: provider";
+pub const QUEUE_OUTAGE: &str = "outage: queue";
+pub const WORKER_SUSPENSION: &str = "worker: not run for a while";
+/// A mail crashes every invocation that sends it.
+pub const POISON_MAIL: &str = "death: of everybody who touches one row";
+
+const OTHER_FAULTS: [&str; 13] = [
+    INVOCATION_CRASH,
+    INSTANCE_CRASH,
+    SKIPPED_TICK,
+    OVERLAPPING_TICKS,
+    CLOCK_SKEW,
+    MIXED_VERSIONS,
+    CALLER_TIMEOUT,
+    CONFLICTING_REQUEST,
+    DATABASE_OUTAGE,
+    PROVIDER_OUTAGE,
+    QUEUE_OUTAGE,
+    WORKER_SUSPENSION,
+    POISON_MAIL,
 ];
 
-/// Faults in the delivery of provider events.
-pub const WEBHOOKS: [&str; 9] = [
-    "webhook: delivered twice",
-    "webhook: lost",
-    "webhook: late by hours",
-    "webhook: late by days",
-    "webhook: at once",
-    "webhook: without our tag",
-    "webhook: of another environment",
-    "webhook: about a mail that nobody knows",
-    "webhook: input that nobody understands",
+/// A fault in the delivery of a provider event.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum EventFault {
+    Duplicated,
+    Lost,
+    HoursLate,
+    DaysLate,
+    Immediate,
+    Untagged,
+    OtherEnvironment,
+    UnknownMail,
+    Malformed,
+}
+
+pub const PROVIDER_EVENTS: [EventFault; 9] = [
+    EventFault::Duplicated,
+    EventFault::Lost,
+    EventFault::HoursLate,
+    EventFault::DaysLate,
+    EventFault::Immediate,
+    EventFault::Untagged,
+    EventFault::OtherEnvironment,
+    EventFault::UnknownMail,
+    EventFault::Malformed,
 ];
 
-/// Faults of the store for large attachments.
-pub const FILE_STORE: [&str; 2] = ["file store: refused", "file store: done, and the answer lost"];
+impl EventFault {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Duplicated => "webhook: delivered twice",
+            Self::Lost => "webhook: lost",
+            Self::HoursLate => "webhook: late by hours",
+            Self::DaysLate => "webhook: late by days",
+            Self::Immediate => "webhook: at once",
+            Self::Untagged => "webhook: without our tag",
+            Self::OtherEnvironment => "webhook: of another environment",
+            Self::UnknownMail => "webhook: about a mail that nobody knows",
+            Self::Malformed => "webhook: input that nobody understands",
+        }
+    }
+}
 
-/// Faults of an app's webhook endpoint.
-pub const APP_ENDPOINT: [&str; 5] = [
-    "app: refused",
-    "app: never answered",
-    "app: accepted, and the answer lost",
-    "app: down",
-    "app: one event refused for good",
+/// A fault of the store for large attachments.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum FileStoreFault {
+    Refused,
+    ResponseLost,
+}
+
+pub const FILE_STORE: [FileStoreFault; 2] = [FileStoreFault::Refused, FileStoreFault::ResponseLost];
+
+impl FileStoreFault {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Refused => "file store: refused",
+            Self::ResponseLost => "file store: done, and the answer lost",
+        }
+    }
+}
+
+/// A fault of an app's webhook endpoint.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum EndpointFault {
+    Refused,
+    Stalled,
+    ResponseLost,
+    Outage,
+    EventAlwaysRefused,
+}
+
+pub const APP_ENDPOINT: [EndpointFault; 5] = [
+    EndpointFault::Refused,
+    EndpointFault::Stalled,
+    EndpointFault::ResponseLost,
+    EndpointFault::Outage,
+    EndpointFault::EventAlwaysRefused,
 ];
+
+impl EndpointFault {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Refused => "app: refused",
+            Self::Stalled => "app: never answered",
+            Self::ResponseLost => "app: accepted, and the answer lost",
+            Self::Outage => "app: down",
+            Self::EventAlwaysRefused => "app: one event refused for good",
+        }
+    }
+}
 
 /// Every fault's name.
 pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::new(|| {
@@ -147,12 +250,12 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(PROVIDER.iter().map(|(_, name)| *name));
     all.extend(super::ports::smtp::FAULTS.iter().map(|(_, name, ..)| *name));
     all.extend(super::ports::ses::FAULTS.iter().map(|(_, name, _)| *name));
-    all.extend(QUEUE);
+    all.extend(QUEUE.map(QueueFault::name));
     all.extend(OTHER_FAULTS);
     all.extend(super::deploys::CHANGES);
-    all.extend(WEBHOOKS);
-    all.extend(FILE_STORE);
-    all.extend(APP_ENDPOINT);
+    all.extend(PROVIDER_EVENTS.map(EventFault::name));
+    all.extend(FILE_STORE.map(FileStoreFault::name));
+    all.extend(APP_ENDPOINT.map(EndpointFault::name));
     all
 });
 
@@ -166,8 +269,8 @@ pub struct Mix {
     pub provider_permille: u32,
     /// Whether the provider's `Retry-After` is always one or two seconds.
     pub short_limits: bool,
-    /// In the order of [`QUEUE`].
-    pub queue_permille: [u32; 6],
+    /// Indexed by [`QueueFault`].
+    pub queue_permille: [u32; QUEUE.len()],
     /// The probability that an invocation crashes.
     pub crash_permille: u32,
     /// How many times a whole instance crashes.

@@ -11,6 +11,7 @@ use serde_json::json;
 use super::choices::Subject;
 use super::people::post_operation;
 use super::sim::Sim;
+use super::store::OutboxRow;
 
 /// How many of a thousand runs have such operators.
 const PAUSING_PERMILLE: u32 = 300;
@@ -68,8 +69,8 @@ async fn operator(sim: &Rc<Sim>) {
     let subject = Subject::RateLimits;
     let scope = sim.choices.one(subject, &SCOPES);
     for _ in 0..=sim.choices.below(subject, 2) {
-        // The last two moments need an existing pause. `quiet` means that the fault phase ended during the wait.
-        wait_for_moment(sim, &MOMENTS[..3]).await;
+        // The other moments need an existing pause. `quiet` means that the fault phase ended during the wait.
+        wait_for_moment(sim, &[Moment::Now, Moment::Claimed, Moment::Calling]).await;
         if sim.quiet.get() {
             return;
         }
@@ -88,18 +89,13 @@ async fn wait_for_moment(sim: &Rc<Sim>, kinds: &[Moment]) {
     let kind = sim.choices.one(subject, kinds);
     let after = sim.choices.one(subject, &[0, 0, 5, 20, 200]);
     for _ in 0..POLLS_MAX {
-        // Whether some mail has this status and cause. An empty cause matches any.
-        let has = |status: &str, cause: &str| {
-            let rows = sim.oracle.rows();
-            let mut with_status = rows.values().filter(|row| row.status == status);
-            with_status.any(|row| cause.is_empty() || row.cause == cause)
-        };
+        let any_mail = |predicate: fn(&OutboxRow) -> bool| sim.oracle.rows().values().any(predicate);
         let has_come = match kind {
             Moment::Now => true,
-            Moment::Claimed => has("processing", ""),
+            Moment::Claimed => any_mail(|row| row.status == "processing"),
             Moment::Calling => sim.oracle.is_calling(),
             Moment::Probing => sim.oracle.is_probing(),
-            Moment::Waiting => has("retry", "paused"),
+            Moment::Waiting => any_mail(|row| row.status == "retry" && row.cause == "paused"),
         };
         if has_come || sim.quiet.get() {
             break;

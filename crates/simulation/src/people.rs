@@ -60,7 +60,7 @@ pub fn start(sim: &Rc<Sim>) {
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
-            act(&world).await;
+            perform_random_operation(&world).await;
         });
     }
 }
@@ -87,55 +87,17 @@ fn needs_verdict(row: &OutboxRow) -> bool {
     row.status == "unknown" && row.resolved_at.is_none()
 }
 
-/// Performs one random operation.
-async fn act(sim: &Rc<Sim>) {
-    let rows = sim.oracle.rows();
-    let random_row = |sim: &Sim| {
-        let at = sim
-            .choices
-            .below(Subject::EventsAndPeople, u32::try_from(rows.len()).expect("few")) as usize;
-        rows.values().nth(at).cloned()
-    };
+async fn perform_random_operation(sim: &Rc<Sim>) {
     match sim.choices.below(Subject::EventsAndPeople, 9) {
         0 | 1 => {
+            let rows = sim.oracle.rows();
             if let Some(row) = rows.values().find(|row| needs_verdict(row)) {
                 judge(sim, row).await;
             }
         }
         2 => recover_dead_letters(sim).await,
-        3 => {
-            // Prefer a recipient who is suppressed, so that there is something to lift.
-            let suppressed = sim.store.suppressed();
-            let row = rows
-                .values()
-                .find(|row| suppressed.contains(&(row.recipient_hash.clone(), "*".to_owned())))
-                .cloned();
-            if let Some(row) = row.or_else(|| random_row(sim)) {
-                let operation = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
-                post_operation(
-                    sim,
-                    "operator: lifts",
-                    "/v1/suppressions/lift".to_owned(),
-                    &operation,
-                    &[404],
-                )
-                .await;
-            }
-        }
-        4 => {
-            if let Some(row) = random_row(sim) {
-                sim.oracle.record_manual_suppression(&row.recipient_hash);
-                let operation = json!({ "recipientHash": row.recipient_hash, "family": "*" });
-                post_operation(
-                    sim,
-                    "operator: suppresses",
-                    "/v1/suppressions".to_owned(),
-                    &operation,
-                    &[],
-                )
-                .await;
-            }
-        }
+        3 => lift_suppression(sim).await,
+        4 => suppress_recipient(sim).await,
         5 => {
             if let Some(row) = random_row(sim) {
                 unsubscribe_recipient(sim, &row).await;
@@ -146,28 +108,56 @@ async fn act(sim: &Rc<Sim>) {
                 cancel(sim, &row).await;
             }
         }
-        8 => {
-            let scope = ["pending", "dead", "all"][sim.choices.below(Subject::EventsAndPeople, 3) as usize];
-            let operation =
-                json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventsAndPeople, 3), "note": "over" });
-            let path = "/v1/queues/main/purge".to_owned();
-            post_operation(sim, "operator: purges", path, &operation, &[]).await;
-            // Undo some of the purges. The condition is only a way to select them.
-            if scope == "pending" || operation["limit"] == 1 {
-                undo_purge(sim).await;
-            }
-        }
-        _ => {
-            // `parking` is the quarantine. `?1` is there only because `one_text` always binds an argument.
-            let hash = sim.store.one_text(
-                "SELECT hash FROM parking WHERE state = 'parked' AND ?1 = '' LIMIT 1",
-                "",
-            );
-            if let Some(hash) = hash {
-                let path = format!("/v1/parking/{hash}/replay");
-                post_operation(sim, "operator: replays", path, &json!({}), &[409]).await;
-            }
-        }
+        7 => replay_quarantined(sim).await,
+        _ => purge(sim).await,
+    }
+}
+
+fn random_row(sim: &Sim) -> Option<OutboxRow> {
+    let rows = sim.oracle.rows();
+    let count = u32::try_from(rows.len()).expect("few");
+    let index = sim.choices.below(Subject::EventsAndPeople, count) as usize;
+    rows.values().nth(index).cloned()
+}
+
+async fn lift_suppression(sim: &Rc<Sim>) {
+    // Prefer a recipient who is suppressed, so that there is something to lift.
+    let suppressed = sim.store.suppressed();
+    let is_suppressed = |row: &&OutboxRow| suppressed.contains(&(row.recipient_hash.clone(), "*".to_owned()));
+    let row = sim.oracle.rows().values().find(is_suppressed).cloned();
+    if let Some(row) = row.or_else(|| random_row(sim)) {
+        let operation = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
+        let path = "/v1/suppressions/lift".to_owned();
+        post_operation(sim, "operator: lifts", path, &operation, &[404]).await;
+    }
+}
+
+async fn suppress_recipient(sim: &Rc<Sim>) {
+    let Some(row) = random_row(sim) else { return };
+    sim.oracle.record_manual_suppression(&row.recipient_hash);
+    let operation = json!({ "recipientHash": row.recipient_hash, "family": "*" });
+    let path = "/v1/suppressions".to_owned();
+    post_operation(sim, "operator: suppresses", path, &operation, &[]).await;
+}
+
+async fn replay_quarantined(sim: &Rc<Sim>) {
+    // `parking` is the quarantine. `?1` is there only because `one_text` always binds an argument.
+    const QUARANTINED: &str = "SELECT hash FROM parking WHERE state = 'parked' AND ?1 = '' LIMIT 1";
+    if let Some(hash) = sim.store.one_text(QUARANTINED, "") {
+        let path = format!("/v1/parking/{hash}/replay");
+        post_operation(sim, "operator: replays", path, &json!({}), &[409]).await;
+    }
+}
+
+async fn purge(sim: &Rc<Sim>) {
+    let scope = sim.choices.one(Subject::EventsAndPeople, &["pending", "dead", "all"]);
+    let limit = 1 + sim.choices.below(Subject::EventsAndPeople, 3);
+    let operation = json!({ "scope": scope, "limit": limit, "note": "over" });
+    let path = "/v1/queues/main/purge".to_owned();
+    post_operation(sim, "operator: purges", path, &operation, &[]).await;
+    // Undo some of the purges. The condition is only a way to select them.
+    if scope == "pending" || limit == 1 {
+        undo_purge(sim).await;
     }
 }
 
@@ -288,7 +278,7 @@ async fn post_operation_as(
     tolerated: &[u16],
 ) -> Option<Json> {
     sim.oracle.report().event(name);
-    let what = SimRequest {
+    let request = SimRequest {
         method: "POST",
         path,
         body: operation.to_string(),
@@ -296,7 +286,7 @@ async fn post_operation_as(
         ..SimRequest::default()
     };
     for _ in 0..ATTEMPTS_MAX {
-        match send_request(sim, Role::People, &what).await {
+        match send_request(sim, Role::People, &request).await {
             Some((status, body)) if (200..300).contains(&status) || tolerated.contains(&status) => return Some(body),
             Some((status @ 400..=499, body)) => {
                 let what = format!("{name}: a right order was refused with {status} {}", body["code"]);
@@ -323,14 +313,14 @@ pub async fn unsubscribe_recipient(sim: &Rc<Sim>, row: &OutboxRow) {
     sim.oracle.report().event("recipient: unsubscribes");
     sim.oracle.record_manual_suppression(&row.recipient_hash);
     let secret = &sim.config(Program::First).recipient_secret;
-    let what = SimRequest {
+    let request = SimRequest {
         method: "POST",
         path: format!("/v1/unsubscribe/{}", token(secret, &row.id)),
         body: "List-Unsubscribe=One-Click".to_owned(),
         ..SimRequest::default()
     };
     for _ in 0..ATTEMPTS_MAX {
-        if let Some((200, _)) = send_request(sim, Role::People, &what).await {
+        if let Some((200, _)) = send_request(sim, Role::People, &request).await {
             return;
         }
         sim.kernel.sleep(RETRY_MS).await;

@@ -14,7 +14,7 @@ use serde_json::{Map, Value as Json, json};
 
 use super::choices::{Choices, Subject};
 use super::endpoints::{EVENTS_QUEUE, SimRequest, send_request};
-use super::faults::WEBHOOKS;
+use super::faults::{EventFault, PROVIDER_EVENTS};
 use super::oracle::{ReportedEvent, Role};
 use super::report::Invariant;
 use super::setting::{Program, hash_of};
@@ -36,8 +36,7 @@ const CLOUDFLARE_EVENT_PREFIX: &str = "cf.email.sending.message.";
 pub struct Webhooks {
     /// Whether newly accepted mails get random events.
     active: Cell<bool>,
-    /// Which of the faults in `WEBHOOKS` are enabled.
-    faults: [bool; WEBHOOKS.len()],
+    enabled_faults: Vec<EventFault>,
     /// The number of event ids issued so far.
     ids: Cell<u64>,
 }
@@ -57,7 +56,10 @@ impl Webhooks {
         let active = choices.chance(Subject::EventsAndPeople, 600);
         Self {
             active: Cell::new(active),
-            faults: std::array::from_fn(|_| active && choices.chance(Subject::EventsAndPeople, 400)),
+            enabled_faults: PROVIDER_EVENTS
+                .into_iter()
+                .filter(|_| active && choices.chance(Subject::EventsAndPeople, 400))
+                .collect(),
             ids: Cell::new(0),
         }
     }
@@ -73,18 +75,18 @@ impl Webhooks {
     }
 }
 
-/// Draws whether to inject a fault, if the run has it enabled and its fault phase is not over (`quiet`). `fault` is an
-/// index into `WEBHOOKS`.
-fn draws_fault(sim: &Sim, fault: usize, permille: u32) -> bool {
-    let is_injected =
-        !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventsAndPeople, permille);
+/// Draws whether to inject a fault, if the run has it enabled and its fault phase is not over (`quiet`).
+fn draws_fault(sim: &Sim, fault: EventFault, permille: u32) -> bool {
+    let is_injected = !sim.quiet.get()
+        && sim.webhooks.enabled_faults.contains(&fault)
+        && sim.choices.chance(Subject::EventsAndPeople, permille);
     if is_injected {
-        sim.count_fault(WEBHOOKS[fault]);
+        sim.count_fault(fault.name());
     }
     is_injected
 }
 
-fn item(event_type: &'static str) -> PlannedEvent {
+fn plain(event_type: &'static str) -> PlannedEvent {
     let suppresses = event_type == "complained";
     PlannedEvent {
         event_type,
@@ -102,26 +104,31 @@ fn bounce(kind: &str) -> PlannedEvent {
 }
 
 fn full_mailbox() -> PlannedEvent {
-    let mut item = bounce("Transient");
-    item.extra["bounce"]["subType"] = json!("MailboxFull");
-    item
+    let mut planned = bounce("Transient");
+    planned.extra["bounce"]["subType"] = json!("MailboxFull");
+    planned
 }
 
 /// Draws the sequence of events for one mail.
 fn draw_events(sim: &Sim) -> Vec<PlannedEvent> {
     match sim.choices.below(Subject::EventsAndPeople, 11) {
-        0 => vec![item("sent"), item("delivered")],
-        1 => vec![item("delivered"), full_mailbox()],
+        0 => vec![plain("sent"), plain("delivered")],
+        1 => vec![plain("delivered"), full_mailbox()],
         // An out-of-office reply is reported as a transient bounce.
-        2 => vec![item("delivered"), bounce("Transient"), item("opened"), item("clicked")],
-        3 => vec![item("sent"), item("delivery_delayed"), item("delivered")],
-        4 => vec![item("sent"), bounce("Permanent")],
-        5 => vec![item("sent"), bounce("Transient"), item("delivered")],
-        6 => vec![item("sent"), bounce("Undetermined"), item("delivered")],
-        7 => vec![item("sent"), item("delivered"), item("complained")],
-        8 => vec![item("sent"), item("suppressed")],
-        9 => vec![item("scheduled"), item("sent"), item("failed")],
-        _ => vec![item("delivered"), bounce("Permanent"), item("complained")],
+        2 => vec![
+            plain("delivered"),
+            bounce("Transient"),
+            plain("opened"),
+            plain("clicked"),
+        ],
+        3 => vec![plain("sent"), plain("delivery_delayed"), plain("delivered")],
+        4 => vec![plain("sent"), bounce("Permanent")],
+        5 => vec![plain("sent"), bounce("Transient"), plain("delivered")],
+        6 => vec![plain("sent"), bounce("Undetermined"), plain("delivered")],
+        7 => vec![plain("sent"), plain("delivered"), plain("complained")],
+        8 => vec![plain("sent"), plain("suppressed")],
+        9 => vec![plain("scheduled"), plain("sent"), plain("failed")],
+        _ => vec![plain("delivered"), bounce("Permanent"), plain("complained")],
     }
 }
 
@@ -133,7 +140,7 @@ pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[Strin
     // All the events concern one of the recipients.
     let to = &to[sim.choices.below(Subject::Whole, u32::try_from(to.len()).expect("few")) as usize];
     let mut after = 0;
-    for item in draw_events(sim) {
+    for planned in draw_events(sim) {
         after += match sim.choices.below(Subject::EventsAndPeople, 4) {
             // Two events with the same timestamp.
             0 => 0,
@@ -143,43 +150,43 @@ pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[Strin
         let (world, scope, id, to) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), to.clone());
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(after).await;
-            deliver_with_faults(&world, &scope, &id, item, &to).await;
+            deliver_with_faults(&world, &scope, &id, planned, &to).await;
         });
     }
 }
 
 /// Sends one event immediately. `tagged` includes the tags and headers that name the mail's id.
 pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
-    let item = if event_type == "bounced" {
+    let planned = if event_type == "bounced" {
         bounce("Permanent")
     } else {
-        item(event_type)
+        plain(event_type)
     };
-    let Some((body, reported)) = event(sim, scope, message_id, &item, to, tagged) else {
+    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, tagged) else {
         panic!("the provider knows {message_id}");
     };
     let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
     sim.kernel.spawn(0, async move {
-        send(&world, &event_id, &body, Some(reported)).await;
+        post_with_retries(&world, &event_id, &body, Some(reported)).await;
     });
 }
 
 /// Builds an event's body and the oracle's record of it. Returns `None` if the provider has no such mail or event.
-fn event(
+fn build_event(
     sim: &Sim,
     scope: &str,
     message_id: &str,
-    item: &PlannedEvent,
+    planned: &PlannedEvent,
     to: &str,
     tagged: bool,
 ) -> Option<(String, ReportedEvent)> {
-    let mut extra: Map<String, Json> = item.extra.as_object().cloned().unwrap_or_default();
+    let mut extra: Map<String, Json> = planned.extra.as_object().cloned().unwrap_or_default();
     if !tagged {
         extra.insert("tags".to_owned(), Json::Null);
         extra.insert("headers".to_owned(), Json::Null);
     }
     let at = sim.now();
-    let kind = format!("email.{}", item.event_type);
+    let kind = format!("email.{}", planned.event_type);
     let (body, is_binding, names_recipient) = sim.with_provider(scope, |model| {
         // "Binding" means that the mail went through Cloudflare, and not Resend.
         let sent = model.ledger().find(message_id);
@@ -198,49 +205,49 @@ fn event(
     // Convert the event to Cloudflare's format, which never has tags.
     let (body, tagged) = if is_binding {
         (
-            to_cloudflare_event(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
+            to_cloudflare_event(&body?, &format!("{message_id}-{}-{at}", planned.event_type))?,
             false,
         )
     } else {
         (body?, tagged)
     };
-    let suppresses = item.suppresses && (is_binding || names_recipient);
+    let suppresses = planned.suppresses && (is_binding || names_recipient);
     let reported = ReportedEvent {
         message_id: message_id.to_owned(),
-        event_type: item.event_type,
+        event_type: planned.event_type,
         at,
         tagged,
         suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         acknowledged_at: 0,
-        is_soft: item.event_type == "bounced" && item.extra["bounce"]["type"] != "Permanent",
+        is_soft: planned.event_type == "bounced" && planned.extra["bounce"]["type"] != "Permanent",
         may_be_out_of_office: !is_binding
-            && item.extra["bounce"]["type"] == "Transient"
-            && item.extra["bounce"]["subType"] == "General",
+            && planned.extra["bounce"]["type"] == "Transient"
+            && planned.extra["bounce"]["subType"] == "General",
     };
     sim.oracle.record_provider_event(&reported);
     Some((body, reported))
 }
 
-/// Creates an event and delivers it. It may lose its tags (fault 5), get lost (fault 1) or arrive twice (fault 0).
-async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item: PlannedEvent, to: &str) {
-    let tagged = !draws_fault(sim, 5, 200);
-    let Some((body, reported)) = event(sim, scope, message_id, &item, to, tagged) else {
+/// Creates an event and delivers it. It may lose its tags, get lost or arrive twice.
+async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, planned: PlannedEvent, to: &str) {
+    let tagged = !draws_fault(sim, EventFault::Untagged, 200);
+    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, tagged) else {
         return;
     };
     // Count the event for the coverage report, which calls provider events "news".
-    sim.oracle.report().event(match item.event_type {
+    sim.oracle.report().event(match planned.event_type {
         "complained" => "news: complained",
         "bounced" => "news: bounced",
         "delivered" => "news: delivered",
         _ => "news: other",
     });
     send_foreign_events(sim);
-    if draws_fault(sim, 1, 150) {
+    if draws_fault(sim, EventFault::Lost, 150) {
         return;
     }
     let event_id = sim.webhooks.fresh_id();
-    let wait = wait_ms(sim);
-    if draws_fault(sim, 0, 250) {
+    let wait = draw_delay_ms(sim);
+    if draws_fault(sim, EventFault::Duplicated, 250) {
         // If two webhooks point at the Worker, the same event arrives under two ids.
         let second = if sim.choices.chance(Subject::EventsAndPeople, 300) {
             sim.webhooks.fresh_id()
@@ -248,23 +255,23 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item:
             event_id.clone()
         };
         let (world, event_id, body, reported) = (Rc::clone(sim), second, body.clone(), reported.clone());
-        let again = wait + wait_ms(sim);
+        let again = wait + draw_delay_ms(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(again).await;
-            send(&world, &event_id, &body, Some(reported)).await;
+            post_with_retries(&world, &event_id, &body, Some(reported)).await;
         });
     }
     sim.kernel.sleep(wait).await;
-    send(sim, &event_id, &body, Some(reported)).await;
+    post_with_retries(sim, &event_id, &body, Some(reported)).await;
 }
 
-/// Draws an event's delivery delay: none (fault 4), hours (fault 2), days (fault 3), or normally up to 3 s.
-fn wait_ms(sim: &Sim) -> i64 {
-    if draws_fault(sim, 4, 400) {
+/// Draws an event's delivery delay: none, hours, days, or normally up to 3 s.
+fn draw_delay_ms(sim: &Sim) -> i64 {
+    if draws_fault(sim, EventFault::Immediate, 400) {
         0
-    } else if draws_fault(sim, 2, 100) {
+    } else if draws_fault(sim, EventFault::HoursLate, 100) {
         HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 20_000_000))
-    } else if draws_fault(sim, 3, 60) {
+    } else if draws_fault(sim, EventFault::DaysLate, 60) {
         24 * HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 400_000_000))
     } else {
         i64::from(sim.choices.below(Subject::EventsAndPeople, 3_000))
@@ -276,33 +283,32 @@ fn send_foreign_events(sim: &Rc<Sim>) {
     let time = Millis::new(sim.now()).to_string();
     let mut bodies = Vec::new();
     // An event from another environment that names one of our mails.
-    if draws_fault(sim, 6, 100) {
+    if draws_fault(sim, EventFault::OtherEnvironment, 100) {
         let rows = sim.oracle.rows();
         let id = rows.keys().next().cloned().unwrap_or_default();
         bodies.push(json!({ "type": "email.complained", "created_at": time, "data": {
             "email_id": "of-staging", "to": ["a@example.org"],
             "tags": { "sealpost_env": "staging", "sealpost_id": id } } }));
     }
-    // An event about a mail that the Worker never sent.
-    if draws_fault(sim, 7, 100) {
+    if draws_fault(sim, EventFault::UnknownMail, 100) {
         bodies.push(json!({ "type": "email.bounced", "created_at": time, "data": {
             "email_id": format!("unknown-{}", sim.now()), "to": ["b@example.org"], "bounce": { "type": "Permanent" } } }));
     }
     // An unknown event type, and a body that is no event.
-    if draws_fault(sim, 8, 100) {
+    if draws_fault(sim, EventFault::Malformed, 100) {
         bodies.push(json!({ "type": "email.teleported", "created_at": time, "data": null }));
         bodies.push(json!(["what?"]));
     }
     for body in bodies {
         let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
         sim.kernel.spawn(0, async move {
-            send(&world, &event_id, &body.to_string(), None).await;
+            post_with_retries(&world, &event_id, &body.to_string(), None).await;
         });
     }
 }
 
 /// Sends an event until the Worker accepts it or the retries are used up.
-async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, reported: Option<ReportedEvent>) {
+async fn post_with_retries(sim: &Rc<Sim>, event_id: &str, body: &str, reported: Option<ReportedEvent>) {
     for wait in RETRY_WAITS_MS {
         sim.kernel.sleep(wait).await;
         let (quiet, signed_at) = (sim.quiet.get(), sim.now());

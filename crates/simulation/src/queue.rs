@@ -14,7 +14,7 @@ use sealpost_in_memory::queue::{self, Message, received};
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::{OTHER_FAULTS, QUEUE};
+use super::faults::{INVOCATION_CRASH, QueueFault};
 use super::kernel::TaskId;
 use super::oracle::Role;
 use super::ports::Worker;
@@ -110,7 +110,7 @@ impl Queue {
         let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(wait_ms).await;
-            Self::of(&later, role).deliver(&later);
+            Self::for_role(&later, role).deliver(&later);
         });
     }
 
@@ -124,13 +124,13 @@ impl Queue {
         let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(500).await;
-            let queue = Self::of(&later, role);
+            let queue = Self::for_role(&later, role);
             queue.polls.set(queue.polls.get() - 1);
             queue.deliver(&later);
         });
     }
 
-    fn of(sim: &Sim, role: Role) -> &Self {
+    fn for_role(sim: &Sim, role: Role) -> &Self {
         if role == Role::DeadLetters {
             &sim.dead
         } else {
@@ -159,7 +159,7 @@ impl Queue {
             self.retry_delivery(sim);
             return;
         }
-        let batch = self.batch(sim);
+        let batch = self.take_batch(sim);
         if batch.is_empty() {
             return;
         }
@@ -190,10 +190,9 @@ impl Queue {
         });
         let (world, messages) = (Rc::clone(sim), batch.clone());
         let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-            // Count the crash for the coverage report.
-            world.count_fault(OTHER_FAULTS[0]);
+            world.count_fault(INVOCATION_CRASH);
             world.note(|| format!("#{invocation} dies with {} messages", messages.len()));
-            let queue = Self::of(&world, role);
+            let queue = Self::for_role(&world, role);
             queue.consumers.set(queue.consumers.get() - 1);
             // This deliberately planted bug has already acknowledged the messages, so they are lost.
             if world.planted.acknowledges_first {
@@ -208,23 +207,18 @@ impl Queue {
             .spawn_crashable(instance.group, crashes_in, Some(on_crash), handle(worker, role, batch))
     }
 
-    /// Takes the due messages and injects faults, numbered as in `QUEUE`: 2 duplicates a message, 3 loses one, 4
-    /// reorders the batch, and 5 adds an invalid message.
-    fn batch(&self, sim: &Rc<Sim>) -> Vec<Message> {
+    /// Takes the due messages and injects faults into them.
+    fn take_batch(&self, sim: &Rc<Sim>) -> Vec<Message> {
         let now = Millis::new(sim.now());
-        let chance = |at: usize| {
-            sim.mix()
-                .is_some_and(|mix| sim.choices.chance(Subject::Queue, mix.queue_permille[at]))
-        };
         let (mut batch, mut duplicates) = (self.messages.take_due(now), Vec::new());
         batch.retain(|message| {
-            let vanishes = chance(3);
+            let vanishes = sim.draws_queue_fault(QueueFault::Lost);
             if vanishes {
-                sim.count_fault(QUEUE[3]);
+                sim.count_fault(QueueFault::Lost.name());
                 sim.note(|| format!("{}: a message vanishes", self.name));
-            } else if chance(2) && self.duplicate_count.get() < DUPLICATES_MAX {
+            } else if sim.draws_queue_fault(QueueFault::Duplicated) && self.duplicate_count.get() < DUPLICATES_MAX {
                 self.duplicate_count.set(self.duplicate_count.get() + 1);
-                sim.count_fault(QUEUE[2]);
+                sim.count_fault(QueueFault::Duplicated.name());
                 duplicates.push(message.clone());
             }
             !vanishes
@@ -233,15 +227,15 @@ impl Queue {
             let delay = i64::from(sim.choices.below(Subject::Queue, 30_000));
             self.put(sim, message.body, delay, message.deliveries);
         }
-        if batch.len() > 1 && chance(4) {
-            sim.count_fault(QUEUE[4]);
+        if batch.len() > 1 && sim.draws_queue_fault(QueueFault::Reordered) {
+            sim.count_fault(QueueFault::Reordered.name());
             let at = sim
                 .choices
                 .below(Subject::Queue, u32::try_from(batch.len()).expect("few")) as usize;
             batch.rotate_left(at);
         }
-        if !batch.is_empty() && chance(5) {
-            sim.count_fault(QUEUE[5]);
+        if !batch.is_empty() && sim.draws_queue_fault(QueueFault::InvalidMessage) {
+            sim.count_fault(QueueFault::InvalidMessage.name());
             batch.push(Message::new(
                 sim.choices.one(Subject::Queue, &INVALID_MESSAGES).to_owned(),
                 now,
@@ -278,7 +272,7 @@ impl Queue {
 async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let sim = Rc::clone(&worker.sim);
     let config = worker.config();
-    let (queue, deliveries) = (Queue::of(&sim, role), received(&batch));
+    let (queue, deliveries) = (Queue::for_role(&sim, role), received(&batch));
     if sim.planted.acknowledges_first {
         for message in &batch {
             sim.oracle.check_acknowledgement(worker.who, &message.body, &sim.store);

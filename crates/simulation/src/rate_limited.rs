@@ -40,15 +40,8 @@ pub enum Buckets {
     Tight,
 }
 
-pub const RATE_LIMITS: [Buckets; 7] = [
-    Buckets::AsTheProfile,
-    Buckets::Provider,
-    Buckets::Domain,
-    Buckets::Family,
-    Buckets::Each,
-    Buckets::Defaults,
-    Buckets::Tight,
-];
+/// The limits that this module draws from. `Defaults` and `Tight` are for runs with urgent mails.
+const SLOW_LIMITS: [Buckets; 4] = [Buckets::Provider, Buckets::Domain, Buckets::Family, Buckets::Each];
 
 impl Buckets {
     pub const fn settings(self) -> &'static [(&'static str, &'static str)] {
@@ -95,15 +88,11 @@ impl Setting {
         if !choices.chance(subject, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
             return self;
         }
-        // From `Provider` to `Each`. The last two are for runs with urgent mails.
-        self.rate_limit = choices.one(subject, &RATE_LIMITS[1..5]);
+        self.rate_limit = choices.one(subject, &SLOW_LIMITS);
         if choices.chance(subject, BURSTS_PERMILLE) {
             let count = 4 + choices.below(subject, 6);
             // The burst has mails of all families, or of a single one.
-            let kinds = choices.one(
-                subject,
-                &[&BURST_FAMILIES[..], &BURST_FAMILIES[..1], &BURST_FAMILIES[3..]],
-            );
+            let kinds = choices.one(subject, &[&BURST_FAMILIES[..], &["notice"], &[BATCH_FAMILY]]);
             self.facts.extend((BURST_FROM..BURST_FROM + count).map(|number| {
                 let fact = fact_of(number, choices.one(subject, kinds), (None, None), true);
                 fact.at_domain(choices.one(subject, &DOMAINS))

@@ -13,6 +13,7 @@ use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::choices::Subject;
 use super::faults::provider_name;
+use super::ports::ms;
 use super::rate_limited::Buckets;
 use super::report::Invariant;
 use super::run::run_until;
@@ -76,14 +77,14 @@ impl Recovery {
     /// Whether the Worker that is about to send this body must crash.
     pub fn kills(&self, sim: &Sim, body: &str) -> bool {
         let crashes = self.planned_failures.borrow().front() == Some(&ProbeFailure::Crash);
-        crashes && self.next(sim, body).is_some()
+        crashes && self.take_failure(sim, body).is_some()
     }
 
     /// Returns the fault for the call with this body, if any, and its name.
     pub fn fault_of(&self, sim: &Sim, body: &str) -> Option<(Fault, &'static str)> {
         let kind = if self.key_is_wrong.get() {
             FaultKind::InvalidKey
-        } else if let ProbeFailure::Provider(kind) = self.next(sim, body)? {
+        } else if let ProbeFailure::Provider(kind) = self.take_failure(sim, body)? {
             kind
         } else {
             unreachable!("a worker that dies makes no call")
@@ -92,17 +93,16 @@ impl Recovery {
     }
 
     /// Takes the next planned failure, and extends the deadline by the time that it costs.
-    fn next(&self, sim: &Sim, body: &str) -> Option<ProbeFailure> {
+    fn take_failure(&self, sim: &Sim, body: &str) -> Option<ProbeFailure> {
         let failure = self.planned_failures.borrow_mut().pop_front()?;
         let timeout = sim.config(Program::Last).timing.provider_timeout;
         let (cost_ms, event) = match failure {
             ProbeFailure::Crash => (REDELIVERY_MS, "recovery: a prober died"),
             ProbeFailure::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
-            ProbeFailure::Provider(kind) => (
-                // A stalled call costs the whole timeout; the other faults cost no time.
-                i64::try_from(timeout.as_millis()).expect("short") * i64::from(kind == FaultKind::Stall),
-                "recovery: a probe had no result",
-            ),
+            ProbeFailure::Provider(kind) => {
+                let cost_ms = if kind == FaultKind::Stall { ms(timeout) } else { 0 };
+                (cost_ms, "recovery: a probe had no result")
+            }
         };
         sim.oracle.report().event(event);
         self.failed_bodies.borrow_mut().push(body.to_owned());

@@ -1,8 +1,5 @@
 //! Schedules the background activity of a simulated run's fault phase: ticks (runs) of the relay, which is the Worker's
 //! cron job, crashes and restarts of Worker instances, and operators' suppressions and pauses.
-//!
-//! Each injected fault is counted for the coverage report, under its name in `OTHER_FAULTS`: 0 is a crashed
-//! invocation, 1 a crashed instance, 2 a skipped tick, 3 overlapping ticks, 4 clock skew, and 5 mixed versions.
 
 use std::rc::Rc;
 
@@ -10,7 +7,7 @@ use sealpost::pipeline::relay::tick;
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHER_FAULTS;
+use super::faults::{CLOCK_SKEW, INSTANCE_CRASH, INVOCATION_CRASH, MIXED_VERSIONS, OVERLAPPING_TICKS, SKIPPED_TICK};
 use super::kernel::TaskId;
 use super::oracle::Role;
 use super::ports::Worker;
@@ -35,12 +32,12 @@ pub fn start(sim: &Rc<Sim>) {
             // `mix` returns the run's fault probabilities, or `None` if the fault phase ended during the sleep.
             let Some(mix) = world.mix() else { return };
             if world.choices.chance(Subject::Schedule, mix.skip_permille) {
-                world.count_fault(OTHER_FAULTS[2]);
+                world.count_fault(SKIPPED_TICK);
                 continue;
             }
             start_tick(&world);
             if world.choices.chance(Subject::Schedule, mix.overlap_permille) {
-                world.count_fault(OTHER_FAULTS[3]);
+                world.count_fault(OVERLAPPING_TICKS);
                 start_tick(&world);
             }
         }
@@ -89,10 +86,10 @@ fn count_versions(sim: &Rc<Sim>) {
         .iter()
         .any(|instance| instance.program != instances[0].program)
     {
-        sim.count_fault(OTHER_FAULTS[5]);
+        sim.count_fault(MIXED_VERSIONS);
     }
     if instances.iter().any(|instance| instance.skew != instances[0].skew) {
-        sim.count_fault(OTHER_FAULTS[4]);
+        sim.count_fault(CLOCK_SKEW);
     }
 }
 
@@ -110,7 +107,7 @@ pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
     });
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        world.count_fault(OTHER_FAULTS[0]);
+        world.count_fault(INVOCATION_CRASH);
         world.note(|| format!("#{invocation} dies"));
     });
     sim.kernel
@@ -128,7 +125,7 @@ fn restart(sim: &Rc<Sim>) {
     }
     let (at, instance) = sim.any_instance();
     let program = sim.choices.one(Subject::Crashes, &sim.setting.programs);
-    sim.count_fault(OTHER_FAULTS[1]);
+    sim.count_fault(INSTANCE_CRASH);
     sim.note(|| {
         format!(
             "instance {at} dies ({}) and comes back ({})",

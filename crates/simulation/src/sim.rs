@@ -13,10 +13,10 @@ use sealpost_testkit::{mix, provider};
 use super::apps::Apps;
 use super::choices::{Choices, Subject};
 use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
-use super::faults::Mix;
+use super::faults::{Mix, POISON_MAIL, QueueFault};
 use super::group_commit::Sharing;
 use super::kernel::Kernel;
-use super::oracle::{Limits, Oracle, Role, Who};
+use super::oracle::{self, Oracle, Role, Who};
 use super::people::People;
 use super::planted::Planted;
 use super::ports::ms;
@@ -117,7 +117,7 @@ impl Sim {
         let kernel = Kernel::starting_at(setting.start_ms);
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);
-        let oracle = Oracle::new(Limits {
+        let oracle = Oracle::new(oracle::Settings {
             // How long each provider's idempotency keys can be relied on.
             windows_ms: config
                 .providers
@@ -125,13 +125,12 @@ impl Sim {
                 .iter()
                 .map(|one| (one.provider, ms(one.window.usable())))
                 .collect(),
-            // The families (mail types) that prefer a duplicate to a lost mail.
-            twice: setting.fallback.routes.twice(),
+            at_least_once_families: setting.fallback.routes.twice(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
             // Whether any version has an allow list of recipients, and which families a deployment removes.
             is_restricted: setting.whole.is_restricted.contains(&true) || setting.deploys.any(|one| one.is_restricted),
-            removed: if setting.deploys.any(Deployment::removes_families) {
+            removed_families: if setting.deploys.any(Deployment::removes_families) {
                 &CHANGED_FAMILIES
             } else {
                 &[]
@@ -203,6 +202,12 @@ impl Sim {
         self.mix().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
+    /// Draws whether this fault of the queue strikes now.
+    pub fn draws_queue_fault(&self, fault: QueueFault) -> bool {
+        self.mix()
+            .is_some_and(|mix| self.choices.chance(Subject::Queue, mix.queue_permille[fault as usize]))
+    }
+
     /// Counts an injected fault for the coverage report.
     pub fn count_fault(&self, fault: &'static str) {
         self.oracle.report().fault(fault);
@@ -229,8 +234,7 @@ impl Sim {
 
     /// Crashes the running task because it handles a poison mail, one that crashes every invocation that sends it.
     pub async fn crash_on_poison(&self, who: Who) {
-        // Entry 12 is this fault's name in the coverage report.
-        self.count_fault(super::faults::OTHER_FAULTS[12]);
+        self.count_fault(POISON_MAIL);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
         self.kernel.kill(self.kernel.current());
         // The kernel drops the running task at its next await, which is this one.

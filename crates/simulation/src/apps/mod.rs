@@ -20,7 +20,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::choices::{Choices, Subject};
-use super::faults::{OTHER_FAULTS, Outage};
+use super::faults::{INVOCATION_CRASH, Outage};
 use super::oracle::{DAY_MS, Role, Routes, SOON_MS};
 use super::people::post_operation;
 use super::ports::Worker;
@@ -248,8 +248,7 @@ fn run(sim: &Rc<Sim>, before: RunState) {
     });
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        // Count the crash for the coverage report.
-        world.count_fault(OTHER_FAULTS[0]);
+        world.count_fault(INVOCATION_CRASH);
         world.oracle.report().event("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });

@@ -175,7 +175,10 @@ impl Deployment {
             gets(Families::OtherOptions),
             gets(Families::OtherTemplates),
         ];
-        CHANGES.into_iter().zip(changed).filter(|one| one.1).map(|one| one.0)
+        CHANGES
+            .into_iter()
+            .zip(changed)
+            .filter_map(|(name, has_changed)| has_changed.then_some(name))
     }
 
     /// Applies this deployment's settings to a base configuration.

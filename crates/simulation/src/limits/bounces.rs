@@ -58,22 +58,26 @@ pub fn play(sim: &Rc<Sim>) {
     {
         return;
     }
-    // With 49 mails, send enough events; with 50, one too few. The first event is sent twice. Expect no pause.
+    // With 49 mails, send enough events; with 50, one too few. The first event is sent twice.
     let (first, rest) = family_mails.split_at(events_min - usize::from(!lacks_a_mail));
-    report(sim, &[first, &first[..1], &others].concat(), event_type, false);
-    // Add the 50th mail (a harmless repetition if it exists) and one more event. Expect the pause.
+    send_events_and_tick(sim, &[first, &first[..1], &others].concat(), event_type);
+    check_family(sim, Expected::Sending, event_type);
+    // Add the 50th mail (a harmless repetition if it exists) and one more event.
     submit(sim, 5_000..5_001);
     run_until_finished(sim);
-    report(sim, &rest[..1], event_type, true);
+    send_events_and_tick(sim, &rest[..1], event_type);
+    check_family(sim, Expected::Paused, event_type);
     sim.oracle.report().event("bounces: a family was paused");
     // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
     submit(sim, 5_200..5_202);
-    report(sim, &[], event_type, true);
+    send_events_and_tick(sim, &[], event_type);
+    check_family(sim, Expected::Paused, event_type);
     // After the lift, even enough new events about the earlier mails must not pause the family again.
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
-    report(sim, &rest[1..=events_min], event_type, false);
+    send_events_and_tick(sim, &rest[1..=events_min], event_type);
+    check_family(sim, Expected::Sending, event_type);
     run_until_finished(sim);
 }
 
@@ -87,8 +91,8 @@ fn submit(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
     facts
 }
 
-/// Sends a provider event for each mail, runs two ticks, and checks that the family is paused exactly if `must_pause`.
-fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: bool) {
+/// Sends a provider event for each mail, and runs the cron job twice.
+fn send_events_and_tick(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str) {
     for fact in facts {
         group_commit::send_provider_events(sim, fact, || [event_type]);
     }
@@ -96,6 +100,16 @@ fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: b
         schedule::start_tick(sim);
         scenes::wait(sim, TICK_MS);
     }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Expected {
+    Paused,
+    Sending,
+}
+
+fn check_family(sim: &Sim, expected: Expected, event_type: &str) {
+    let must_pause = expected == Expected::Paused;
     sim.oracle.report().checked(L5);
     let pauses = sim.store.pauses();
     if pauses.get(FAMILY).is_some_and(|pause| pause.until > sim.now()) != must_pause {

@@ -36,14 +36,14 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     let from = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
     let within = choices.one(SUBJECT, &[5, 20, 5_000]);
     for number in stage * REQUESTS..(stage + 1) * REQUESTS {
-        let (what, facts) = request(sim, number);
+        let (request, facts) = draw_request(sim, number);
         // One delay for each send: once, twice together, or again under the next deployment.
         for after in choices.one(SUBJECT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
             let at = from + after + choices.below(SUBJECT, within);
-            let (world, what, facts) = (Rc::clone(sim), what.clone(), facts.clone());
+            let (world, request, facts) = (Rc::clone(sim), request.clone(), facts.clone());
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at.into()).await;
-                call(&world, &what, &facts).await;
+                call(&world, &request, &facts).await;
                 intervene(&world, &facts[0]).await;
             });
         }
@@ -51,10 +51,10 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
 }
 
 /// Draws a request for `/v1/intents` or the Resend-compatible `/emails`, and registers its facts with the oracle.
-fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
+fn draw_request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
     let (is_emails, is_metered) = (sim.choices.chance(SUBJECT, 250), sim.choices.chance(SUBJECT, 750));
     let mails = 0..sim.choices.one(SUBJECT, &[1, 1, 1, 1, MAILS_MAX]);
-    let facts = Vec::from_iter(mails.map(|at| fact(sim, number * MAILS_MAX + at, is_emails)));
+    let facts = Vec::from_iter(mails.map(|at| draw_fact(sim, number * MAILS_MAX + at, is_emails)));
     for fact in &facts {
         sim.oracle
             .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
@@ -66,7 +66,7 @@ fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
         (true, _) => ("/emails/batch", list),
         (false, _) => ("/v1/intents", json!({ "intents": list })),
     };
-    let what = SimRequest {
+    let request = SimRequest {
         method: "POST",
         path: path.to_owned(),
         body: body.to_string(),
@@ -78,7 +78,7 @@ fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
         idempotency_key: is_emails.then_some(KEYS[number as usize]),
         ..SimRequest::default()
     };
-    (what, facts)
+    (request, facts)
 }
 
 /// Returns "flooded" with capitals that encode `fact + 1` in binary: `Flooded`, `fLooded`, `FLooded`, and so on.
@@ -95,7 +95,7 @@ fn address(person: u32, fact: u32) -> String {
 }
 
 /// Draws a mail to one or two of the people, sometimes with an earliest or latest send time.
-fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
+fn draw_fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     let choices = &sim.choices;
     let some_time = |from: i64| {
         (!is_emails && choices.chance(SUBJECT, 150)).then(|| from + i64::from(choices.below(SUBJECT, 200_000)))
@@ -122,10 +122,10 @@ fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
 
 /// Sends a request with retries, and checks that the response reports correctly whether the recipient's limit stopped a
 /// mail.
-pub async fn call(sim: &Rc<Sim>, what: &SimRequest, facts: &[Fact]) {
+pub async fn call(sim: &Rc<Sim>, request: &SimRequest, facts: &[Fact]) {
     for attempt in 0..ATTEMPTS_MAX {
         let asked_at = sim.now();
-        match send_request(sim, Role::Intake, what).await {
+        match send_request(sim, Role::Intake, request).await {
             Some((200 | 202, response)) => {
                 for (at, fact) in facts.iter().enumerate() {
                     // The id is under `intents`, under `data` for `/emails/batch`, or at the top for `/emails`.
@@ -156,22 +156,21 @@ pub async fn call(sim: &Rc<Sim>, what: &SimRequest, facts: &[Fact]) {
 /// Now and then a mail is canceled, or support sends it again.
 async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
     sim.kernel.sleep(sim.choices.below(SUBJECT, 10_000).into()).await;
-    let Some(row) = sim
-        .oracle
-        .row_of(&fact.name)
-        .filter(|_| sim.choices.chance(SUBJECT, 200))
-    else {
+    let Some(row) = sim.oracle.row_of(&fact.name) else {
         return;
     };
+    if !sim.choices.chance(SUBJECT, 200) {
+        return;
+    }
     // `relay_at` is set while the mail is unfinished.
     if row.relay_at.is_some() {
         people::cancel(sim, &row).await;
     } else if ["sent", "suppressed"].contains(&row.status.as_str()) {
         // `orderId` makes the operation idempotent. A conflict (409) is tolerated.
-        let (path, order) = (
+        let (path, operation) = (
             format!("/v1/intents/{}/send-again", row.id),
             json!({ "orderId": row.id }),
         );
-        people::post_operation(sim, "operator: sends again", path, &order, &[409]).await;
+        people::post_operation(sim, "operator: sends again", path, &operation, &[409]).await;
     }
 }

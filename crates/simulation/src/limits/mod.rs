@@ -147,15 +147,21 @@ impl Stage {
     }
 }
 
-/// Returns 0 if a limit was added, 1 if removed, 2 if raised, 3 if lowered, and `None` if it is unchanged.
-fn change_index(old: Option<u32>, new: Option<u32>) -> Option<usize> {
-    let ways = [old.is_none(), new.is_none(), old < new, old > new];
-    ways.iter().position(|is_so| *is_so && old != new)
+/// Picks the name for the way in which a limit changed, if it did.
+fn change_name(old: Option<u32>, new: Option<u32>, names: [&'static str; 4]) -> Option<&'static str> {
+    let [added, removed, raised, lowered] = names;
+    match (old, new) {
+        (None, Some(_)) => Some(added),
+        (Some(_), None) => Some(removed),
+        (Some(old), Some(new)) if old < new => Some(raised),
+        (Some(old), Some(new)) if old > new => Some(lowered),
+        _ => None,
+    }
 }
 
 /// Records the stages in the trace and the coverage report, and schedules each stage's requests.
 pub fn start(sim: &Rc<Sim>) {
-    let mails = |stage: &Stage| [stage.per_recipient.map(|limit| limit.0), stage.per_day];
+    let mails = |stage: &Stage| [stage.per_recipient.map(|(mails, _)| mails), stage.per_day];
     for (at, stage) in sim.setting.stages.iter().enumerate() {
         let from = stage.number * STAGE_MS;
         sim.note(|| {
@@ -167,8 +173,8 @@ pub fn start(sim: &Rc<Sim>) {
         // The first stage is compared with itself, so it has no changes.
         let old = mails(&sim.setting.stages[at.saturating_sub(1)]);
         for ((old, new), names) in old.into_iter().zip(mails(stage)).zip(CHANGES) {
-            if let Some(way) = change_index(old, new) {
-                sim.oracle.report().event(names[way]);
+            if let Some(name) = change_name(old, new, names) {
+                sim.oracle.report().event(name);
             }
         }
         flood::start(sim, stage.number);

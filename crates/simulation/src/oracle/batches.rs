@@ -33,21 +33,20 @@ impl State {
     /// Returns the rows that a call under this key carries: the batch's members, or a single mail.
     pub(super) fn rows_for_key(&self, key: &str) -> Vec<OutboxRow> {
         let of_batch = self.rows.values().filter(|row| row.batch.as_deref() == Some(key));
-        // `key_of` maps a single mail's key to the id of its row.
-        let of_key = self.key_of.get(key).and_then(|id| self.rows.get(id));
+        let of_key = self.row_by_key.get(key).and_then(|id| self.rows.get(id));
         of_batch.chain(of_key).cloned().collect()
     }
 
     /// Returns the id of this fact's row among those sent under this key.
     pub(super) fn row_for_key(&self, key: &str, fact: &str) -> Option<String> {
-        if let Some(id) = self.key_of.get(key) {
+        if let Some(id) = self.row_by_key.get(key) {
             return Some(id.clone());
         }
         let rows = self.batches.get(key)?;
         let of_fact = |id: &&String| self.fact_of.get(*id).is_some_and(|known| known == fact);
         // A batch may hold two operator-made copies of one fact. The provider accepts mails in order, so choose the
         // first that has not been accepted yet.
-        let is_accepted = |id: &String| self.mail_of.values().any(|row| row == id);
+        let is_accepted = |id: &String| self.row_by_message_id.values().any(|row| row == id);
         let acceptance_order = |id: &&String| (is_accepted(id), self.rows.get(*id).and_then(|row| row.position));
         rows.iter().filter(of_fact).min_by_key(acceptance_order).cloned()
     }
@@ -89,8 +88,7 @@ impl State {
             if is_deliberate_duplicate {
                 continue;
             }
-            // `keys_of` has every key that each fact has been sent under.
-            let keys = self.keys_of.entry(fact.clone()).or_default();
+            let keys = self.keys_by_fact.entry(fact.clone()).or_default();
             keys.insert(key.to_owned());
             let others: BTreeSet<String> = keys.iter().filter(|other| *other != key).cloned().collect();
             let involves_batch = others
@@ -98,7 +96,7 @@ impl State {
                 .chain([&key.to_owned()])
                 .any(|key| self.batches.contains_key(key));
             // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
-            let was_discarded = |other: &String| involves_batch || self.keys_given_up.contains(other);
+            let was_discarded = |other: &String| involves_batch || self.discarded_keys.contains(other);
             if others.iter().any(|other| {
                 !was_discarded(other) || (self.may_have_been_accepted(other) && !self.is_a_first_copy(other))
             }) {

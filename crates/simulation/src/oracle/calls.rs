@@ -12,10 +12,11 @@
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Call, Learned, Oracle, Role, State, Who};
+use super::{Call, Claim, Learned, Oracle, Role, State, Who};
 use crate::full_messages::REQUESTED_FAMILY;
 use crate::report::Invariant;
 use crate::setting::SHADOW_FAMILY;
+use crate::store::OutboxRow;
 use crate::times::is_quiet;
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
@@ -24,29 +25,48 @@ use sealpost::ports::CallResult;
 /// An index into the oracle's list of calls.
 pub type CallId = usize;
 
+/// A call that is starting.
+#[derive(Clone, Copy)]
+struct NewCall<'a> {
+    who: Who,
+    now: i64,
+    key: &'a str,
+    body: &'a str,
+    provider: &'a str,
+    /// The account at the provider.
+    scope: &'a str,
+}
+
 impl Oracle {
-    /// Checks and records a call that is starting. `provider_account` is the provider's name and the account at that
-    /// provider, which rows store as `scope`.
+    /// Checks and records a call that is starting. `scope` is the account at the provider.
     pub fn check_call_start(
         &self,
         who: Who,
         now: i64,
         key: &str,
         body: &str,
-        provider_account: (&'static str, &str),
+        provider: &'static str,
+        scope: &str,
     ) -> CallId {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
-        state.check_same_bytes(key, body, provider_account.0);
+        state.check_same_bytes(key, body, provider);
         state.check_link_in_request(key, body);
-        state.check_call_allowed(who, now, key, body, provider_account);
-        state.check_rate_limits(who, now, key, provider_account.0);
-        state.check_priority_order(who, key, provider_account.0);
+        state.check_call_allowed(NewCall {
+            who,
+            now,
+            key,
+            body,
+            provider,
+            scope,
+        });
+        state.check_rate_limits(who, now, key, provider);
+        state.check_priority_order(who, key, provider);
         state.check_single_probe_call(who, key);
         state.charge_daily_limit(who, now, key);
         // Count inline sends for the coverage report: the invocation that recorded the mail calls the provider itself.
         if who.role == Role::Intake {
-            state.report.event(match provider_account.0 {
+            state.report.event(match provider {
                 "cloudflare" => "at once: a call to Cloudflare",
                 "resend" => "at once: a call to Resend",
                 _ => "at once: a call to SES or a mail server",
@@ -54,7 +74,7 @@ impl Oracle {
         }
         state.calls.push(Call {
             key: key.to_owned(),
-            provider: provider_account.0,
+            provider,
             at: now,
             learned: None,
             accepted: false,
@@ -71,7 +91,7 @@ impl Oracle {
         for row in state.rows_for_key(key) {
             // This call's own attempt is already counted, so more than one means an earlier unresolved call. A `sent`
             // mail has no new attempt: its batch is retried for the other members.
-            let unresolved_attempts = state.doubts(&row);
+            let unresolved_attempts = state.unclear_attempts(&row);
             let may_send = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
                 None => unresolved_attempts > 1 || row.status == "sent",
@@ -102,7 +122,7 @@ impl Oracle {
         };
         let row_id = state.row_for_key(&key, &fact);
         if let Some(row) = &row_id {
-            state.mail_of.insert(id.to_owned(), row.clone());
+            state.row_by_message_id.insert(id.to_owned(), row.clone());
         }
         let row = row_id.as_ref().and_then(|id| state.rows.get(id)).cloned();
         if let Some(row) = &row {
@@ -181,64 +201,42 @@ impl State {
         self.check_single_key(key, body);
     }
 
-    fn check_call_allowed(&mut self, who: Who, now: i64, key: &str, body: &str, provider_account: (&str, &str)) {
+    fn check_call_allowed(&mut self, call: NewCall<'_>) {
         self.report.checked(Invariant::I6);
-        let rows = self.rows_for_key(key);
+        let rows = self.rows_for_key(call.key);
         if rows.is_empty() {
             self.add_violation(Invariant::I6, "a call without a row".to_owned());
         }
         for row in rows {
             // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
             // same ids.
-            if row.batch.is_some() && row.status == "sent" && self.claim_ended_by_proof(who, &row).is_none() {
+            if row.batch.is_some() && row.status == "sent" && self.claim_ended_by_proof(call.who, &row).is_none() {
                 self.report.event("batch: repeated with a mail that is sent");
                 continue;
             }
-            self.check_call_allowed_for(who, now, key, body, provider_account, &row);
+            self.check_call_allowed_for(call, &row);
         }
     }
 
     /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
-    fn check_call_allowed_for(
-        &mut self,
-        who: Who,
-        now: i64,
-        key: &str,
-        body: &str,
-        (provider, scope): (&str, &str),
-        row: &crate::store::OutboxRow,
-    ) {
-        let mut problems = Vec::new();
-        let token = row.token.clone().or_else(|| self.claim_ended_by_proof(who, row));
-        // The invocation and the transaction number of the claim, if the caller is its holder.
-        let own_claim = token
-            .as_ref()
-            .and_then(|token| self.tokens.get(token))
-            .filter(|(owner, _)| *owner == who.invocation)
-            .copied();
-        if own_claim.is_none() {
-            problems.push("without its claim");
+    fn check_call_allowed_for(&mut self, call: NewCall<'_>, row: &OutboxRow) {
+        let token = row.token.clone().or_else(|| self.claim_ended_by_proof(call.who, row));
+        let token = token.as_ref();
+        self.check_frozen_bytes(call.body, row);
+        self.check_resend_is_needed(call, row, token);
+        for what in self.permission_violations(call, row, token) {
+            self.add_violation(Invariant::I6, format!("a call for {} {what}", row.id));
         }
-        let worker_now = now + who.skew;
-        let end = token.as_ref().and_then(|token| self.claim_ends.get(token)).copied();
-        if end.is_some_and(|end| worker_now + self.call_ms > end) {
-            problems.push("that outlasts its claim");
-        }
-        if row.scope.as_deref() != Some(scope) {
-            problems.push("through another account than the seal's");
-        }
-        // Prefer the provider that the request had at the claim (`frozen_for`). The row's provider is overwritten if an
-        // earlier copy through the other provider proves to be sent.
-        if self
-            .responses
-            .frozen_for
-            .get(&row.id)
-            .unwrap_or(&row.provider)
-            .as_deref()
-            != Some(provider)
-        {
-            problems.push("through another provider than the seal's");
-        }
+        self.check_not_suppressed(call, row, token);
+    }
+
+    /// Returns the claim with this token, if this invocation made it.
+    fn claim_made_by(&self, who: Who, token: Option<&String>) -> Option<Claim> {
+        let claim = *self.claims.get(token?)?;
+        (claim.invocation == who.invocation).then_some(claim)
+    }
+
+    fn check_frozen_bytes(&mut self, body: &str, row: &OutboxRow) {
         let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
         let assembled = row
             .sha256
@@ -252,13 +250,50 @@ impl State {
                 format!("{} is called with bytes that were not sealed", row.id),
             );
         }
-        if row.not_before.is_some_and(|at| now + self.skew_ms < at) {
+    }
+
+    /// Returns the ways in which a call violates I6 for this row, whose claim has `token`.
+    fn permission_violations(&self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) -> Vec<&'static str> {
+        let NewCall {
+            who,
+            now,
+            provider,
+            scope,
+            ..
+        } = call;
+        let mut problems = Vec::new();
+        if self.claim_made_by(who, token).is_none() {
+            problems.push("without its claim");
+        }
+        let worker_now = now + who.skew;
+        let end = token.and_then(|token| self.claim_ends.get(token)).copied();
+        if end.is_some_and(|end| worker_now + self.settings.call_ms > end) {
+            problems.push("that outlasts its claim");
+        }
+        if row.scope.as_deref() != Some(scope) {
+            problems.push("through another account than the seal's");
+        }
+        // Prefer the provider that the request had at the claim (`frozen_for`). The row's provider is overwritten if an
+        // earlier copy through the other provider proves to be sent.
+        let frozen_for = self.responses.frozen_for.get(&row.id).unwrap_or(&row.provider);
+        if frozen_for.as_deref() != Some(provider) {
+            problems.push("through another provider than the seal's");
+        }
+        if row.not_before.is_some_and(|at| now + self.settings.skew_ms < at) {
             problems.push("before its time");
         }
-        if row.not_after.is_some_and(|at| now - self.skew_ms >= at) {
+        if row.not_after.is_some_and(|at| now - self.settings.skew_ms >= at) {
             problems.push("after its time");
         }
         problems.extend(self.timing_violations(&row.id, worker_now));
+        problems.extend(self.retry_violations(call));
+        problems
+    }
+
+    /// Returns the ways in which a call could duplicate an earlier one whose outcome is unknown.
+    fn retry_violations(&self, call: NewCall<'_>) -> Vec<&'static str> {
+        let NewCall { now, key, provider, .. } = call;
+        let mut problems = Vec::new();
         let in_doubt = |call: &&Call| call.key == key && call.is_unclear();
         if self.calls.iter().filter(in_doubt).any(|call| call.provider != provider) {
             problems.push("that another provider may have taken");
@@ -266,41 +301,48 @@ impl State {
         let first_unclear_at = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
         // A call with an unknown outcome may be retried only while the provider remembers its key. For a provider
         // without idempotency keys, -1 forbids even an immediate retry.
-        let retry_window_ms = match self.windows_ms.get(provider) {
+        let retry_window_ms = match self.settings.windows_ms.get(provider) {
             None | Some(0) => -1,
-            Some(window) => window + self.skew_ms,
+            Some(window) => window + self.settings.skew_ms,
         };
         if first_unclear_at.is_some_and(|first| now - first > retry_window_ms) {
             problems.push("after the window of an attempt in doubt");
         }
-        // An operator's resend must stop once the original is proved sent. But a resend that may itself have gone out
-        // is retried under its key, because only that reveals its outcome.
-        let before_its_claim = |id: &str| {
-            own_claim
-                .zip(self.sent_at.get(id))
-                .is_some_and(|((_, claimed), at)| *at < claimed)
+        problems
+    }
+
+    /// Checks that an operator's resend stops once the original is proved sent. But a resend that may itself have gone
+    /// out is retried under its key, because only that reveals its outcome.
+    fn check_resend_is_needed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
+        let claim = self.claim_made_by(call.who, token);
+        let before_its_claim = |id: &str| match (self.sent_at.get(id), claim) {
+            (Some(sent_at), Some(claim)) => *sent_at < claim.transaction,
+            _ => false,
         };
         let in_doubt_at_claim = |token: &String| {
             self.claimed_with_unclear_request
-                .contains(&(token.clone(), row.id.clone(), key.to_owned()))
+                .contains(&(token.clone(), row.id.clone(), call.key.to_owned()))
         };
-        if self.original_was_proved_sent(&row.id, before_its_claim) && !token.as_ref().is_some_and(in_doubt_at_claim) {
+        if self.original_was_proved_sent(&row.id, before_its_claim) && !token.is_some_and(in_doubt_at_claim) {
             self.report.checked(Invariant::I2);
             let what = format!("a call for {}, whose first mail was proved before its claim", row.id);
             self.add_violation(Invariant::I2, what);
         }
-        for what in problems {
-            self.add_violation(Invariant::I6, format!("a call for {} {what}", row.id));
-        }
+    }
+
+    fn check_not_suppressed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
+        let NewCall { who, body, .. } = call;
+        let claim = self.claim_made_by(who, token);
         if let Some(since) = self.suppressed_since(row, body) {
             self.report.checked(Invariant::I7);
             // The one exception is a batch of non-bulk mails that may have been accepted: only an identical retry
             // reveals the outcome of its other mails. Otherwise, compare the transaction numbers of the suppression and
             // the claim.
-            let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
+            let is_in_doubt =
+                token.is_some_and(|token| self.claimed_in_doubt.contains(&(token.clone(), row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");
-            } else if own_claim.is_some_and(|(_, claimed)| since < claimed) {
+            } else if claim.is_some_and(|claim| since < claim.transaction) {
                 self.add_violation(
                     Invariant::I7,
                     format!("a call for {} whose recipient was suppressed", row.id),
@@ -318,9 +360,7 @@ impl State {
             self.report.event("requested: sent in spite of a complaint");
         }
     }
-}
 
-impl State {
     /// Returns the ways in which a call at `now`, on the caller's clock, violates the mail's window or quiet hours.
     /// These come from the fact, because the row could be wrong.
     fn timing_violations(&self, id: &str, now: i64) -> Vec<&'static str> {
@@ -346,18 +386,13 @@ impl State {
     /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
     /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
     /// claim that ended.
-    fn claim_ended_by_proof(&self, who: Who, row: &crate::store::OutboxRow) -> Option<String> {
+    fn claim_ended_by_proof(&self, who: Who, row: &OutboxRow) -> Option<String> {
         let mut open = self
             .attempts
             .values()
             .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
             .map(|attempt| &attempt.token);
-        open.find(|token| {
-            self.tokens
-                .get(*token)
-                .is_some_and(|(owner, _)| *owner == who.invocation)
-        })
-        .cloned()
+        open.find(|token| self.made_claim(who, token)).cloned()
     }
 }
 

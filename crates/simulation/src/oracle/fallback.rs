@@ -68,7 +68,8 @@ impl Oracle {
         &self,
         who: Who,
         now: i64,
-        (key, body): (&str, &str),
+        key: &str,
+        body: &str,
         provider: &'static str,
         [primary, fallback]: [&str; 2],
     ) {
@@ -87,8 +88,7 @@ impl Oracle {
         if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
             return state.report.event("fallback: a mail in doubt stayed");
         }
-        // `.1` is the number of the transaction that made the claim.
-        let snapshots = tracker.since(state.tokens[&token].1);
+        let snapshots = tracker.since(state.claims[&token].transaction);
         let pauses_of = |provider| {
             snapshots
                 .clone()

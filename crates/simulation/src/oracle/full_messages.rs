@@ -71,20 +71,25 @@ impl State {
         self.facts.get(self.fact_of.get(&row.id)?)
     }
 
+    /// Returns the recipients that the app submitted for this row.
+    pub(super) fn recipients_of(&self, row: &OutboxRow) -> &[Recipient] {
+        self.expected_mail_of(row).map_or(&[], |mail| &mail.recipients)
+    }
+
     /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
     pub(super) fn suppressed_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
         let named = self.expected_mail_of(row)?.recipients.iter();
         let named = named.filter(|recipient| body.contains(&recipient.address));
         let stops = named.flat_map(|recipient| suppression_keys(&recipient.hash, &row.family));
-        stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
+        stops.filter_map(|key| self.suppressed.get(&key).copied()).min()
     }
 
     /// Whether a request may omit this recipient: the run has an allow list and the address is outside its domain
     /// (`ALLOWED`), or the address was over its limit, or it was suppressed at some time.
     pub(super) fn may_be_left_out(&self, recipient: &Recipient, family: &str) -> bool {
-        (self.is_restricted && !recipient.address.ends_with(ALLOWED))
+        (self.settings.is_restricted && !recipient.address.ends_with(ALLOWED))
             || self.limits.stopped.contains(&recipient.address)
-            || suppression_keys(&recipient.hash, family).any(|of| self.ever_suppressed.contains(&of))
+            || suppression_keys(&recipient.hash, family).any(|key| self.ever_suppressed.contains(&key))
     }
 
     /// Checks that a request body has this fact's attachments and recipients.
@@ -128,10 +133,7 @@ impl State {
 
     /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
     pub(super) fn check_suppression_justified(&mut self, row: &OutboxRow) {
-        let mut recipients = self
-            .expected_mail_of(row)
-            .into_iter()
-            .flat_map(|expected_mail| &expected_mail.recipients);
+        let mut recipients = self.recipients_of(row).iter();
         if recipients.any(|recipient| recipient.field == "to" && !self.may_be_left_out(recipient, &row.family)) {
             let what = format!("{} is suppressed, and somebody in to may get it", row.id);
             self.add_violation(Invariant::I7, what);
@@ -154,7 +156,10 @@ impl State {
 
     /// Whether a suppressing event also stops the requested family.
     pub(super) fn suppresses_requested_mail(&self, event: &super::ReportedEvent) -> bool {
-        let row = self.mail_of.get(&event.message_id).and_then(|id| self.rows.get(id));
+        let row = self
+            .row_by_message_id
+            .get(&event.message_id)
+            .and_then(|id| self.rows.get(id));
         event.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
     }
 

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Oracle, State};
+use super::{Oracle, ReturnedId, State};
 use crate::ledger::{LINK, SECRET_FAMILY};
 use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
@@ -34,16 +34,14 @@ impl Oracle {
         state.report.checked(Invariant::I2);
         let row = state.rows.get(id).cloned();
         let is_valid = row.is_some_and(|row| !was_created || row.status == "external");
-        if !is_valid || state.row_of.get(fact).is_some_and(|known| known != id) {
+        if !is_valid || state.row_by_fact.get(fact).is_some_and(|known| known != id) {
             state.add_violation(
                 Invariant::I2,
                 format!("{fact} was backfilled as {id}, which is not its row"),
             );
         }
     }
-}
 
-impl Oracle {
     /// Checks the mail `id` that a letterbox row (a "letter" in the messages below) became. The mail must belong to
     /// this fact, or to one with the same send name.
     pub fn check_letterbox_mail(&self, fact: &str, id: &str) {
@@ -88,7 +86,7 @@ impl State {
     }
 
     /// Whether a caller got the id of another fact's row. That is a violation unless both facts have the same send
-    /// name, and no caller had received an id for this fact (`told`) by `asked_at`, the time of the request.
+    /// name, and no caller had received an id for this fact by `asked_at`, the time of the request.
     pub(super) fn check_if_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
         let Some(first) = self.fact_of.get(id).cloned().filter(|first| first != fact) else {
             return false;
@@ -101,7 +99,9 @@ impl State {
         };
         if name(fact).is_none() || name(fact) != name(&first) {
             self.add_violation(Invariant::I2, format!("{fact} was answered with the row of {first}"));
-        } else if let Some((own_id, _)) = self.told.get(fact).filter(|(_, at)| *at <= asked_at).cloned() {
+        } else if let Some(ReturnedId { id: own_id, at }) = self.returned_ids.get(fact)
+            && *at <= asked_at
+        {
             let what = format!("{fact} is known as {own_id}, and was answered with the row of {first}");
             self.add_violation(Invariant::I2, what);
         }
@@ -183,7 +183,7 @@ impl State {
 
     /// Checks that a request to the provider contains the link of the stored content (the "letter").
     pub(super) fn check_link_in_request(&mut self, key: &str, body: &str) {
-        let Some(id) = self.key_of.get(key) else { return };
+        let Some(id) = self.row_by_key.get(key) else { return };
         let Some((_, link)) = self.links.iter().find(|(of, _)| of == id) else {
             return;
         };

@@ -13,10 +13,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::{CallId, DAY_MS, Oracle, State, Who};
+use super::{CallId, Commit, DAY_MS, Oracle, Recipient, State, Who};
 use crate::limits::Stage;
 use crate::report::Invariant::{L1, L2, L3, L4};
-use crate::store::{AttemptRow, OutboxRow, Store};
+use crate::store::{OutboxRow, Store};
 
 /// How much earlier than its row's timestamp a request may have read the clock, because it waited to share a
 /// transaction with other requests (a group commit).
@@ -24,8 +24,8 @@ const SLACK_MS: i64 = 3_000;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    /// The limits that were deployed for each invocation (its `Stage`), and the day on which it began.
-    workers: BTreeMap<u64, (Stage, i64)>,
+    /// The invocations of a run with limits, by their number.
+    invocations: BTreeMap<u64, Invocation>,
     /// The facts that are subject to the limits, and whether each is metered.
     facts: BTreeMap<String, bool>,
     /// The mails that `max_per_recipient` applied to, in recording order.
@@ -33,13 +33,27 @@ pub(super) struct Tracker {
     /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
     /// to one fact.
     pub(super) stopped: BTreeSet<String>,
-    /// The attempts that `per_day` may have counted: the row, on which days, and the number of the transaction in which
-    /// a consumer claimed (leased) the row.
-    counted_attempts: Vec<(String, RangeInclusive<i64>, u64)>,
+    counted_attempts: Vec<CountedAttempt>,
     /// The last call for each row that was not in doubt, if it was made under `per_day`.
     charges: BTreeMap<String, Charge>,
     /// When `per_day` first held each row.
     held_at: BTreeMap<String, i64>,
+}
+
+#[derive(Clone)]
+struct Invocation {
+    /// The limits that were deployed when it began.
+    stage: Stage,
+    first_day: i64,
+}
+
+/// An attempt that `per_day` may have counted.
+struct CountedAttempt {
+    row: String,
+    /// The days on which it may have been counted. There are two if its invocation ran past midnight.
+    days: RangeInclusive<i64>,
+    /// The number of the transaction in which a consumer claimed (leased) the row.
+    claim_transaction: u64,
 }
 
 /// A mail to one person, as `max_per_recipient` counts it.
@@ -97,8 +111,14 @@ impl OutboxRow {
 
 impl Oracle {
     pub fn record_limits(&self, who: Who, now: i64, stage: &Stage) {
-        let workers = &mut self.inner.borrow_mut().limits.workers;
-        workers.insert(who.invocation, (stage.clone(), day(who, now)));
+        let invocations = &mut self.inner.borrow_mut().limits.invocations;
+        invocations.insert(
+            who.invocation,
+            Invocation {
+                stage: stage.clone(),
+                first_day: day(who, now),
+            },
+        );
     }
 
     pub fn record_limited_fact(&self, fact: &str, is_metered: bool) {
@@ -113,20 +133,17 @@ impl Oracle {
         let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
             return;
         };
-        let (stage, first_day) = &state.limits.workers[&who.invocation];
-        // A mail uses quota if it had an attempt today, or was released and is still unfinished (has `relay_at`).
+        let Invocation { stage, first_day } = &state.limits.invocations[&who.invocation];
         let uses_quota = |row: &&OutboxRow| {
-            let mut counted_attempts = state.limits.counted_attempts.iter();
-            counted_attempts
-                .any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
-                || (state.limits.held_at.contains_key(&row.id) && row.relay_at.is_some() && !row.is_over_limit())
+            let had_attempt_today = state.limits.counted_attempts.iter().any(|attempt| {
+                attempt.row == row.id && attempt.days.end() >= first_day && *attempt.days.start() <= day(who, now)
+            });
+            let was_released = state.limits.held_at.contains_key(&row.id) && !row.is_over_limit();
+            let is_unfinished = row.relay_at.is_some();
+            had_attempt_today || (was_released && is_unfinished)
         };
-        let expected_mails = state
-            .rows
-            .values()
-            .filter(uses_quota)
-            .filter_map(|row| state.expected_mail_of(row));
-        let used: usize = expected_mails.map(|expected_mail| expected_mail.recipients.len()).sum();
+        let quota_users = state.rows.values().filter(uses_quota);
+        let used: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
         state.report.checked(L4);
         if stage
             .per_day
@@ -142,54 +159,73 @@ impl State {
     /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any family is urgent,
     /// the last tenth is reserved for urgent mail that became due on this day.
     fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
-        let is_of_the_day = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
+        let became_due_today = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
         let families = self.intervals();
         if row.bulk {
             per_day - per_day / 5
-        } else if families.urgent_families.is_empty() || (families.is_urgent(row) && is_of_the_day) {
+        } else if families.urgent_families.is_empty() || (families.is_urgent(row) && became_due_today) {
             per_day
         } else {
             per_day - per_day / 10
         }
     }
 
-    /// Whether the mail is metered, or `None` if it is subject to neither limit.
-    fn is_metered(&self, id: &str) -> Option<bool> {
-        self.limits.facts.get(self.fact_of.get(id)?).copied()
+    fn is_subject_to_limits(&self, row_id: &str) -> bool {
+        self.fact_of
+            .get(row_id)
+            .is_some_and(|fact| self.limits.facts.contains_key(fact))
+    }
+
+    fn is_metered(&self, row_id: &str) -> bool {
+        self.fact_of
+            .get(row_id)
+            .is_some_and(|fact| self.limits.facts.get(fact) == Some(&true))
     }
 
     /// Records a committed transaction's new attempts, and checks the mails that it stopped or held.
-    pub(super) fn check_limits_after_commit(
-        &mut self,
-        who: Who,
-        now: i64,
-        (before, after): (&BTreeMap<String, OutboxRow>, &BTreeMap<String, OutboxRow>),
-        attempts_before: &BTreeMap<String, AttemptRow>,
-        store: &Store,
-    ) {
-        for counted_mail in &mut self.limits.counted_mails {
-            counted_mail.was_purged |= after.get(&counted_mail.row).is_some_and(|row| row.cause == "purged");
+    pub(super) fn check_limits_after_commit(&mut self, commit: Commit<'_>) {
+        for mail in &mut self.limits.counted_mails {
+            mail.was_purged |= commit.after.get(&mail.row).is_some_and(|row| row.cause == "purged");
         }
-        let Some((stage, first_day)) = self.limits.workers.get(&who.invocation).cloned() else {
+        let Some(invocation) = self.limits.invocations.get(&commit.who.invocation).cloned() else {
             return;
         };
-        for (id, attempt) in self.attempts.iter().filter(|_| stage.per_day.is_some()) {
-            if !attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) == Some(true) {
-                let claimed = self.tokens.get(&attempt.token).map_or(0, |(_, claimed)| *claimed);
-                self.limits
-                    .counted_attempts
-                    .push((attempt.outbox_id.clone(), first_day..=day(who, now), claimed));
+        if invocation.stage.per_day.is_some() {
+            self.record_metered_attempts(commit, invocation.first_day);
+        }
+        self.check_new_mails(commit, &invocation.stage);
+        self.check_held_mails(commit, &invocation.stage);
+    }
+
+    fn record_metered_attempts(&mut self, commit: Commit<'_>, first_day: i64) {
+        for (id, attempt) in self.attempts.iter() {
+            if !commit.attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) {
+                self.limits.counted_attempts.push(CountedAttempt {
+                    row: attempt.outbox_id.clone(),
+                    days: first_day..=day(commit.who, commit.now),
+                    claim_transaction: self.claims.get(&attempt.token).map_or(0, |claim| claim.transaction),
+                });
             }
         }
+    }
+
+    /// Checks a transaction's new mails against `max_per_recipient`, in recording order.
+    fn check_new_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+        let Commit { before, after, .. } = commit;
         let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
         new.sort_by_key(|row| row.seq);
         for row in &new {
-            self.check_recipient_limit(row, &stage, store);
+            self.check_recipient_limit(row, stage, commit.store);
             // A simulated request has one mail or three, so any other number means a group commit.
             if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
                 self.report.event("max_per_recipient: stopped in a group");
             }
         }
+    }
+
+    /// Checks that `per_day` applies to each mail that a transaction began to hold (L4).
+    fn check_held_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+        let Commit { now, before, after, .. } = commit;
         for row in after.values().filter(|row| row.is_over_limit()) {
             let event = match before.get(&row.id) {
                 Some(old) if old.is_over_limit() => continue,
@@ -201,7 +237,7 @@ impl State {
             self.report.event(event);
             self.limits.held_at.entry(row.id.clone()).or_insert(now);
             // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
-            if stage.per_day.is_none() || self.is_metered(&row.id) != Some(true) || row.doubts > 0 {
+            if stage.per_day.is_none() || !self.is_metered(&row.id) || row.doubts > 0 {
                 self.add_violation(L4, format!("{} is held by a limit that does not apply to it", row.id));
             }
         }
@@ -212,7 +248,7 @@ impl State {
     fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
-        let is_limited = self.is_metered(&row.id).is_some() && !row.is_sent_again();
+        let is_limited = self.is_subject_to_limits(&row.id) && !row.is_sent_again();
         let (Some((mails, window_s)), Some(expected_mail), true) =
             (stage.per_recipient, self.expected_mail_of(row).cloned(), is_limited)
         else {
@@ -224,18 +260,18 @@ impl State {
             }
             return;
         };
-        for one in expected_mail.recipients {
-            let is_stopped = stopped.contains(&one.hash);
-            if one.field != "to" {
+        for recipient in expected_mail.recipients {
+            let is_stopped = stopped.contains(&recipient.hash);
+            if recipient.field != "to" {
                 if is_stopped {
-                    self.add_violation(L2, format!("{} is kept from somebody in {}", row.id, one.field));
+                    self.add_violation(L2, format!("{} is kept from somebody in {}", row.id, recipient.field));
                 }
                 continue;
             }
-            let counted_mail = CountedMail {
+            let mail = CountedMail {
                 row: row.id.clone(),
-                address: one.address,
-                family_and_hash: (row.family.clone(), one.hash),
+                address: recipient.address,
+                family_and_hash: (row.family.clone(), recipient.hash),
                 due_at: row.created_at.max(expected_mail.times.opens.unwrap_or_default()),
                 mails: mails as usize,
                 window_ms: i64::from(window_s) * 1_000,
@@ -243,29 +279,35 @@ impl State {
                 was_purged: false,
             };
             if is_stopped {
-                self.report.checked(L2);
-                let counts = |other: &&CountedMail| {
-                    !self.limits.stopped.contains(&other.address)
-                        && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
-                };
-                // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
-                if !counted_mail.exceeds_limit(self.limits.counted_mails.iter().filter(counts), SLACK_MS) {
-                    self.add_violation(L2, format!("{} is kept from somebody who has room for it", row.id));
-                }
-                self.limits.stopped.insert(counted_mail.address.clone());
+                self.check_limit_was_reached(&mail);
+                self.limits.stopped.insert(mail.address.clone());
             }
-            self.limits.counted_mails.push(counted_mail);
+            self.limits.counted_mails.push(mail);
         }
         if row.status == "suppressed" {
             self.check_suppression_justified(row);
         }
     }
 
+    /// Checks that the recipient of a withheld mail had reached their limit (L2).
+    fn check_limit_was_reached(&mut self, mail: &CountedMail) {
+        self.report.checked(L2);
+        let counts = |other: &&CountedMail| {
+            !self.limits.stopped.contains(&other.address)
+                && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
+        };
+        // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
+        if !mail.exceeds_limit(self.limits.counted_mails.iter().filter(counts), SLACK_MS) {
+            self.add_violation(L2, format!("{} is kept from somebody who has room for it", mail.row));
+        }
+    }
+
     /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
     pub(super) fn charge_daily_limit(&mut self, who: Who, now: i64, key: &str) {
-        let Some(per_day) = self.limits.workers.get(&who.invocation).map(|(stage, _)| stage.per_day) else {
+        let Some(invocation) = self.limits.invocations.get(&who.invocation) else {
             return;
         };
+        let per_day = invocation.stage.per_day;
         let rows = self.rows_for_key(key);
         let is_in_doubt = rows.iter().any(|row| {
             let claim = row.token.clone().map(|token| (token, row.id.clone()));
@@ -273,8 +315,10 @@ impl State {
             claim.is_none_or(|claim| self.claimed_in_doubt.contains(&claim))
         });
         for row in rows {
+            if !self.is_metered(&row.id) {
+                continue;
+            }
             match per_day {
-                _ if self.is_metered(&row.id) != Some(true) => {}
                 Some(_) if is_in_doubt => self.report.event("per_day: repeated in doubt"),
                 Some(per_day) => {
                     let charge = Charge {
@@ -294,7 +338,7 @@ impl State {
 
     /// Checks both limits when the provider has accepted this mail for the addresses `to`.
     pub(super) fn check_limits_on_acceptance(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
-        if self.is_metered(&row.id).is_some() {
+        if self.is_subject_to_limits(&row.id) {
             self.check_max_per_recipient(row, to);
             self.check_per_day(row);
             self.count_coverage(call, row);
@@ -307,14 +351,11 @@ impl State {
         let Tracker {
             counted_mails, stopped, ..
         } = &mut self.limits;
-        for counted_mail in counted_mails
-            .iter_mut()
-            .filter(|counted_mail| counted_mail.row == row.id)
-        {
+        for mail in counted_mails.iter_mut().filter(|mail| mail.row == row.id) {
             self.report.checked(L1);
-            counted_mail.is_accepted |= to.iter().any(|one| one.contains(&counted_mail.address));
+            mail.is_accepted |= to.iter().any(|recipient| recipient.contains(&mail.address));
         }
-        let accepted = Vec::from_iter(counted_mails.iter().filter(|counted_mail| counted_mail.is_accepted));
+        let accepted = Vec::from_iter(counted_mails.iter().filter(|mail| mail.is_accepted));
         let is_over = |at: &usize| {
             stopped.contains(&accepted[*at].address)
                 || accepted[*at].exceeds_limit(
@@ -328,40 +369,32 @@ impl State {
         }
     }
 
+    /// Counts an accepted mail's recipients who cannot have been left out. There is at least one.
+    fn certain_recipients(&self, row: &OutboxRow) -> usize {
+        let is_certain = |recipient: &&Recipient| !self.may_be_left_out(recipient, &row.family);
+        self.recipients_of(row).iter().filter(is_certain).count().max(1)
+    }
+
     /// Checks L3 for a mail that the provider has just accepted.
     fn check_per_day(&mut self, row: &OutboxRow) {
-        let Some(own_charge) = self.limits.charges.get_mut(&row.id) else {
+        let Some(charge) = self.limits.charges.get_mut(&row.id) else {
             return;
         };
-        own_charge.is_accepted = true;
-        let (day, per_day) = (own_charge.day, own_charge.per_day);
+        charge.is_accepted = true;
+        let (day, per_day) = (charge.day, charge.per_day);
         self.report.checked(L3);
         let accepted_today = self
             .limits
             .charges
             .iter()
             .filter(|(_, charge)| charge.is_accepted && charge.day == day);
-        // This mail's first counted attempt of the day, which shows when the mail was claimed.
-        let counted_attempts = self
-            .limits
-            .counted_attempts
-            .iter()
-            .find(|(id, days, _)| *id == row.id && days.contains(&day));
-        // Counts a mail's recipients who cannot have been left out. An accepted mail has at least one.
-        let certain_recipients = |id: &String| {
-            let row = &self.rows[id];
-            let all = self
-                .expected_mail_of(row)
-                .into_iter()
-                .flat_map(|expected_mail| &expected_mail.recipients);
-            all.filter(|charge| !self.may_be_left_out(charge, &row.family))
-                .count()
-                .max(1)
-        };
-        let sent_before_claim = accepted_today
+        let mut attempts = self.limits.counted_attempts.iter();
+        let first_attempt = attempts.find(|attempt| attempt.row == row.id && attempt.days.contains(&day));
+        let sent_before_claim: usize = accepted_today
             .clone()
-            .filter(|(_, charge)| counted_attempts.is_none_or(|(.., claimed)| charge.transaction < *claimed));
-        let sent_before_claim: usize = sent_before_claim.map(|(id, _)| certain_recipients(id)).sum();
+            .filter(|(_, charge)| first_attempt.is_none_or(|attempt| charge.transaction < attempt.claim_transaction))
+            .map(|(id, _)| self.certain_recipients(&self.rows[id]))
+            .sum();
         let mails = accepted_today.clone().count();
         let highest_limit = accepted_today
             .clone()
@@ -389,17 +422,13 @@ impl State {
     /// Counts rare combinations, so that the report shows whether the simulation exercised them.
     fn count_coverage(&mut self, call: CallId, row: &OutboxRow) {
         let (call, limits) = (&self.calls[call], &self.limits);
-        let mut recipients = self
-            .expected_mail_of(row)
-            .into_iter()
-            .flat_map(|expected_mail| &expected_mail.recipients);
-        let was_stopped = recipients.any(|one| limits.stopped.contains(&one.address));
-        let (lacks_one, held_at) = (was_stopped && !row.is_sent_again(), limits.held_at.get(&row.id));
+        let mut recipients = self.recipients_of(row).iter();
+        let was_stopped = recipients.any(|recipient| limits.stopped.contains(&recipient.address));
+        let lacks_one = was_stopped && !row.is_sent_again();
+        let held_at = limits.held_at.get(&row.id);
         let mut earlier = self.calls.iter().filter(|other| other.rows.contains(&row.id));
-        let (changed_provider, is_shared) = (
-            earlier.any(|other| other.provider != call.provider),
-            call.rows.len() > 1,
-        );
+        let changed_provider = earlier.any(|other| other.provider != call.provider);
+        let is_shared = call.rows.len() > 1;
         let is_same_day = held_at.map(|at| at / DAY_MS == call.at / DAY_MS);
         let events = [
             (
@@ -417,7 +446,7 @@ impl State {
                 "per_day: counted, then at the fallback",
             ),
         ];
-        for (_, event) in events.into_iter().filter(|(is_so, _)| *is_so) {
+        for (_, event) in events.into_iter().filter(|(occurred, _)| *occurred) {
             self.report.event(event);
         }
     }

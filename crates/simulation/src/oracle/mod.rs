@@ -16,6 +16,7 @@
 pub mod arrows;
 mod batches;
 mod calls;
+mod event_log;
 mod events;
 mod fallback;
 mod full_messages;
@@ -24,6 +25,7 @@ mod ledger;
 mod limits;
 mod messages;
 mod order;
+mod outcomes;
 mod pauses;
 mod provider_events;
 mod rate_limit;
@@ -42,7 +44,7 @@ pub use provider_events::ReportedEvent;
 pub use responses::Call;
 
 use super::report::{Invariant, Report};
-use super::store::{AttemptRow, OutboxRow};
+use super::store::{AttemptRow, OutboxRow, Store};
 use super::times::Times;
 
 /// A broken invariant, with a description of what happened.
@@ -120,6 +122,32 @@ pub enum Learned {
     Doubt,
 }
 
+/// Who made a claim, and in which transaction.
+#[derive(Clone, Copy)]
+struct Claim {
+    invocation: u64,
+    transaction: u64,
+}
+
+/// A mail id that a caller received, and when.
+#[derive(Clone)]
+struct ReturnedId {
+    id: String,
+    at: i64,
+}
+
+/// A committed write transaction, as the checks see it.
+#[derive(Clone, Copy)]
+struct Commit<'a> {
+    who: Who,
+    now: i64,
+    /// The rows before and after the transaction, by id.
+    before: &'a BTreeMap<String, OutboxRow>,
+    after: &'a BTreeMap<String, OutboxRow>,
+    attempts_before: &'a BTreeMap<String, AttemptRow>,
+    store: &'a Store,
+}
+
 #[derive(Default)]
 pub struct Oracle {
     inner: RefCell<State>,
@@ -128,90 +156,100 @@ pub struct Oracle {
 /// Everything that the oracle has observed. Facts are identified by name, rows by id, and transactions by their number.
 #[derive(Default)]
 struct State {
+    settings: Settings,
+    violations: Vec<Violation>,
+    /// Counts how often each invariant was checked and each rare situation occurred.
+    report: Report,
+
+    // What apps and operators requested.
     facts: BTreeMap<String, ExpectedMail>,
-    /// The original row of each fact.
-    row_of: BTreeMap<String, String>,
-    /// The fact of each row, recognised by a recipient's address.
-    fact_of: BTreeMap<String, String>,
-    /// The row of each single-mail key.
-    key_of: BTreeMap<String, String>,
-    /// The rows that each batch has or had, by its key.
-    batches: BTreeMap<String, BTreeSet<String>>,
-    calls: Vec<Call>,
-    /// The first request body for each provider and key.
-    bodies: BTreeMap<String, String>,
-    /// The keys that each fact has been sent under.
-    keys_of: BTreeMap<String, BTreeSet<String>>,
-    /// Keys of single mails whose frozen request was discarded.
-    keys_given_up: BTreeSet<String>,
-    /// Keys whose request body the provider always refuses.
-    malformed: BTreeSet<String>,
+    /// The facts that were submitted with their usual content, and those submitted with conflicting content.
+    submitted: BTreeSet<String>,
+    submitted_with_conflict: BTreeSet<String>,
+    /// For each fact, the mail id that a caller first received.
+    returned_ids: BTreeMap<String, ReturnedId>,
+    /// For each row whose outcome stayed unknown and which an operator sent again, the new row's id as it was returned.
+    resend_ids: BTreeMap<String, String>,
     /// For each row that an operator created as a copy, the mail that it counts as in `accepted`. A dead letter never
     /// went out, so its copy counts as the original. Any other copy counts as a new mail.
     copies: BTreeMap<String, String>,
+
+    // The database.
+    transactions: u64,
+    rows: Rc<BTreeMap<String, OutboxRow>>,
+    /// The Worker's own record of each attempt to send a row, by attempt id. An attempt is open until it has an
+    /// outcome.
+    attempts: Rc<BTreeMap<String, AttemptRow>>,
+    /// The original row of each fact.
+    row_by_fact: BTreeMap<String, String>,
+    /// The fact of each row, recognised by a recipient's address.
+    fact_of: BTreeMap<String, String>,
+    /// When each row was last changed, by the true time.
+    changed_at: BTreeMap<String, i64>,
+    /// The transaction in which each row became `sent`.
+    sent_at: BTreeMap<String, u64>,
+    /// Each row whose content has a secret link, with that link, in recording order.
+    links: Vec<(String, String)>,
+
+    // Claims.
+    /// All claims so far, by token.
+    claims: BTreeMap<String, Claim>,
+    /// The expiry time of each claim, by token.
+    claim_ends: BTreeMap<String, i64>,
+    /// The claims, by token and row, that found an attempt which may have been accepted.
+    claimed_in_doubt: BTreeSet<(String, String)>,
+    /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
+    claimed_with_unclear_request: BTreeSet<(String, String, String)>,
+    /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
+    /// messages.
+    seen_unclaimed: BTreeMap<u64, BTreeSet<String>>,
+
+    // Provider calls and their keys.
+    calls: Vec<Call>,
+    /// The row of each single-mail key.
+    row_by_key: BTreeMap<String, String>,
+    /// The rows that each batch has or had, by its key.
+    batches: BTreeMap<String, BTreeSet<String>>,
+    /// The keys that each fact has been sent under.
+    keys_by_fact: BTreeMap<String, BTreeSet<String>>,
+    /// Keys of single mails whose frozen request was discarded.
+    discarded_keys: BTreeSet<String>,
+    /// The first request body for each provider and key.
+    bodies: BTreeMap<String, String>,
+    /// The expected body of each frozen request that refers to stored files, with the files inserted, by the request's
+    /// hash.
+    assembled: BTreeMap<String, String>,
+    /// Keys whose request body the provider always refuses.
+    malformed: BTreeSet<String>,
     /// The accepted message ids for each obligation to send one mail: a fact, or an operator's request to send it
     /// again.
     accepted: BTreeMap<String, Vec<String>>,
-    /// For each fact, the mail id that a caller first received, and when.
-    told: BTreeMap<String, (String, i64)>,
-    /// The submitted facts, each with whether it was the variant with conflicting content.
-    stated: BTreeSet<(String, bool)>,
-    /// For each claim token, the invocation and the transaction that made the claim.
-    tokens: BTreeMap<String, (u64, u64)>,
-    /// The claims, by token and row, that found an attempt which may have been accepted.
-    claimed_in_doubt: BTreeSet<(String, String)>,
-    /// The expiry time of each claim, by token.
-    claim_ends: BTreeMap<String, i64>,
+    /// The row of each mail that the provider accepted, by its message id.
+    row_by_message_id: BTreeMap<String, String>,
+
+    // Provider events and suppressions.
+    /// All events that occurred at the provider, whether or not they reached the Worker.
+    occurred_events: Vec<ReportedEvent>,
+    /// The provider events that the Worker has acknowledged, by message id.
+    acknowledged_events: BTreeMap<String, Vec<ReportedEvent>>,
     /// The active suppressions by recipient hash and family, each with the transaction in which it began.
     suppressed: BTreeMap<(String, String), u64>,
     ever_suppressed: BTreeSet<(String, String)>,
     /// The hashes of recipients whose suppression they or an operator requested.
     manually_suppressed: BTreeSet<String>,
-    /// The expected body of each frozen request that refers to stored files, with the files inserted, by the request's
-    /// hash.
-    assembled: BTreeMap<String, String>,
-    /// The row of each mail that the provider accepted, by its message id.
-    mail_of: BTreeMap<String, String>,
-    ids: ids::Ids,
-    /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
-    claimed_with_unclear_request: BTreeSet<(String, String, String)>,
-    /// The provider events that the Worker has acknowledged, by message id.
-    acknowledged_events: BTreeMap<String, Vec<ReportedEvent>>,
-    /// The transaction in which each row became `sent`.
-    sent_at: BTreeMap<String, u64>,
-    /// For each row whose outcome stayed unknown and which an operator sent again, the new row's id as it was returned.
-    resend_ids: BTreeMap<String, String>,
-    /// All events that occurred at the provider, whether or not they reached the Worker.
-    occurred_events: Vec<ReportedEvent>,
-    /// Each row whose content has a secret link, with that link, in recording order.
-    links: Vec<(String, String)>,
-    transactions: u64,
-    rows: Rc<BTreeMap<String, OutboxRow>>,
-    /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
-    /// messages.
-    seen_unclaimed: BTreeMap<u64, BTreeSet<String>>,
-    /// The Worker's own record of each attempt to send a row, by attempt id. An attempt is open until it has an
-    /// outcome.
-    attempts: Rc<BTreeMap<String, AttemptRow>>,
-    /// When each row was last changed, by the true time.
-    changed_at: BTreeMap<String, i64>,
+
+    // The replay of the Worker's event log.
+    /// The sequence number of the last entry of the event log that has been checked.
+    last_event_seq: i64,
     /// Each row's state according to the event log.
     replayed: BTreeMap<String, String>,
     /// Each row's delivery status according to the event log.
     delivery_of: BTreeMap<String, String>,
     /// When each dead letter was last retried because a version could read it again.
     retried_at: BTreeMap<String, i64>,
-    /// The sequence number of the last entry of the event log that has been checked.
-    last_event: i64,
-    violations: Vec<Violation>,
-    /// Counts how often each invariant was checked and each rare situation occurred.
-    report: Report,
-    // This field and the next four are copied from `Limits`.
-    windows_ms: BTreeMap<&'static str, i64>,
-    skew_ms: i64,
-    call_ms: i64,
-    is_restricted: bool,
-    removed: &'static [&'static str],
+
+    // The state of the submodules with these names.
+    ids: ids::Ids,
     responses: responses::Tracker,
     rate_limit: rate_limit::Tracker,
     limits: limits::Tracker,
@@ -221,8 +259,8 @@ struct State {
 }
 
 /// The parts of the configuration that the oracle needs.
-#[derive(Clone, Debug)]
-pub struct Limits {
+#[derive(Clone, Debug, Default)]
+pub struct Settings {
     /// For each provider, how long the Worker relies on it to remember an idempotency key.
     pub windows_ms: BTreeMap<&'static str, i64>,
     /// How far two clocks may differ.
@@ -232,24 +270,20 @@ pub struct Limits {
     /// Whether any version has `ALLOWED_RECIPIENTS`.
     pub is_restricted: bool,
     /// The families that a deployment removes.
-    pub removed: &'static [&'static str],
-    /// The families with `at_least_once`, which prefer a duplicate to a lost mail.
-    pub twice: &'static [&'static str],
+    pub removed_families: &'static [&'static str],
+    /// The families that prefer a duplicate to a lost mail.
+    pub at_least_once_families: &'static [&'static str],
 }
 
 impl Oracle {
-    pub fn new(limits: Limits) -> Self {
-        let oracle = Self::default();
-        {
-            let mut state = oracle.inner.borrow_mut();
-            state.windows_ms = limits.windows_ms;
-            state.skew_ms = limits.skew_ms;
-            state.call_ms = limits.call_ms;
-            state.is_restricted = limits.is_restricted;
-            state.removed = limits.removed;
-            state.responses.twice = limits.twice;
+    pub fn new(settings: Settings) -> Self {
+        let state = State {
+            settings,
+            ..State::default()
+        };
+        Self {
+            inner: RefCell::new(state),
         }
-        oracle
     }
 
     /// Registers a fact that callers may submit.
@@ -283,35 +317,7 @@ impl Oracle {
     /// Returns the current row of a fact.
     pub fn row_of(&self, fact: &str) -> Option<OutboxRow> {
         let state = self.inner.borrow();
-        state.rows.get(state.row_of.get(fact)?).cloned()
-    }
-
-    /// Reports a violation of `promise` unless a provider has accepted this fact's mail. `when` ends the message.
-    pub fn check_sent(&self, fact: &str, promise: Invariant, when: &str) {
-        let row = self.row_of(fact);
-        self.report().checked(promise);
-        if row
-            .as_ref()
-            .is_none_or(|row| self.accepted_message_ids(&row.id).is_empty())
-        {
-            let state_and_cause = row.map(|row| format!("{} ({})", row.status, row.cause));
-            self.report_violation(
-                promise,
-                format!("{fact} is still {} {when}", state_and_cause.unwrap_or_default()),
-            );
-        }
-    }
-
-    /// Checks that a mail of a batch call ended in one of `states`, whatever happened to the others (P6). Other checks
-    /// compare the state with what the provider accepted.
-    pub fn check_final_state(&self, fact: &str, states: &[&str]) {
-        self.report().checked(Invariant::P6);
-        let state_and_cause = self.row_of(fact).map(|row| (row.status, row.cause));
-        let (status, cause) = state_and_cause.unwrap_or_default();
-        if !states.contains(&status.as_str()) {
-            let what = format!("{fact} is {status} ({cause}), and not {}", states.join(" or "));
-            self.report_violation(Invariant::P6, what);
-        }
+        state.rows.get(state.row_by_fact.get(fact)?).cloned()
     }
 
     /// Returns the true time since which a row is due for the relay. A delayed write may store a time that has already
@@ -325,51 +331,8 @@ impl Oracle {
     /// Whether this run of a handler has an attempt open.
     pub fn has_open_attempt(&self, who: Who) -> bool {
         let state = self.inner.borrow();
-        let owner = |token: &String| state.tokens.get(token).map(|(owner, _)| *owner);
         let mut open = state.attempts.values().filter(|attempt| attempt.outcome.is_none());
-        open.any(|attempt| owner(&attempt.token) == Some(who.invocation))
-    }
-
-    /// Records that a request made at `asked_at` got the mail id `id` for this fact. The row must exist (I1), and the
-    /// fact must always get the same id (I2).
-    pub fn check_returned_id(&self, fact: &str, id: &str, asked_at: i64, now: i64) {
-        let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I1);
-        if !state.rows.contains_key(id) {
-            state.add_violation(
-                Invariant::I1,
-                format!("{fact} was accepted as {id}, and there is no such row"),
-            );
-        }
-        // Facts with the same `ExpectedMail::name` may share one mail, so another fact's id is checked separately.
-        if state.check_if_absorbed(fact, id, asked_at) {
-            return;
-        }
-        state.report.checked(Invariant::I2);
-        match state.told.get(fact).cloned() {
-            Some((first, _)) if first != id => {
-                state.add_violation(Invariant::I2, format!("{fact} was accepted as {first} and as {id}"));
-            }
-            Some(_) => {}
-            None => {
-                state.told.insert(fact.to_owned(), (id.to_owned(), now));
-            }
-        }
-    }
-
-    /// Records that a caller submits a fact. `is_conflicting` marks the variant that has conflicting content.
-    pub fn record_submission(&self, fact: &str, is_conflicting: bool) {
-        self.inner.borrow_mut().stated.insert((fact.to_owned(), is_conflicting));
-    }
-
-    /// Whether any of these facts was submitted in both variants, which justifies a conflict response.
-    pub fn has_conflicting_submissions<'a>(&self, mut facts: impl Iterator<Item = &'a str>) -> bool {
-        let state = self.inner.borrow();
-        facts.any(|fact| {
-            [true, false]
-                .iter()
-                .all(|other| state.stated.contains(&(fact.to_owned(), *other)))
-        })
+        open.any(|attempt| state.made_claim(who, &attempt.token))
     }
 
     /// Checks that a text written to `place` has no personal data (I8), which the simulation recognises by a marker.
@@ -379,34 +342,6 @@ impl Oracle {
         if text.to_ascii_lowercase().contains(super::setting::MARKER) {
             state.add_violation(Invariant::I8, format!("{place} holds personal data"));
         }
-    }
-
-    /// Runs the final checks, long after the last fault. Every accepted mail must still exist, and be finished unless
-    /// `is_stuck` excuses it (I1).
-    pub fn check_end_of_run(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
-        let mut state = self.inner.borrow_mut();
-        let rows: Vec<OutboxRow> = state.rows.values().cloned().collect();
-        for row in rows {
-            state.report.checked(Invariant::I1);
-            let is_unfinished = ["pending", "enqueued", "processing", "retry"].contains(&row.status.as_str());
-            if is_unfinished && !is_stuck(&row) {
-                let what = format!(
-                    "{} is still {} ({}) when all has been quiet for days",
-                    row.id, row.status, row.cause
-                );
-                state.add_violation(Invariant::I1, what);
-            }
-        }
-        let lost: Vec<String> = state
-            .told
-            .iter()
-            .filter(|(_, (id, _))| !state.rows.contains_key(id))
-            .map(|(fact, (id, _))| format!("{fact} was accepted as {id}, and the row is gone"))
-            .collect();
-        for what in lost {
-            state.add_violation(Invariant::I1, what);
-        }
-        state.check_final_deliveries();
     }
 }
 
@@ -423,8 +358,15 @@ impl State {
         }
     }
 
+    /// Whether this invocation made the claim that has this token.
+    fn made_claim(&self, who: Who, token: &str) -> bool {
+        self.claims
+            .get(token)
+            .is_some_and(|claim| claim.invocation == who.invocation)
+    }
+
     /// How many attempts of a row are open or may have been accepted.
-    fn doubts(&self, row: &OutboxRow) -> usize {
+    fn unclear_attempts(&self, row: &OutboxRow) -> usize {
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == row.id);
         attempts.filter(|attempt| attempt.is_unclear()).count()
     }

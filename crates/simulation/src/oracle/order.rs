@@ -25,7 +25,7 @@ pub(super) struct Tracker {
     last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
     /// For each run of the relay, the bulk mails that were admitted and unfinished at each of its transactions so far.
     /// The relay counts such mails before it admits more. Other mails changed while it ran, so it may have missed them.
-    asked: BTreeMap<u64, BTreeSet<String>>,
+    still_admitted: BTreeMap<u64, BTreeSet<String>>,
 }
 
 fn family(row: &OutboxRow) -> Option<&'static Family> {
@@ -77,15 +77,16 @@ impl State {
         }
         let admitted_ids = after.values().filter(|row| is_admitted(row)).map(|row| row.id.clone());
         let admitted_ids: BTreeSet<String> = admitted_ids.collect();
-        let still_admitted = self.order.asked.get(&who.invocation).unwrap_or(&admitted_ids);
+        let still_admitted = self.order.still_admitted.get(&who.invocation).unwrap_or(&admitted_ids);
         let still_admitted: BTreeSet<String> = still_admitted.intersection(&admitted_ids).cloned().collect();
-        self.order.asked.insert(who.invocation, still_admitted.clone());
+        self.order.still_admitted.insert(who.invocation, still_admitted.clone());
         let is_newly_admitted = |row: &OutboxRow| {
             let old = before.get(&row.id);
             let is_over = row.not_after.is_some_and(|end| end <= now + who.skew);
             old.is_some_and(|old| awaits_admission(old) && row.status == "enqueued" && !is_over)
         };
-        let (mut newly_admitted, mut waiting): (BTreeMap<&str, i64>, bool) = Default::default();
+        let mut newly_admitted: BTreeMap<&str, i64> = BTreeMap::new();
+        let mut waiting = false;
         for row in after.values() {
             if is_newly_admitted(row) {
                 *newly_admitted.entry(row.family.as_str()).or_default() += 1;
@@ -101,13 +102,13 @@ impl State {
         }
         self.report.event("bulk: a mail was admitted");
         // The relay counts again before it admits more mails.
-        self.order.asked.remove(&who.invocation);
-        let already_admitted = |of: &str| {
+        self.order.still_admitted.remove(&who.invocation);
+        let already_admitted = |family: &str| {
             let count = |rows: &BTreeMap<String, OutboxRow>| {
                 let admitted_ids = rows
                     .values()
                     .filter(|row| is_admitted(row) && still_admitted.contains(&row.id));
-                admitted_ids.filter(|row| of == "*" || row.family == of).count()
+                admitted_ids.filter(|row| family == "*" || row.family == family).count()
             };
             i64::try_from(count(before).min(count(after))).expect("few")
         };
@@ -145,7 +146,7 @@ impl State {
     /// Checks that a single-mail call does not follow a less urgent one from the same transaction. A lower priority
     /// number is more urgent.
     pub(super) fn check_priority_order(&mut self, who: Who, key: &str, provider: &'static str) {
-        let row = self.key_of.get(key).and_then(|id| self.rows.get(id));
+        let row = self.row_by_key.get(key).and_then(|id| self.rows.get(id));
         let Some(row) = row.filter(|row| row.batch.is_none()) else {
             return;
         };
@@ -161,19 +162,18 @@ impl State {
         let Some(priority) = family(row).map(|family| if is_urgent { 0 } else { family.priority }) else {
             return;
         };
-        // `asked` is when this invocation last requested slots in the rate limit.
-        let (id, asked) = (row.id.clone(), self.asked(who));
+        let id = row.id.clone();
+        let requested_at = self.slots_requested_at(who);
         // Each provider has its own rate limit, so calls are then ordered only within a provider.
         let is_rate_limited = intervals.provider > 0;
-        // Store this call, and get the previous one. Equal request times mean that one transaction opened both.
-        let Some((_, before)) = self
-            .order
-            .last
-            .insert((who.invocation, is_rate_limited.then_some(provider)), (asked, priority))
-            .filter(|(before, _)| *before == asked)
-        else {
+        let sequence = (who.invocation, is_rate_limited.then_some(provider));
+        let Some((last_requested_at, before)) = self.order.last.insert(sequence, (requested_at, priority)) else {
             return;
         };
+        // Equal request times mean that one transaction opened both calls.
+        if last_requested_at != requested_at {
+            return;
+        }
         self.report.checked(Invariant::P2);
         if before < priority {
             self.report.event("priority: the urgent one went first");

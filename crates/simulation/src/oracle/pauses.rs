@@ -24,7 +24,7 @@ use std::rc::Rc;
 
 use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 
-use super::{Oracle, Role, State, Who, fallback};
+use super::{Commit, Oracle, Role, State, Who, fallback};
 use crate::report::Invariant;
 use crate::store::{AttemptRow, OutboxRow, PauseRow, Store};
 
@@ -97,14 +97,15 @@ impl Oracle {
 
 impl State {
     /// Checks a committed transaction: the probes and attempts that it started, and the mails that it had to wake.
-    pub(super) fn check_pauses_after_commit(
-        &mut self,
-        who: Who,
-        now: i64,
-        (rows_before, rows): (&BTreeMap<String, OutboxRow>, &BTreeMap<String, OutboxRow>),
-        attempts_before: &BTreeMap<String, AttemptRow>,
-        store: &Store,
-    ) {
+    pub(super) fn check_pauses_after_commit(&mut self, commit: Commit<'_>) {
+        let Commit {
+            who,
+            now,
+            before: rows_before,
+            after: rows,
+            attempts_before,
+            store,
+        } = commit;
         let current = store.pauses();
         let before = std::mem::replace(&mut self.pauses.current, Rc::clone(&current));
         let history = &mut self.pauses.fallback.history;
@@ -113,7 +114,47 @@ impl State {
             history.insert(self.transactions, Rc::clone(&current));
         }
         let worker_now = now + who.skew;
-        // Check the probes that this transaction started.
+        self.check_new_probes(who, worker_now, &before, &current);
+        self.record_postponed_and_proved(commit);
+        let opened = self
+            .attempts
+            .iter()
+            .filter(|(id, _)| !attempts_before.contains_key(*id));
+        let opened: Vec<AttemptRow> = opened.map(|(_, attempt)| attempt.clone()).collect();
+        for attempt in opened {
+            self.check_attempt_against_pauses(
+                &rows[&attempt.outbox_id],
+                &attempt.token,
+                worker_now,
+                &before,
+                &current,
+                store,
+            );
+        }
+        // Find the pauses that were deleted, were shortened by an operator, or had their probe released. The pauses of
+        // providers, whose scopes have this prefix, are not checked for waking.
+        for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
+            let lifted = match current.get(scope) {
+                None => true,
+                // `People` are operators. If the reason has changed, the scope is still paused, so no mail has to wake.
+                Some(after) if who.role == Role::People => after.until < pause.until && after.reason == pause.reason,
+                Some(after) => self.was_probe_released(pause, after, worker_now),
+            };
+            if lifted {
+                self.check_mails_woken(who, scope, worker_now, rows_before, rows, &current);
+            }
+        }
+        self.check_probes_in_use(who, worker_now, rows, &current);
+    }
+
+    /// Checks that the probes which a transaction started were due.
+    fn check_new_probes(
+        &mut self,
+        who: Who,
+        worker_now: i64,
+        before: &BTreeMap<String, PauseRow>,
+        current: &BTreeMap<String, PauseRow>,
+    ) {
         for (scope, pause) in current.iter().filter(|(_, pause)| pause.probe.is_some()) {
             if let Some(old) = before.get(scope).filter(|old| old.probe != pause.probe) {
                 self.pauses.probers.insert((who.invocation, scope.clone()));
@@ -125,10 +166,13 @@ impl State {
                 }
             }
         }
-        // Count postponed mails for coverage (`paced` is the rate limit), and find those that a provider event proved
-        // sent.
-        for (id, row) in rows {
-            let old = rows_before.get(id);
+    }
+
+    /// Counts postponed mails for coverage (`paced` is the rate limit), and records those that a provider event proved
+    /// sent.
+    fn record_postponed_and_proved(&mut self, commit: Commit<'_>) {
+        for (id, row) in commit.after {
+            let old = commit.before.get(id);
             if row.cause == "paused" && old.is_none_or(|old| old.cause != "paused") {
                 self.report.event("pause: a mail was put aside");
             }
@@ -141,35 +185,6 @@ impl State {
                 self.record_proof_as_probe_call(row, token);
             }
         }
-        let opened = self
-            .attempts
-            .iter()
-            .filter(|(id, _)| !attempts_before.contains_key(*id));
-        let opened: Vec<AttemptRow> = opened.map(|(_, attempt)| attempt.clone()).collect();
-        for attempt in opened {
-            self.check_attempt_against_pauses(
-                &rows[&attempt.outbox_id],
-                &attempt.token,
-                worker_now,
-                (&before, &current),
-                store,
-            );
-        }
-        // Find the pauses that were deleted, were shortened by an operator, or had their probe released. The pauses of
-        // providers, whose scopes have this prefix, are not checked for waking.
-        for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
-            let lifted = match current.get(scope) {
-                None => true,
-                // Here `now` is the pause's current row, and `People` are operators. If the reason has changed, the
-                // scope is still paused for that other reason, so no mail has to wake.
-                Some(now) if who.role == Role::People => now.until < pause.until && now.reason == pause.reason,
-                Some(now) => self.was_probe_released(pause, now, worker_now),
-            };
-            if lifted {
-                self.check_mails_woken(who, scope, worker_now, rows_before, rows, &current);
-            }
-        }
-        self.check_probes_in_use(who, worker_now, rows, &current);
     }
 
     /// Records that a provider event proved a claimed mail sent by an earlier call. This counts as the probe's one
@@ -207,15 +222,10 @@ impl State {
         current: &BTreeMap<String, PauseRow>,
     ) {
         for (scope, pause) in current {
-            let Some(token) = pause.probe.as_ref().filter(|_| pause.until > worker_now) else {
+            let Some(token) = &pause.probe else {
                 continue;
             };
-            // `tokens` maps each claim's token to the invocation and the transaction that made the claim.
-            let is_own_probe = self
-                .tokens
-                .get(token)
-                .is_some_and(|(owner, _)| *owner == who.invocation);
-            if !who.role.sends() || !is_own_probe {
+            if pause.until <= worker_now || !who.role.sends() || !self.made_claim(who, token) {
                 continue;
             }
             self.report.checked(Invariant::P3);
@@ -239,7 +249,8 @@ impl State {
         row: &OutboxRow,
         token: &str,
         worker_now: i64,
-        (before, after): (&BTreeMap<String, PauseRow>, &BTreeMap<String, PauseRow>),
+        before: &BTreeMap<String, PauseRow>,
+        after: &BTreeMap<String, PauseRow>,
         store: &Store,
     ) {
         let is_probe = |scope: &str| {
@@ -256,7 +267,7 @@ impl State {
             // A repeated transaction finds the probe that its first run took, which does not block it.
             let blocking_pause = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
             if before.get(scope).is_some_and(PauseRow::is_partial) {
-                self.check_attempt_in_partial_pause(row, (token, scope), worker_now, store);
+                self.check_attempt_in_partial_pause(row, token, scope, worker_now, store);
             } else if let Some(pause) = blocking_pause {
                 self.report.checked(Invariant::P3);
                 if pause.until > worker_now {
@@ -279,7 +290,8 @@ impl State {
     fn check_attempt_in_partial_pause(
         &mut self,
         row: &OutboxRow,
-        (token, scope): (&str, &str),
+        token: &str,
+        scope: &str,
         worker_now: i64,
         store: &Store,
     ) {
@@ -294,7 +306,7 @@ impl State {
         }
         self.report.checked(Invariant::P3);
         // The pause's end in every snapshot since the claim's transaction, or `None` if one of them lacks the pause.
-        let since = self.pauses.fallback.since(self.tokens[token].1);
+        let since = self.pauses.fallback.since(self.claims[token].transaction);
         let ends: Option<Vec<i64>> = since.map(|(_, snapshot)| Some(snapshot.get(scope)?.until)).collect();
         let Some(ends) = ends else { return };
         // The claim has seen the pause and still sends a mail that it holds, so this attempt counts as a probe.
@@ -365,11 +377,7 @@ impl State {
             .rows_for_key(key)
             .into_iter()
             .filter_map(|row| row.token)
-            .filter(|token| {
-                self.tokens
-                    .get(token)
-                    .is_some_and(|(owner, _)| *owner == who.invocation)
-            })
+            .filter(|token| self.made_claim(who, token))
             .collect();
         let rows = self.rows_for_key(key);
         let scopes: BTreeSet<String> = rows.iter().flat_map(scopes_of).collect();

@@ -6,8 +6,8 @@
 //! - I1: No acknowledged event is lost: the mail's final delivery status reflects all of them.
 //! - I10: Sealpost's own event log (`EventRow`) is consistent with the rows.
 //!
-//! A *row* is a mail's database record. A *message id* is the provider's id for an accepted mail, and `mail_of` maps it
-//! to the row's id. Reports and SQL call provider events "news".
+//! A *row* is a mail's database record. A *message id* is the provider's id for an accepted mail. Reports and SQL
+//! call provider events "news".
 
 use super::{Oracle, State};
 use crate::full_messages::REQUESTED_FAMILY;
@@ -36,11 +36,26 @@ pub struct ReportedEvent {
 /// How long the Worker keeps provider events: the default of `RETENTION_MS`.
 const RETENTION_MS: i64 = 604_800_000;
 
-/// Returns the sort key by which one event decides the delivery status: the worst wins, then the latest, then the
-/// furthest stage of delivery.
-fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
+/// The sort key by which one event decides the delivery status: the worst wins, then the latest, then the furthest
+/// stage of delivery.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Weight {
+    severity: u8,
+    at: i64,
+    stage: u8,
+}
+
+fn is_delivery(reported: &ReportedEvent) -> bool {
+    delivery_status(reported.event_type) == "delivered"
+}
+
+fn is_dropped(reported: &ReportedEvent) -> bool {
+    ["failed", "suppressed"].contains(&reported.event_type)
+}
+
+fn weight(reported: &ReportedEvent) -> Weight {
     // All harmless events have severity 0, so that time decides among them.
-    let (severity, rank) = match reported.event_type {
+    let (severity, stage) = match reported.event_type {
         "scheduled" => (0, 0),
         "sent" => (0, 1),
         "delivery_delayed" => (0, 2),
@@ -51,7 +66,11 @@ fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
         "complained" => (7, 7),
         other => panic!("no news: {other}"),
     };
-    (severity, reported.at, rank)
+    Weight {
+        severity,
+        at: reported.at,
+        stage,
+    }
 }
 
 /// Returns the delivery status that a row stores for this event type.
@@ -75,11 +94,13 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         let row = state
-            .mail_of
+            .row_by_message_id
             .get(&reported.message_id)
             .and_then(|id| state.rows.get(id))
             .cloned();
-        if let Some(row) = row.filter(|_| reported.tagged) {
+        if reported.tagged
+            && let Some(row) = row
+        {
             state.report.checked(Invariant::I3);
             // The row cannot become `sent` if another row already has this message id.
             let is_id_taken = state
@@ -103,7 +124,7 @@ impl Oracle {
                 let is_suppressed =
                     stops("*") && (stops(REQUESTED_FAMILY) || !state.suppresses_requested_mail(&reported));
                 // A suppression that was lifted after the event stays lifted. The comparison allows for clock skew.
-                if !is_suppressed && lifted_at + state.skew_ms < reported.at {
+                if !is_suppressed && lifted_at + state.settings.skew_ms < reported.at {
                     let what = format!("{} said {}, and may be written to", row.id, reported.event_type);
                     state.add_violation(Invariant::I7, what);
                 }
@@ -139,52 +160,62 @@ impl State {
             if self.suppressed.contains_key(suppression) {
                 continue;
             }
+            let (hash, family) = suppression;
             // Count the recipient's active suppressions for a bounce or a complaint. `fact_at` is when that happened.
             let by_event = store.one_number(
                 "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND fact_at IS NOT NULL
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
-                &suppression.0,
+                hash,
             );
             // An address that the provider refused as nonexistent is suppressed without any event.
-            let by_event = by_event > 0 && !self.responses.unknown_users.contains(&suppression.0);
-            let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_ref() == Some(&suppression.0);
-            let latest_event_at = self
-                .occurred_events
-                .iter()
-                .filter(suppresses_recipient)
-                .map(|reported| reported.at)
-                .max();
-            // Only a new event may restore a lifted suppression. It must be later than all events that had been
-            // received and matched before the lift.
-            let lifted_at = store.one_number(LIFTED_AT, &suppression.0);
-            let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
-            let before_lift = received_events.filter(|reported| {
-                let event_type = format!("{} {}", reported.message_id, reported.event_type);
-                reported.acknowledged_at + self.skew_ms < lifted_at
-                    && store.one_number(APPLIED_AT, &event_type) < lifted_at
-            });
-            let latest_before_lift = before_lift.map(|reported| reported.at).max();
-            // The suppression is unjustified if no event calls for it, or none is newer than those before the lift.
-            if by_event
-                && latest_event_at.is_none_or(|latest_event_at| {
-                    latest_before_lift.is_some_and(|latest_before_lift| latest_event_at <= latest_before_lift)
-                })
-            {
+            let by_event = by_event > 0 && !self.responses.unknown_users.contains(hash);
+            if by_event && !self.has_new_suppressing_event(hash, store) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.add_violation(Invariant::I7, what);
             }
-            if by_event && suppression.1 == REQUESTED_FAMILY {
-                self.check_requested_suppression(&suppression.0);
+            if by_event && family == REQUESTED_FAMILY {
+                self.check_requested_suppression(hash);
             }
             self.ever_suppressed.insert(suppression.clone());
             self.suppressed.insert(suppression.clone(), transaction);
         }
     }
 
+    /// Whether an event calls for this recipient's suppression. To restore a lifted suppression, it must be later than
+    /// all events that had been received and matched before the lift.
+    fn has_new_suppressing_event(&self, hash: &str, store: &Store) -> bool {
+        let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_deref() == Some(hash);
+        let occurred_events = self.occurred_events.iter().filter(suppresses_recipient);
+        let Some(latest_event_at) = occurred_events.map(|reported| reported.at).max() else {
+            return false;
+        };
+        let lifted_at = store.one_number(LIFTED_AT, hash);
+        let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
+        let mut before_lift = received_events.filter(|reported| {
+            let id_and_type = format!("{} {}", reported.message_id, reported.event_type);
+            reported.acknowledged_at + self.settings.skew_ms < lifted_at
+                && store.one_number(APPLIED_AT, &id_and_type) < lifted_at
+        });
+        before_lift.all(|reported| reported.at < latest_event_at)
+    }
+
+    /// For a mail that went out twice, whether an event about the `other` copy may override `deciding_event`.
+    fn other_copy_wins(&self, other: &ReportedEvent, deciding_event: &ReportedEvent, id: &String) -> bool {
+        let severity = weight(deciding_event).severity;
+        if is_delivery(other) {
+            // A delivery wins, unless this copy had a real bounce or a complaint.
+            severity == 0 || is_dropped(deciding_event) || self.allows_delivered(deciding_event, id)
+        } else {
+            // A worse failure wins, but a copy that the provider dropped never outweighs a delivered one.
+            weight(other).severity > severity && !(is_dropped(other) && is_delivery(deciding_event))
+        }
+    }
+
     /// Whether the mail `id` may still count as delivered despite this bounce.
     fn allows_delivered(&self, bounce: &ReportedEvent, id: &String) -> bool {
         let opens_it = |reported: &ReportedEvent| {
-            ["opened", "clicked"].contains(&reported.event_type) && self.mail_of.get(&reported.message_id) == Some(id)
+            ["opened", "clicked"].contains(&reported.event_type)
+                && self.row_by_message_id.get(&reported.message_id) == Some(id)
         };
         bounce.may_be_out_of_office || (bounce.is_soft && self.occurred_events.iter().any(opens_it))
     }
@@ -272,7 +303,6 @@ impl State {
             if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
                 problems.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
             }
-            let is_delivery = |reported: &ReportedEvent| delivery_status(reported.event_type) == "delivered";
             let has_arrived = retained_events.clone().any(is_delivery);
             let counts = |reported: &&ReportedEvent| !(reported.may_be_out_of_office && has_arrived);
             let Some(deciding_event) = retained_events.filter(counts).max_by_key(|reported| weight(reported)) else {
@@ -290,33 +320,20 @@ impl State {
                 .iter()
                 .filter(|reported| reported.message_id == *message_id && counts(reported))
                 .filter(|reported| weight(reported) >= lowest_weight);
-            // If the mail went out through two providers, the other copy's events may decide. The other copy's delivery
-            // wins unless this copy had a real bounce or a complaint. The other copy's failure wins if it is more
-            // severe (`.0` of the weight), except that a copy that the provider dropped never outweighs a delivered
-            // one.
-            let is_dropped = |reported: &ReportedEvent| ["failed", "suppressed"].contains(&reported.event_type);
+            // If the mail went out through two providers, the other copy's events may decide.
             let other_copy_events = self
                 .occurred_events
                 .iter()
                 .filter(|reported| {
-                    reported.message_id != *message_id && self.mail_of.get(&reported.message_id) == Some(&row.id)
+                    reported.message_id != *message_id
+                        && self.row_by_message_id.get(&reported.message_id) == Some(&row.id)
                 })
-                .filter(|reported| match is_delivery(reported) {
-                    true => {
-                        weight(deciding_event).0 == 0
-                            || is_dropped(deciding_event)
-                            || self.allows_delivered(deciding_event, &row.id)
-                    }
-                    false => {
-                        weight(reported).0 > weight(deciding_event).0
-                            && !(is_dropped(reported) && is_delivery(deciding_event))
-                    }
-                });
+                .filter(|reported| self.other_copy_wins(reported, deciding_event, &row.id));
             // An accepted copy without further events also outweighs a dropped one.
             let has_other = self
-                .mail_of
+                .row_by_message_id
                 .iter()
-                .any(|(other, of)| other != message_id && *of == row.id);
+                .any(|(other, row_id)| other != message_id && *row_id == row.id);
             if is_dropped(deciding_event) && has_other && row.delivery.as_deref() == Some("sent") {
                 continue;
             }

@@ -6,7 +6,7 @@
 //!
 //! A stalled Worker may call long after its slot, so counting calls per second would report false violations. Nor does
 //! the oracle trust the slots in the database. It relies only on this: a slot lies between the Worker's last database
-//! request (`asked`) and its call (`called_at`). So all calls that were both requested and made within some
+//! request (`requested_at`) and its call (`called_at`). So all calls that were both requested and made within some
 //! period must fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls.
 //! Times are read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
 //!
@@ -34,17 +34,23 @@ pub(super) struct Tracker {
     intervals: Intervals,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
     pub(super) missing_families: BTreeSet<(u64, String)>,
-    /// When each invocation made its last database request, on its own clock, and whether the request has succeeded.
-    asked: BTreeMap<u64, (i64, bool)>,
+    /// Each invocation's last database request.
+    last_requests: BTreeMap<u64, DatabaseRequest>,
     buckets: BTreeMap<String, Vec<SlotUse>>,
     /// Each invocation's last call to each provider: when the slot was requested, and when the call was made.
     last: BTreeMap<(u64, &'static str), (i64, i64)>,
 }
 
-/// One call's use of a bucket: `mails` slots, the first of which lies between `asked` and `called_at`.
+struct DatabaseRequest {
+    /// The time on the invocation's own clock.
+    at: i64,
+    has_succeeded: bool,
+}
+
+/// One call's use of a bucket: `mails` slots, the first of which lies between `requested_at` and `called_at`.
 #[derive(Clone, Copy)]
 struct SlotUse {
-    asked: i64,
+    requested_at: i64,
     called_at: i64,
     mails: i64,
 }
@@ -71,17 +77,21 @@ impl Oracle {
     /// Records the time of a database request. The retry of a failed request keeps the first one's time.
     pub fn record_database_request(&self, who: Who, now: i64) {
         let mut state = self.inner.borrow_mut();
-        // A new entry starts as "succeeded", so that the first request's time is stored too.
-        let asked = state.rate_limit.asked.entry(who.invocation).or_insert((0, true));
-        if asked.1 {
-            *asked = (now + who.skew, false);
+        let requests = &mut state.rate_limit.last_requests;
+        let is_retry = requests.get(&who.invocation).is_some_and(|last| !last.has_succeeded);
+        if !is_retry {
+            let request = DatabaseRequest {
+                at: now + who.skew,
+                has_succeeded: false,
+            };
+            requests.insert(who.invocation, request);
         }
     }
 
     pub fn record_database_response(&self, who: Who, succeeded: bool) {
         let mut state = self.inner.borrow_mut();
-        if let Some((_, responded)) = state.rate_limit.asked.get_mut(&who.invocation) {
-            *responded |= succeeded;
+        if let Some(request) = state.rate_limit.last_requests.get_mut(&who.invocation) {
+            request.has_succeeded |= succeeded;
         }
     }
 
@@ -101,8 +111,11 @@ impl Oracle {
 
 impl State {
     /// Returns when this invocation last requested slots, on its own clock.
-    pub(super) fn asked(&self, who: Who) -> i64 {
-        self.rate_limit.asked.get(&who.invocation).map_or(0, |(at, _)| *at)
+    pub(super) fn slots_requested_at(&self, who: Who) -> i64 {
+        self.rate_limit
+            .last_requests
+            .get(&who.invocation)
+            .map_or(0, |request| request.at)
     }
 
     pub(super) fn intervals(&self) -> &Intervals {
@@ -111,10 +124,7 @@ impl State {
 
     /// Returns the domains of the recipients that the app submitted for this mail.
     fn domains_of(&self, row: &OutboxRow) -> BTreeSet<String> {
-        let recipients = self
-            .expected_mail_of(row)
-            .into_iter()
-            .flat_map(|expected_mail| &expected_mail.recipients);
+        let recipients = self.recipients_of(row).iter();
         let domains = recipients.filter_map(|one| one.address.rsplit('@').next());
         domains.map(str::to_owned).collect()
     }
@@ -136,7 +146,10 @@ impl State {
         let (mut families, mut domains): (BTreeMap<String, i64>, BTreeMap<String, i64>) = Default::default();
         for row in &rows {
             *families.entry(row.family.clone()).or_default() += 1;
-            for domain in self.domains_of(row).into_iter().filter(|_| !is_urgent) {
+            if is_urgent {
+                continue;
+            }
+            for domain in self.domains_of(row) {
                 *domains.entry(domain).or_default() += 1;
             }
         }
@@ -163,16 +176,16 @@ impl State {
         self.report.checked(Invariant::P1);
         let called_at = now + who.skew;
         let slot_use = SlotUse {
-            asked: self.asked(who).min(called_at),
+            requested_at: self.slots_requested_at(who).min(called_at),
             called_at,
             mails,
         };
         let slots = self.rate_limit.buckets.entry(bucket.to_owned()).or_default();
         // For coverage only: whether this call waited, and an earlier call's slots ended during that wait.
-        let was_delayed = slot_use.called_at - slot_use.asked > WAITED_MS
-            && slots
-                .iter()
-                .any(|before| (slot_use.asked..=called_at).contains(&(before.called_at + before.mails * interval_ms)));
+        let was_delayed = slot_use.called_at - slot_use.requested_at > WAITED_MS
+            && slots.iter().any(|before| {
+                (slot_use.requested_at..=called_at).contains(&(before.called_at + before.mails * interval_ms))
+            });
         slots.push(slot_use);
         let overfull_period = find_overfull_period(slots, slot_use, |within| within / interval_ms);
         if was_delayed {
@@ -201,7 +214,7 @@ impl State {
         self.report.checked(Invariant::P1);
         let called_at = now + who.skew;
         let slot_use = SlotUse {
-            asked: self.asked(who).min(called_at),
+            requested_at: self.slots_requested_at(who).min(called_at),
             called_at,
             mails: 1,
         };
@@ -218,16 +231,19 @@ impl State {
 
     /// Checks that calls whose slots one Worker requested together are at least the provider's interval apart.
     fn check_call_spacing(&mut self, who: Who, now: i64, provider: &'static str) {
-        let asked = self.asked(who);
-        let before = self.rate_limit.last.insert((who.invocation, provider), (asked, now));
+        let requested_at = self.slots_requested_at(who);
+        let before = self
+            .rate_limit
+            .last
+            .insert((who.invocation, provider), (requested_at, now));
         let interval_ms = self.rate_limit.intervals.provider;
-        if let Some((before_asked, before)) = before
-            && before_asked == asked
-            && now - before < interval_ms
+        if let Some((last_requested_at, last_called_at)) = before
+            && last_requested_at == requested_at
+            && now - last_called_at < interval_ms
         {
             let what = format!(
                 "two calls of one worker are {} ms apart, and not {interval_ms} ms",
-                now - before
+                now - last_called_at
             );
             self.add_violation(Invariant::P1, what);
         }
@@ -242,9 +258,14 @@ fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) 
         .map(|slot| slot.called_at)
         .filter(|end| *end >= new.called_at);
     for end in ends {
-        let starts = slots.iter().map(|slot| slot.asked).filter(|start| *start <= new.asked);
+        let starts = slots
+            .iter()
+            .map(|slot| slot.requested_at)
+            .filter(|start| *start <= new.requested_at);
         for start in starts {
-            let within = slots.iter().filter(|slot| slot.asked >= start && slot.called_at <= end);
+            let within = slots
+                .iter()
+                .filter(|slot| slot.requested_at >= start && slot.called_at <= end);
             let (mails, most) = within.fold((0, 0), |(sum, most), slot| (sum + slot.mails, most.max(slot.mails)));
             // The last call's intervals may extend past the period. Any call could be the last, so subtract the
             // largest.

@@ -20,8 +20,6 @@ use crate::store::OutboxRow;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    /// The families with `at_least_once`.
-    pub(super) twice: &'static [&'static str],
     /// The idempotency key of each row's first copy.
     pub(super) first_copies: BTreeMap<String, String>,
     /// The provider that each row named while it was last claimed. The row may name another by now: if its first copy
@@ -50,14 +48,12 @@ impl Oracle {
         for id in &state.calls[call].rows {
             let all = &state.facts[&state.fact_of[id]].recipients;
             if let Some(one) = all.iter().find(|one| one.address == address) {
-                state
-                    .responses
-                    .refused_rows
-                    .extend((all.len() == 1).then(|| id.clone()));
-                state
-                    .responses
-                    .unknown_users
-                    .extend(is_nonexistent.then(|| one.hash.clone()));
+                if all.len() == 1 {
+                    state.responses.refused_rows.insert(id.clone());
+                }
+                if is_nonexistent {
+                    state.responses.unknown_users.insert(one.hash.clone());
+                }
             }
         }
     }
@@ -79,9 +75,8 @@ impl Oracle {
                 .attempts
                 .values()
                 .filter(|one| one.outbox_id == id && one.outcome.is_none());
-            // An SMTP attempt is stored as ruled out (certainly not accepted) until the handover. `tokens` maps its
-            // claim, the lease on the mail, to the invocation that holds it.
-            match open.find(|one| !one.is_ruled_out && state.tokens[&one.token].0 == who.invocation) {
+            // An SMTP attempt is stored as ruled out (certainly not accepted) until the handover.
+            match open.find(|one| !one.is_ruled_out && state.claims[&one.token].invocation == who.invocation) {
                 None => state.add_violation(A2, format!("{id} gets its final dot, and no attempt says so")),
                 Some(one) if state.claim_ends[&one.token] < now + who.skew => {
                     state.add_violation(I6, format!("{id} gets its final dot after its claim"));
@@ -100,7 +95,7 @@ impl Oracle {
     pub fn has_a_first_copy(&self, fact: &str) -> bool {
         let state = self.inner.borrow();
         state
-            .row_of
+            .row_by_fact
             .get(fact)
             .is_some_and(|id| state.responses.first_copies.contains_key(id))
     }
@@ -108,7 +103,7 @@ impl Oracle {
     /// The calls with the mail of this fact, under whatever key.
     pub fn calls_for(&self, fact: &str) -> Vec<Call> {
         let state = self.inner.borrow();
-        let has_it = |call: &&Call| state.row_of.get(fact).is_some_and(|id| call.rows.contains(id));
+        let has_it = |call: &&Call| state.row_by_fact.get(fact).is_some_and(|id| call.rows.contains(id));
         state.calls.iter().filter(has_it).cloned().collect()
     }
 }
@@ -163,7 +158,7 @@ impl State {
             } else if old
                 .token
                 .as_ref()
-                .is_none_or(|token| self.tokens[token].0 != who.invocation)
+                .is_none_or(|token| self.claims[token].invocation != who.invocation)
             {
                 self.add_violation(A2, format!("{} is handed over without a claim", row.id));
             }
@@ -173,7 +168,7 @@ impl State {
     /// Records that a row abandons a request in doubt. Returns whether that is allowed, which needs `at_least_once` and
     /// a fallback provider.
     pub(super) fn check_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
-        if !self.responses.twice.contains(&old.family.as_str())
+        if !self.settings.at_least_once_families.contains(&old.family.as_str())
             || !self.pauses.fallback.workers.contains(&who.invocation)
         {
             return false;

@@ -9,16 +9,15 @@
 //! - I4: A `sent` row has its own message id, and stays `sent`.
 //! - I5: A request's bytes and idempotency key do not change while the provider may have accepted it.
 //! - I9: Only a claim's holder changes the row, except to record proof that it was sent.
-//! - I10: Replaying the event log yields each row's state.
 //! - I12: Mails that cannot be sent do not hold back others.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Oracle, Role, State, Who, arrows};
+use super::{Claim, Commit, Oracle, Role, State, Who};
 use crate::report::Invariant;
 use crate::setting::{HELD_FAMILY, SWITCHED_FAMILY};
-use crate::store::{EventRow, OutboxRow, Store};
+use crate::store::{AttemptRow, OutboxRow, Store};
 
 /// States that assert that Sealpost did not send the mail.
 pub(super) const NOTHING_WENT_OUT: [&str; 7] = [
@@ -46,32 +45,33 @@ impl Oracle {
             seen_unclaimed.extend(unclaimed.map(|row| row.id.clone()));
         }
         let attempts_before = std::mem::replace(&mut state.attempts, attempts);
+        let commit = Commit {
+            who,
+            now,
+            before: &before,
+            after: &after,
+            attempts_before: &attempts_before,
+            store,
+        };
         state.report.checked(Invariant::I10);
         state.check_new_suppressions(store);
         // The store returns the same `Rc` until a table is written.
         let is_written = !Rc::ptr_eq(&before, &after);
         if is_written {
-            state.check_row_changes(who, now, (&before, &after), store);
+            state.check_row_changes(commit);
         }
         if !Rc::ptr_eq(&attempts_before, &state.attempts) {
             state.check_attempt_owners(who, &attempts_before);
         }
-        state.check_limits_after_commit(who, now, (&before, &after), &attempts_before, store);
+        state.check_limits_after_commit(commit);
         state.check_bulk_admission(who, now, &before, &after);
-        state.check_pauses_after_commit(who, now, (&before, &after), &attempts_before, store);
-        // A mail's first events are derived from its own row and not stored in `events`, so they are read separately.
-        let first = after.keys().filter(|_| is_written).flat_map(|id| {
-            let replayed_state = state.replayed.get(id).map(String::as_str);
-            let is_at_start = matches!(replayed_state, None | Some("pending"));
-            let first = if is_at_start {
-                store.first_events(id)
-            } else {
-                Vec::new()
-            };
-            // If the row has been replayed as far as `pending`, its creation event has already been seen.
-            first.into_iter().skip(usize::from(replayed_state.is_some()))
-        });
-        let events = Vec::from_iter(first.chain(store.events(state.last_event)));
+        state.check_pauses_after_commit(commit);
+        let mut events = if is_written {
+            state.unseen_first_events(store)
+        } else {
+            Vec::new()
+        };
+        events.extend(store.events(state.last_event_seq));
         state.expect_app_events(who, now, &events, store);
         if is_written || !events.is_empty() {
             state.check_event_log(events, &after);
@@ -84,43 +84,16 @@ fn is_claimed(row: &OutboxRow, now: i64) -> bool {
     row.status == "processing" && row.expires_at.is_some_and(|end| now < end)
 }
 
-impl Oracle {
-    /// Checks that each row's last event still matches its state after retention has pruned the log.
-    pub fn check_last_events(&self, store: &Store) {
-        let mut last = BTreeMap::new();
-        let mails = store.outbox();
-        let first = mails.keys().flat_map(|id| store.first_events(id));
-        // `duplicate_seen` only notes that the provider reported a second message id, and is no change of state.
-        for event in first
-            .chain(store.events(0))
-            .filter(|event| event.cause != "duplicate_seen")
-        {
-            last.insert(event.outbox_id, event.to);
-        }
-        let mut state = self.inner.borrow_mut();
-        let rows = Rc::clone(&state.rows);
-        for (id, row) in rows.iter() {
-            state.report.checked(Invariant::I10);
-            if last.get(id) != Some(&row.status) {
-                let what = format!(
-                    "{id} is {}, and the log that is kept ends at {:?}",
-                    row.status,
-                    last.get(id)
-                );
-                state.add_violation(Invariant::I10, what);
-            }
-        }
-    }
-}
-
 impl State {
-    fn check_row_changes(
-        &mut self,
-        who: Who,
-        now: i64,
-        (before, after): (&BTreeMap<String, OutboxRow>, &BTreeMap<String, OutboxRow>),
-        store: &Store,
-    ) {
+    fn check_row_changes(&mut self, commit: Commit<'_>) {
+        let Commit {
+            who,
+            now,
+            before,
+            after,
+            store,
+            ..
+        } = commit;
         for (id, row) in after {
             match before.get(id) {
                 Some(old) if old == row => continue,
@@ -164,21 +137,35 @@ impl State {
             );
             return;
         };
-        if let Some(of) = row.resend_of.clone() {
-            self.check_resend(row, &of);
-        } else if let Some(first) = row.copy_of.as_ref().and_then(|of| before.get(of)) {
-            self.record_copy(row, first);
-        } else if let Some(first) = self.row_of.insert(fact.clone(), row.id.clone()) {
+        if let Some(original_id) = &row.resend_of {
+            self.check_resend(row, original_id);
+        } else if let Some(original) = row.copy_of.as_ref().and_then(|id| before.get(id)) {
+            self.record_copy(row, original);
+        } else if let Some(first) = self.row_by_fact.insert(fact.clone(), row.id.clone()) {
             self.add_violation(Invariant::I2, format!("{fact} has two rows, {first} and {}", row.id));
         }
         self.fact_of.insert(row.id.clone(), fact);
-        self.key_of.insert(row.key.clone(), row.id.clone());
+        self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
     fn check_changed_row(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.check_claims(who, now, old, row);
         self.check_fallback_outcome(old, row);
         self.check_against_responses(who, old, row);
+        self.check_status_is_true(old, row);
+        if old.key != row.key {
+            self.check_key_change(who, old, row);
+        }
+        self.check_batch_change(old, row);
+        // A frozen request may change only by being discarded, which shows as a new key or as leaving a batch.
+        let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
+        if old.sha256.is_some() && old.sha256 != row.sha256 && !given_up {
+            self.add_violation(Invariant::I5, format!("{} was frozen again", row.id));
+        }
+    }
+
+    /// Checks that a changed row claims neither a false "sent" nor a false "not sent".
+    fn check_status_is_true(&mut self, old: &OutboxRow, row: &OutboxRow) {
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);
@@ -196,15 +183,6 @@ impl State {
                 self.add_violation(Invariant::I3, what);
             }
         }
-        if old.key != row.key {
-            self.check_key_change(who, old, row);
-        }
-        self.check_batch_change(old, row);
-        // A frozen request may change only by being discarded, which shows as a new key or as leaving a batch.
-        let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
-        if old.sha256.is_some() && old.sha256 != row.sha256 && !given_up {
-            self.add_violation(Invariant::I5, format!("{} was frozen again", row.id));
-        }
     }
 
     /// Checks a change of idempotency key. The frozen request must be discarded with it, and must certainly not have
@@ -217,13 +195,12 @@ impl State {
         {
             self.add_violation(Invariant::I5, format!("{} has another key now", row.id));
         }
-        // The families in `twice` have `at_least_once`. If an attempt may have been accepted, the next may be a
-        // duplicate.
-        if self.doubts(row) > 0 && self.responses.twice.contains(&row.family.as_str()) {
+        // If an attempt may have been accepted, the next may be a duplicate.
+        if self.unclear_attempts(row) > 0 && self.settings.at_least_once_families.contains(&row.family.as_str()) {
             self.pauses.fallback.second_copies.insert(row.id.clone());
         }
-        self.keys_given_up.insert(old.key.clone());
-        self.key_of.insert(row.key.clone(), row.id.clone());
+        self.discarded_keys.insert(old.key.clone());
+        self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
     /// Checks that a row is deferred only by a pause or hold of its own family (kind of mail) or of all mail. The
@@ -242,7 +219,7 @@ impl State {
         }
         let is_justified = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
-            "held" if self.removed.contains(&row.family.as_str()) => true,
+            "held" if self.settings.removed_families.contains(&row.family.as_str()) => true,
             // The simulation configures the first two families not to send in some versions. A rolled-back version
             // lacks the third.
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
@@ -255,30 +232,38 @@ impl State {
         }
     }
 
-    /// Records a new claim, and checks that no invocation changed a row under another's live claim.
-    fn check_claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
-        if row.token.is_some() {
-            self.responses.frozen_for.insert(row.id.clone(), row.provider.clone());
+    /// Records a new claim, and checks that no other invocation has used its token.
+    fn check_new_claim(&mut self, who: Who, row: &OutboxRow, token: &str) {
+        // Later checks must know whether the claim found attempts that the provider may have accepted.
+        if self.unclear_attempts(row) > 0 {
+            self.claimed_in_doubt.insert((token.to_owned(), row.id.clone()));
         }
-        if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
-            let claimant = (who.invocation, self.transactions);
-            // For later checks, remember whether the claim found attempts that the provider may have accepted, and
-            // which requests they used. `is_ruled_out` marks an attempt that is known not to have been accepted after
-            // all.
-            if self.doubts(row) > 0 {
-                self.claimed_in_doubt.insert((token.clone(), row.id.clone()));
+        for attempt in self.attempts.values() {
+            if attempt.outbox_id == row.id && attempt.is_unclear() && !attempt.is_ruled_out {
+                self.claimed_with_unclear_request
+                    .insert((token.to_owned(), row.id.clone(), attempt.request.clone()));
             }
-            let unclear = self
-                .attempts
-                .values()
-                .filter(|one| one.outbox_id == row.id && one.is_unclear() && !one.is_ruled_out);
-            self.claimed_with_unclear_request
-                .extend(unclear.map(|one| (token.clone(), row.id.clone(), one.request.clone())));
-            self.claim_ends.extend(row.expires_at.map(|end| (token.clone(), end)));
-            if let Some((other, _)) = self.tokens.insert(token, claimant)
-                && other != who.invocation
-            {
-                self.add_violation(Invariant::I9, format!("{} is claimed with another's token", row.id));
+        }
+        if let Some(end) = row.expires_at {
+            self.claim_ends.insert(token.to_owned(), end);
+        }
+        let claim = Claim {
+            invocation: who.invocation,
+            transaction: self.transactions,
+        };
+        if let Some(earlier) = self.claims.insert(token.to_owned(), claim)
+            && earlier.invocation != who.invocation
+        {
+            self.add_violation(Invariant::I9, format!("{} is claimed with another's token", row.id));
+        }
+    }
+
+    /// Checks a row's new claim, if any, and that no invocation changed the row under another's live claim.
+    fn check_claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
+        if let Some(token) = &row.token {
+            self.responses.frozen_for.insert(row.id.clone(), row.provider.clone());
+            if row.token != old.token {
+                self.check_new_claim(who, row, token);
             }
         }
         let Some(token) = &old.token else {
@@ -286,10 +271,7 @@ impl State {
             return;
         };
         self.report.checked(Invariant::I9);
-        let is_holder = self
-            .tokens
-            .get(token)
-            .is_some_and(|(owner, _)| *owner == who.invocation);
+        let is_holder = self.made_claim(who, token);
         let is_claim_live = old.expires_at.is_some_and(|end| now + who.skew < end);
         // `message_id_conflict` records an acceptance too, but with a message id that another row already has.
         let records_acceptance = row.status == "sent" || row.cause == "message_id_conflict";
@@ -340,15 +322,14 @@ impl State {
     }
 
     /// Checks that attempts are opened and closed only by the invocation that made their claim.
-    fn check_attempt_owners(&mut self, who: Who, before: &BTreeMap<String, crate::store::AttemptRow>) {
+    fn check_attempt_owners(&mut self, who: Who, before: &BTreeMap<String, AttemptRow>) {
         if who.role == Role::Operator {
             return;
         }
         let mut problems = Vec::new();
         for (id, attempt) in self.attempts.iter() {
             let changed = before.get(id).is_none_or(|old| old.outcome != attempt.outcome);
-            let owner = self.tokens.get(&attempt.token).map(|(owner, _)| *owner);
-            if changed && owner != Some(who.invocation) {
+            if changed && !self.made_claim(who, &attempt.token) {
                 problems.push(format!(
                     "{:?} closed another's attempt of {}",
                     who.role, attempt.outbox_id
@@ -357,72 +338,6 @@ impl State {
         }
         for what in problems {
             self.add_violation(Invariant::I9, what);
-        }
-    }
-
-    /// Checks that a dead letter is not retried too often. Two versions that both cannot read a row could otherwise
-    /// pass it back and forth every minute.
-    fn check_retry_interval(&mut self, id: &str, at: i64) {
-        const REST_MS: i64 = 5 * 60_000;
-        self.report.checked(Invariant::I12);
-        if let Some(before) = self.retried_at.insert(id.to_owned(), at)
-            && at - before < REST_MS
-        {
-            self.add_violation(Invariant::I12, format!("{id} runs in circles between two versions"));
-        }
-    }
-
-    /// Replays new entries of the event log. Each must be a legal transition from the previous state, and the last must
-    /// match the row. One transaction may make several transitions.
-    fn check_event_log(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
-        for event in events {
-            self.last_event = self.last_event.max(event.seq);
-            // Some entries, such as delivery reports, are no transitions and have their own checks.
-            if self.check_if_state_is_kept(&event) {
-                continue;
-            }
-            let from = event.from.as_deref().unwrap_or_default();
-            self.report.arrow(arrows::name(from, &event.to));
-            if event.cause == "readable_again" {
-                self.check_retry_interval(&event.outbox_id, event.at);
-            }
-            if event.to == "suppressed" {
-                // For coverage: a suppression has prevented a call, so invariant I7 was exercised.
-                self.report.checked(Invariant::I7);
-            }
-            if !arrows::is_legal(from, &event.to, &event.cause) {
-                let what = format!(
-                    "{} went from {from:?} to {} ({})",
-                    event.outbox_id, event.to, event.cause
-                );
-                self.add_violation(Invariant::I10, what);
-            }
-            let previous_state = self.replayed.get(&event.outbox_id).cloned();
-            if previous_state != event.from {
-                let what = format!(
-                    "an event of {} begins at {:?} and not at {previous_state:?}",
-                    event.outbox_id, event.from
-                );
-                self.add_violation(Invariant::I10, what);
-            }
-            self.replayed.insert(event.outbox_id, event.to);
-        }
-        let mut problems = Vec::new();
-        for (id, row) in rows {
-            if self.delivery_of.get(id) != row.delivery.as_ref() {
-                let replayed = self.delivery_of.get(id);
-                problems.push(format!(
-                    "{id} is {:?} at its recipient, and its events end at {replayed:?}",
-                    row.delivery
-                ));
-            }
-            if self.replayed.get(id) != Some(&row.status) {
-                let replayed = self.replayed.get(id);
-                problems.push(format!("{id} is {}, and its events end at {replayed:?}", row.status));
-            }
-        }
-        for what in problems {
-            self.add_violation(Invariant::I10, what);
         }
     }
 }

@@ -15,7 +15,7 @@ impl Oracle {
     /// Returns the message ids of the mails that providers accepted for a row.
     pub fn accepted_message_ids(&self, row: &str) -> Vec<String> {
         let state = self.inner.borrow();
-        let mails = state.mail_of.iter().filter(|(_, of)| *of == row);
+        let mails = state.row_by_message_id.iter().filter(|(_, row_id)| *row_id == row);
         mails.map(|(id, _)| id.clone()).collect()
     }
 
@@ -88,24 +88,24 @@ impl State {
         self.copies.insert(row.id.clone(), obligation_name);
     }
 
-    /// Checks a new resend of the row `of`: it has the same recipient and family, has a new idempotency key, and is the
+    /// Checks a new resend of the row `original_id`: it has the same recipient and family, has a new idempotency key, and is the
     /// only one.
-    pub(super) fn check_resend(&mut self, row: &OutboxRow, of: &str) {
+    pub(super) fn check_resend(&mut self, row: &OutboxRow, original_id: &str) {
         self.report.checked(Invariant::I2);
-        let first = self.rows.get(of).cloned();
+        let first = self.rows.get(original_id).cloned();
         let is_valid = first.is_some_and(|first| {
             first.key != row.key && first.recipient_hash == row.recipient_hash && first.family == row.family
         });
         if !is_valid {
-            let what = format!("{} is no repetition of {of}", row.id);
+            let what = format!("{} is no repetition of {original_id}", row.id);
             self.add_violation(Invariant::I2, what);
         }
         let others = self
             .rows
             .values()
-            .filter(|other| other.resend_of.as_deref() == Some(of));
+            .filter(|other| other.resend_of.as_deref() == Some(original_id));
         if others.count() > 1 {
-            self.add_violation(Invariant::I2, format!("{of} is sent again twice"));
+            self.add_violation(Invariant::I2, format!("{original_id} is sent again twice"));
         }
     }
 }

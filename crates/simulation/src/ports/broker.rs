@@ -7,8 +7,7 @@ use std::rc::Rc;
 
 use sealpost::ports::{Broker, BrokerError, QueueMessage};
 
-use crate::choices::Subject;
-use crate::faults::OTHER_FAULTS;
+use crate::faults::{QUEUE_OUTAGE, QueueFault};
 use crate::oracle::Who;
 use crate::script::Io;
 use crate::sim::Sim;
@@ -37,27 +36,26 @@ impl SimBroker {
     async fn send(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
         let sim = &self.sim;
         let messages = (sim.planted.publish)(sim, messages);
-        let chance = |at: usize| {
-            sim.mix()
-                .is_some_and(|mix| sim.choices.chance(Subject::Queue, mix.queue_permille[at]))
-        };
         let is_down = sim
             .mix()
             .and_then(|mix| mix.queue_outage)
             .is_some_and(|outage| outage.covers(sim.now() - sim.setting.start_ms));
         if is_down {
-            // Count the outage for the coverage report.
-            sim.count_fault(OTHER_FAULTS[10]);
+            sim.count_fault(QUEUE_OUTAGE);
         }
         let scripted = sim.script.next(self.who, Io::Queue);
-        // In `faults::QUEUE`, 0 is a refusal, and 1 is an error after the messages were stored.
-        let drawn = || (is_down || chance(0), chance(1));
+        let drawn = || {
+            (
+                is_down || sim.draws_queue_fault(QueueFault::Refused),
+                sim.draws_queue_fault(QueueFault::ErrorAfterStoring),
+            )
+        };
         let (refused, stored_but_failed) = scripted.queue().unwrap_or_else(drawn);
         sim.kernel.sleep(sim.latency()).await;
         // A script may crash the invocation here, or at `after` below, when the messages are already stored.
         scripted.before(sim).await;
         if refused {
-            sim.count_fault(crate::faults::QUEUE[0]);
+            sim.count_fault(QueueFault::Refused.name());
             sim.note(|| format!("#{} the queue refuses {}", self.who.invocation, messages.len()));
             return Err(BrokerError::Refused);
         }
@@ -71,7 +69,7 @@ impl SimBroker {
         scripted.after(sim).await;
         sim.response_delay(sim.latency()).await;
         if stored_but_failed {
-            sim.count_fault(crate::faults::QUEUE[1]);
+            sim.count_fault(QueueFault::ErrorAfterStoring.name());
             sim.note(|| format!("#{} the queue stored, and answers with an error", self.who.invocation));
             return Err(BrokerError::Refused);
         }

@@ -10,7 +10,7 @@ use sealpost::ports::database::{DatabaseError, Mode, Rows, Transaction};
 
 use super::ms;
 use crate::choices::Subject;
-use crate::faults::{DatabaseFault, OTHER_FAULTS};
+use crate::faults::{DATABASE_OUTAGE, DatabaseFault, WORKER_SUSPENSION};
 use crate::oracle::{Role, Who};
 use crate::script::Io;
 use crate::setting::{Poison, Program};
@@ -22,6 +22,12 @@ pub struct SimDatabase {
     pub(super) who: Who,
     /// How long the client waits for a response, in ms.
     pub(super) timeout: i64,
+}
+
+/// A time in ms for which the platform does not run the Worker.
+enum Suspension {
+    BeforeRequest(i64),
+    AfterRequest(i64),
 }
 
 impl SimDatabase {
@@ -40,8 +46,7 @@ impl SimDatabase {
             .database_outage
             .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
         {
-            // Count the outage for the coverage report.
-            self.sim.count_fault(OTHER_FAULTS[8]);
+            self.sim.count_fault(DATABASE_OUTAGE);
             return Some(DatabaseFault::Refused);
         }
         if mix.database.is_empty() || !self.sim.choices.chance(self.subject(), mix.database_permille) {
@@ -52,28 +57,31 @@ impl SimDatabase {
         Some(fault)
     }
 
-    /// Randomly suspends the Worker. Returns the time in ms, and true for before the request or false for after it.
+    /// Draws whether the Worker is suspended around this request.
     ///
     /// Provider calls are never stretched like this, because the length of a claim (a consumer's temporary lock on a
     /// mail) relies on their timeout.
-    fn suspension(&self) -> Option<(i64, bool)> {
+    fn suspension(&self) -> Option<Suspension> {
         let mix = self.sim.active_faults_for(self.who.role)?;
         let choices = &self.sim.choices;
         if mix.freeze_permille == 0 || !choices.chance(self.subject(), mix.freeze_permille) {
             return None;
         }
-        // Count the suspension for the coverage report.
-        self.sim.count_fault(OTHER_FAULTS[11]);
+        self.sim.count_fault(WORKER_SUSPENSION);
         // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
         // over.
         let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
-        let (least, most) = choices.one(self.subject(), &lengths);
-        let ms = least + i64::from(choices.below(self.subject(), most));
+        let (least, extra) = choices.one(self.subject(), &lengths);
+        let ms = least + i64::from(choices.below(self.subject(), extra));
         self.sim
             .note(|| format!("#{} is not run for {ms} ms", self.who.invocation));
-        Some((ms, choices.chance(self.subject(), 500)))
+        Some(if choices.chance(self.subject(), 500) {
+            Suspension::BeforeRequest(ms)
+        } else {
+            Suspension::AfterRequest(ms)
+        })
     }
 
     fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
@@ -189,8 +197,8 @@ impl SimDatabase {
         let fault = scripted.database().or_else(|| self.fault());
         let (mut request_ms, mut response_ms) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
         match self.suspension() {
-            Some((ms, true)) => request_ms += ms,
-            Some((ms, false)) => response_ms += ms,
+            Some(Suspension::BeforeRequest(ms)) => request_ms += ms,
+            Some(Suspension::AfterRequest(ms)) => response_ms += ms,
             None => {}
         }
         if self.who.role.sends()

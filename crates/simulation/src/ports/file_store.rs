@@ -11,13 +11,13 @@ use sealpost::ports::memory::Budget;
 use sealpost_in_memory::files::{Bucket, Objects, Operation};
 
 use crate::choices::Subject;
-use crate::faults::FILE_STORE;
+use crate::faults::{FILE_STORE, FileStoreFault};
 use crate::oracle::Who;
 use crate::report::Invariant;
 use crate::sim::Sim;
 
-/// The interval in ms, and the number of rounds, of the memory reservations below.
-const MEMORY_PRESSURE: (i64, u32) = (7_000, 12);
+const MEMORY_PRESSURE_ROUNDS: u32 = 12;
+const MEMORY_PRESSURE_INTERVAL_MS: i64 = 7_000;
 
 /// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
 /// releasing it.
@@ -29,13 +29,13 @@ pub fn start_memory_pressure(sim: &Rc<Sim>) {
     sim.kernel.spawn(0, async move {
         // Dropping a holder would release its memory, so keep them all. Each round requests everything, and then 4 MiB.
         let mut abandoned_holders = Vec::new();
-        for _ in (0..MEMORY_PRESSURE.1).take_while(|_| !world.quiet.get()) {
+        for _ in (0..MEMORY_PRESSURE_ROUNDS).take_while(|_| !world.quiet.get()) {
             for bytes in [usize::MAX, 4 * 1024 * 1024] {
                 let holder = world.memory.holder("stranger");
                 holder.ask(Budget::Files, bytes, Millis::new(world.now()));
                 abandoned_holders.push(holder);
             }
-            world.kernel.sleep(MEMORY_PRESSURE.0).await;
+            world.kernel.sleep(MEMORY_PRESSURE_INTERVAL_MS).await;
         }
     });
 }
@@ -50,11 +50,11 @@ impl Bucket for SimFileStore {
     /// second, that the response is never read.
     async fn request<T>(
         &self,
-        what: Operation<'_>,
+        operation: Operation<'_>,
         work: impl FnOnce(&mut Objects, Millis) -> T,
     ) -> Result<T, StoreError> {
         let (sim, choices) = (&self.sim, &self.sim.choices);
-        let name = match what {
+        let name = match operation {
             Operation::Put(key) => {
                 sim.oracle.check_no_personal_data("the key of a file", key);
                 "file store: put"
@@ -68,13 +68,20 @@ impl Bucket for SimFileStore {
         let fails = !sim.quiet.get() && choices.chance(Subject::Whole, sim.setting.whole.store_permille);
         let fault = fails.then(|| choices.one(Subject::Whole, &FILE_STORE));
         sim.kernel.sleep(sim.latency()).await;
-        sim.note(|| format!("#{} {name}, {}", self.who.invocation, fault.unwrap_or("answered")));
+        sim.note(|| {
+            format!(
+                "#{} {name}, {}",
+                self.who.invocation,
+                fault.map_or("answered", FileStoreFault::name)
+            )
+        });
         sim.oracle.report().event(name);
-        fault.inspect(|fault| sim.count_fault(fault));
-        // The first fault is a refusal. With the second, the request takes effect and only its response is lost.
-        let done = (fault != Some(FILE_STORE[0])).then(|| {
+        if let Some(fault) = fault {
+            sim.count_fault(fault.name());
+        }
+        let done = (fault != Some(FileStoreFault::Refused)).then(|| {
             let mut objects = sim.objects.borrow_mut();
-            match what {
+            match operation {
                 Operation::Get(key) if !objects.contains_key(key) => self.check_unreferenced(key),
                 Operation::Delete(keys) => keys.iter().for_each(|key| self.check_unreferenced(key)),
                 Operation::Put(_) | Operation::Get(_) | Operation::List => {}
@@ -82,7 +89,10 @@ impl Bucket for SimFileStore {
             work(&mut objects, Millis::new(sim.now()))
         });
         sim.response_delay(sim.latency()).await;
-        done.filter(|_| !fails).ok_or(StoreError)
+        match done {
+            Some(response) if !fails => Ok(response),
+            _ => Err(StoreError),
+        }
     }
 }
 

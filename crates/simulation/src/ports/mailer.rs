@@ -20,7 +20,7 @@ use super::ses;
 use super::smtp::{self, NoHandover};
 use crate::bystander::refusals::{MALFORMED, Refusal, USER_UNKNOWN};
 use crate::choices::Subject;
-use crate::faults::{OTHER_FAULTS, provider_name};
+use crate::faults::{PROVIDER_OUTAGE, provider_name};
 use crate::oracle::{CallId, Who};
 use crate::report::Invariant;
 use crate::script::{Io, Scripted};
@@ -109,16 +109,15 @@ impl SimMailer {
     ///
     /// `mix` has the run's enabled faults until the fault phase ends. The `spared` provider gets none of them.
     fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
-        let mix = self
-            .sim
-            .mix()
-            .filter(|_| self.sim.setting.fallback.spared != Some(provider))?;
+        if self.sim.setting.fallback.spared == Some(provider) {
+            return None;
+        }
+        let mix = self.sim.mix()?;
         let choices = &self.sim.choices;
         if let Some((outage, (kind, name))) = mix.provider_outage
             && outage.covers(self.sim.now() - self.sim.setting.start_ms)
         {
-            // Count the outage for the coverage report.
-            self.sim.count_fault(OTHER_FAULTS[9]);
+            self.sim.count_fault(PROVIDER_OUTAGE);
             return Some((Fault::once(kind), name));
         }
         if mix.provider.is_empty() || !choices.chance(Subject::Provider, mix.provider_permille) {
@@ -183,10 +182,10 @@ impl SimMailer {
         let is_visible =
             |fault: &Fault| !is_blind || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind);
         let fault = fault.map(|(fault, _)| fault).filter(is_visible);
-        let faults_to_apply = (fault.as_ref().map(|fault| fault.kind), scripted);
+        let kind = fault.as_ref().map(|fault| fault.kind);
         match request.provider {
-            "smtp" => return smtp::converse(self, (None, request), faults_to_apply, None::<&NoHandover>).await,
-            "ses" => return ses::exchange(self, (None, &body), faults_to_apply).await,
+            "smtp" => return smtp::converse(self, None, request, kind, scripted, None::<&NoHandover>).await,
+            "ses" => return ses::exchange(self, None, &body, kind, scripted).await,
             _ => scripted.before(sim).await,
         }
         // The model must respond at once. Otherwise it has started to send a mail.
@@ -219,12 +218,12 @@ impl SimMailer {
         }
         if let Some(primary_and_fallback) = self.primary_and_fallback {
             sim.oracle
-                .check_provider_choice(self.who, sim.now(), (key, body), request.provider, primary_and_fallback);
+                .check_provider_choice(self.who, sim.now(), key, body, request.provider, primary_and_fallback);
             sim.note(|| format!("#{} chooses {}", self.who.invocation, request.provider));
         }
         let call = sim
             .oracle
-            .check_call_start(self.who, sim.now(), key, body, (request.provider, &self.scope));
+            .check_call_start(self.who, sim.now(), key, body, request.provider, &self.scope);
         sim.note(|| format!("#{} calls with {} bytes", self.who.invocation, body.len()));
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
@@ -243,14 +242,14 @@ impl SimMailer {
             sim.oracle.record_content_refusal(call);
         }
         let response = match (request.provider, self.refusal(request.provider, body)) {
-            ("smtp", _) => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
+            ("smtp", _) => smtp::converse(self, Some(call), request, kind, scripted, handover).await,
             (_, Some(refusal)) => {
                 self.record_refusal(call, &refusal);
                 sim.kernel.sleep(sim.latency()).await;
                 refusal.respond()
             }
-            ("ses", _) => ses::exchange(self, (Some(call), body), (kind, scripted)).await,
-            _ => self.exchange(call, key, body, request, (fault, scripted)).await,
+            ("ses", _) => ses::exchange(self, Some(call), body, kind, scripted).await,
+            _ => self.exchange(call, key, body, request, fault, scripted).await,
         };
         sim.note(|| match &response {
             CallResult::Response { status, .. } => format!("#{} is answered {status}", self.who.invocation),
@@ -283,7 +282,8 @@ impl SimMailer {
         key: &str,
         body: &str,
         request: &MailRequest<'_>,
-        (fault, scripted): (Option<(Fault, &'static str)>, Scripted),
+        fault: Option<(Fault, &'static str)>,
+        scripted: Scripted,
     ) -> CallResult {
         let sim = &self.sim;
         let began = sim.now();

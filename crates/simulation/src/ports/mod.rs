@@ -83,14 +83,14 @@ impl Worker {
             sim.oracle.record_fallback(who);
         }
         let deployed = sim.setting.deployed_at(sim.now());
-        let policy = deployed.map_or(config.policy, |one| one.policy(config.policy));
+        let policy = deployed.map_or(config.policy, |deployment| deployment.policy(config.policy));
         sim.oracle.record_missing_families(who, policy);
         let stage = sim.setting.stage_at(sim.now());
         if let Some(stage) = stage {
             sim.oracle.record_limits(who, sim.now(), stage);
         }
         // `setting.whole` has the run's defaults for the file store and the allow list. A deployment overrides them.
-        let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
+        let has_store = deployed.map_or(sim.setting.whole.has_store, |deployment| deployment.has_store);
         let exchange = SimDatabase {
             sim: Rc::clone(sim),
             who,
@@ -115,7 +115,9 @@ impl Worker {
                     .fallback
                     .map(|fallback| [config.providers.usual, fallback]),
                 policy,
-                is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |one| one.is_restricted),
+                is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |deployment| {
+                    deployment.is_restricted
+                }),
                 timeout: ms(config.timing.provider_timeout),
             },
             file_store: has_store.then(|| {
@@ -125,8 +127,14 @@ impl Worker {
                 })
             }),
             random: Seeded::new(sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness(who))),
-            log: SimLog(Rc::clone(sim), who),
-            zones: SimZones(Rc::clone(sim), who),
+            log: SimLog {
+                sim: Rc::clone(sim),
+                who,
+            },
+            zones: SimZones {
+                sim: Rc::clone(sim),
+                who,
+            },
             clock,
             program: instance.program,
             // Deployments with different limits never share an isolate, so the stage's number goes into the high bits.
@@ -240,23 +248,29 @@ impl Clock for SimClock {
 }
 
 /// The bundled time zone database, whose offsets a planted bug may falsify.
-pub struct SimZones(Rc<Sim>, Who);
+pub struct SimZones {
+    sim: Rc<Sim>,
+    who: Who,
+}
 
 impl Zones for SimZones {
     fn offset(&self, zone: &str, at: Millis) -> Option<i32> {
         let offset = BundledZones.offset(zone, at);
-        (self.0.planted.zones)(&self.0, self.1, at, offset)
+        (self.sim.planted.zones)(&self.sim, self.who, at, offset)
     }
 }
 
 /// Writes log lines into the trace, and has the oracle search them for personal data.
-pub struct SimLog(Rc<Sim>, Who);
+pub struct SimLog {
+    sim: Rc<Sim>,
+    who: Who,
+}
 
 impl Log for SimLog {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let code = code.as_str();
         let text = format!("{fields:?}");
-        self.0.oracle.check_no_personal_data("a note", &text);
+        self.sim.oracle.check_no_personal_data("a note", &text);
         let fields: Vec<String> = fields
             .iter()
             .map(|(name, field)| match field {
@@ -265,8 +279,8 @@ impl Log for SimLog {
                 Field::Id(id) => format!("{name}={id}"),
             })
             .collect();
-        let invocation = self.1.invocation;
-        self.0
+        let invocation = self.who.invocation;
+        self.sim
             .note(|| format!("#{invocation} notes {level:?} {code} {}", fields.join(" ")));
     }
 }

@@ -52,8 +52,10 @@ const NO_RECIPIENT: Act = Error(400, "BadRequestException", "Missing required he
 /// the Worker just before or after the request takes effect.
 pub(super) async fn exchange(
     mailer: &SimMailer,
-    (call, body): (Option<CallId>, &str),
-    (fault, scripted): (Option<Kind>, Scripted),
+    call: Option<CallId>,
+    body: &str,
+    fault: Option<Kind>,
+    scripted: Scripted,
 ) -> CallResult {
     let (sim, began) = (&mailer.sim, mailer.sim.now());
     let mail: Json = serde_json::from_str(body).expect("a frozen body is JSON");

@@ -105,8 +105,10 @@ struct Dialogue<'a> {
 /// Runs the SMTP client for this request against a new simulated connection.
 pub(super) async fn converse(
     mailer: &SimMailer,
-    (call, request): (Option<CallId>, &MailRequest<'_>),
-    (fault, scripted): (Option<Kind>, Scripted),
+    call: Option<CallId>,
+    request: &MailRequest<'_>,
+    fault: Option<Kind>,
+    scripted: Scripted,
     handover: Option<&impl Handover>,
 ) -> CallResult {
     let access = Access {
@@ -137,10 +139,13 @@ pub(super) async fn converse(
     scripted.before(&mailer.sim).await;
     let timeout = Duration::from_millis(mailer.timeout.unsigned_abs());
     let client = Client::new(&dialogue);
-    match handover.map(|handover| ObservedHandover(&dialogue, handover)) {
-        Some(watched) => {
+    match handover.map(|handover| ObservedHandover {
+        dialogue: &dialogue,
+        handover,
+    }) {
+        Some(observed) => {
             client
-                .send_in_dialogue(&server, &mail, &dialogue, timeout, &watched)
+                .send_in_dialogue(&server, &mail, &dialogue, timeout, &observed)
                 .await
         }
         None => client.send(&server, &mail, &dialogue, timeout).await,
@@ -158,7 +163,7 @@ impl Dialogue<'_> {
     fn fault_at(&self, step: Step) -> Option<(&'static str, Act)> {
         let found = FAULTS
             .iter()
-            .find(|fault| Some(fault.0) == self.fault && fault.2 == step);
+            .find(|(kind, _, faulty_step, _)| Some(*kind) == self.fault && *faulty_step == step);
         found.map(|(_, name, _, act)| (*name, *act))
     }
 
@@ -297,16 +302,19 @@ impl Clock for Dialogue<'_> {
 }
 
 /// Wraps the handover, the database write just before the final dot, to notify the oracle when it begins.
-struct ObservedHandover<'a, H>(&'a Dialogue<'a>, &'a H);
+struct ObservedHandover<'a, H> {
+    dialogue: &'a Dialogue<'a>,
+    handover: &'a H,
+}
 
 impl<H: Handover> Handover for ObservedHandover<'_, H> {
     fn waited(&self) -> Waited {
-        self.1.waited()
+        self.handover.waited()
     }
 
     async fn begin(&self) -> Option<Duration> {
-        self.0.mailer.sim.oracle.record_handover(self.0.call?);
-        self.1.begin().await
+        self.dialogue.mailer.sim.oracle.record_handover(self.dialogue.call?);
+        self.handover.begin().await
     }
 }
 

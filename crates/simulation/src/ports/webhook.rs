@@ -8,7 +8,7 @@ use serde_json::Value as Json;
 
 use super::{Worker, ms};
 use crate::apps::{ENDPOINTS, SUBJECT};
-use crate::faults::APP_ENDPOINT;
+use crate::faults::EndpointFault;
 use crate::report::Invariant;
 use crate::sim::Sim;
 
@@ -27,7 +27,8 @@ impl WebhookSender for Worker {
             event["id"] = header(&post, "svix-id").into();
         }
         let id = event["id"].as_str().unwrap_or_default();
-        if !is_signed(&post, ENDPOINTS[endpoint].1, id, sim.now()) {
+        let (_, secrets) = ENDPOINTS[endpoint];
+        if !is_signed(&post, secrets, id, sim.now()) {
             sim.oracle
                 .report_violation(Invariant::E2, format!("{id} is signed wrongly"));
         }
@@ -36,21 +37,22 @@ impl WebhookSender for Worker {
         let number = sim
             .oracle
             .check_webhook_post(endpoint, &event, sim.now(), sim.apps.is_calm);
-        let fault = fault(sim, endpoint, number);
-        // Whether the app processes the event, and what the Worker sees. The faults are 0 a refusal, 1 a hang, 2 a lost
-        // response, 3 an outage (which hangs or fails at once), and 4 the permanent refusal of one event.
+        let fault = pick_fault(sim, endpoint, number);
+        // Whether the app processes the event, and what the Worker sees.
         let (is_processed, result) = match fault {
             None => (true, Ok(sim.choices.one(SUBJECT, &[200, 204]))),
-            Some(0) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
-            Some(1) => (false, Err(PostError::TimedOut)),
-            Some(2) => (true, Err(PostError::TimedOut)),
-            Some(3) if sim.apps.hanging.is_some() => (false, Err(PostError::TimedOut)),
-            Some(3) if !sim.apps.is_calm && sim.choices.chance(SUBJECT, 500) => (false, Err(PostError::TimedOut)),
-            Some(3) => (false, Err(PostError::Unreachable)),
-            Some(_) => (false, Ok(400)),
+            Some(EndpointFault::Refused) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
+            Some(EndpointFault::Stalled) => (false, Err(PostError::TimedOut)),
+            Some(EndpointFault::ResponseLost) => (true, Err(PostError::TimedOut)),
+            Some(EndpointFault::Outage) if sim.apps.hanging.is_some() => (false, Err(PostError::TimedOut)),
+            Some(EndpointFault::Outage) if !sim.apps.is_calm && sim.choices.chance(SUBJECT, 500) => {
+                (false, Err(PostError::TimedOut))
+            }
+            Some(EndpointFault::Outage) => (false, Err(PostError::Unreachable)),
+            Some(EndpointFault::EventAlwaysRefused) => (false, Ok(400)),
         };
         if let Some(fault) = fault {
-            sim.count_fault(APP_ENDPOINT[fault]);
+            sim.count_fault(fault.name());
         }
         if is_processed {
             sim.oracle.record_event_arrival(id);
@@ -67,20 +69,27 @@ impl WebhookSender for Worker {
     }
 }
 
-/// Picks the fault for a post of the event `number`, as an index into [`APP_ENDPOINT`]: an outage (3), the event's
-/// permanent refusal (4), or a random one of the others until the fault phase ends (`quiet`).
-fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
+/// Picks the fault for a post of the event `number`. Random faults stop when the fault phase ends (`quiet`).
+fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault> {
     let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
     if apps
         .outage
-        .is_some_and(|(of, outage)| of == endpoint && outage.covers(since_start))
+        .is_some_and(|(affected, outage)| affected == endpoint && outage.covers(since_start))
     {
-        return Some(3);
+        return Some(EndpointFault::Outage);
     }
     if apps.refuses.get() == Some(number) {
-        return Some(4);
+        return Some(EndpointFault::EventAlwaysRefused);
     }
-    (!sim.quiet.get() && sim.choices.chance(SUBJECT, apps.fault_permille)).then(|| sim.choices.one(SUBJECT, &[0, 1, 2]))
+    if sim.quiet.get() || !sim.choices.chance(SUBJECT, apps.fault_permille) {
+        return None;
+    }
+    let random_faults = [
+        EndpointFault::Refused,
+        EndpointFault::Stalled,
+        EndpointFault::ResponseLost,
+    ];
+    Some(sim.choices.one(SUBJECT, &random_faults))
 }
 
 fn header<'a>(post: &'a Post<'_>, name: &str) -> &'a str {

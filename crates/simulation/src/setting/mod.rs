@@ -7,7 +7,7 @@ mod versions;
 use facts::fact;
 pub use facts::{Fact, crowd, fact_of, hash_of};
 pub use sealpost_testkit::START_MS;
-use versions::{PROFILES, PROGRAMS, Version};
+use versions::{PROFILES, SECOND_PROGRAMS, Version};
 pub use versions::{Profile, Program, SMTP_URL, version};
 
 use super::bystander::Bystander;
@@ -122,8 +122,7 @@ impl Setting {
         let instances = 1 + choices.below(subject, 3) as usize;
         let mut programs = vec![Program::First];
         if choices.chance(subject, 400) {
-            // Any version other than the first and the two that are deployed after the fault phase.
-            programs.push(choices.one(subject, &PROGRAMS[1..5]));
+            programs.push(choices.one(subject, &SECOND_PROGRAMS));
         }
         let skewed = choices.chance(subject, 400);
         let skews = (0..instances)

@@ -136,15 +136,12 @@ pub enum Program {
     LastOtherAccount,
 }
 
-/// Every program.
-pub const PROGRAMS: [Program; 7] = [
-    Program::First,
+/// The versions that may run beside the first during the fault phase.
+pub const SECOND_PROGRAMS: [Program; 4] = [
     Program::Changed,
     Program::RolledBack,
     Program::OtherAccount,
     Program::OtherProvider,
-    Program::Last,
-    Program::LastOtherAccount,
 ];
 
 impl Program {

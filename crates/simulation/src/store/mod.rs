@@ -129,6 +129,15 @@ pub struct EventRow {
     pub at: i64,
 }
 
+/// A provider event that was matched to a mail, or an unsubscription.
+pub struct ProviderEventRow {
+    pub unique_name: String,
+    pub outbox_id: String,
+    pub event_type: String,
+    pub at: i64,
+    pub recorded_at: i64,
+}
+
 /// A statement of the program, ready to run.
 struct Prepared {
     statement: rusqlite::Statement<'static>,

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use rusqlite::types::ValueRef;
 
-use super::{AttemptRow, EventRow, OutboxRow, PauseRow, Store};
+use super::{AttemptRow, EventRow, OutboxRow, PauseRow, ProviderEventRow, Store};
 use crate::full_messages::REQUESTED_FAMILY;
 
 impl Store {
@@ -183,10 +183,7 @@ impl Store {
     }
 
     /// The provider events that were matched to a mail, and the unsubscriptions.
-    ///
-    /// Each tuple has a unique name, the mail's id, the event type, the time of the event, and the time when it was
-    /// recorded.
-    pub fn provider_events(&self) -> Vec<(String, String, String, i64, i64)> {
+    pub fn provider_events(&self) -> Vec<ProviderEventRow> {
         // `receipts` holds the provider events, and `news` is their type.
         const EVENT: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
             WHERE processed_at IS NOT NULL
@@ -196,8 +193,18 @@ impl Store {
             .connection
             .prepare_cached(EVENT)
             .expect("the oracle's own question");
-        let rows = statement.query_map([], |row| row.try_into()).expect("the news");
-        rows.map(|row| row.expect("a piece of news")).collect()
+        let rows = statement
+            .query_map([], |row| {
+                Ok(ProviderEventRow {
+                    unique_name: row.get(0)?,
+                    outbox_id: row.get(1)?,
+                    event_type: row.get(2)?,
+                    at: row.get(3)?,
+                    recorded_at: row.get(4)?,
+                })
+            })
+            .expect("the provider events");
+        rows.map(|row| row.expect("a provider event")).collect()
     }
 
     /// Runs a query with one argument, and returns the text in its first row, if any.

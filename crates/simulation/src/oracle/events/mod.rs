@@ -1,0 +1,309 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks the events, such as `email.sent`, that
+//! apps get by webhook or by polling a paged list (the feed).
+//!
+//! It derives the expected events from state changes, matched provider events and unsubscriptions, and compares them
+//! with what the apps received. It does not trust the webhook's own tables. One simulated app, "the shop", may have its
+//! own endpoint or be isolated from the others. The submodules check delivery, and this file checks:
+//!
+//! - E2: An event really happened, has one id, and goes to no other app.
+//! - E5: No rows are written for a webhook or feed that is not used.
+//! - I8: An event's personal details are deleted with the mail's content.
+
+mod feed;
+mod webhook;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value as Json;
+
+use super::{Oracle, Role, State, Who};
+use crate::report::Invariant::{E2, E5, I8};
+use crate::store::{EventRow, Store};
+
+pub const DAY_MS: i64 = 86_400_000;
+/// How long an event is certainly kept: the retention, less a day for delayed writes.
+pub const KEPT_MS: i64 = 6 * DAY_MS;
+/// How soon an event is posted in a run without faults.
+pub const SOON_MS: i64 = 2_000;
+
+const COMMON_ENDPOINT: usize = 0;
+const SHOP_ENDPOINT: usize = 1;
+
+/// The settings that decide which app receives a mail's events.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Routes {
+    /// Whether `COMMON_ENDPOINT` and `SHOP_ENDPOINT` are configured.
+    pub has_endpoint: [bool; 2],
+    /// Whether the shop is isolated, so that it and the other apps do not see each other's events.
+    pub is_apart: bool,
+}
+
+impl Routes {
+    /// Returns the endpoint for a mail's events. The shop falls back to the common endpoint, unless it is isolated.
+    fn endpoint(self, belongs_to_shop: bool) -> Option<usize> {
+        let uses_shop_endpoint = belongs_to_shop && (self.is_apart || self.has_endpoint[SHOP_ENDPOINT]);
+        let endpoint = if uses_shop_endpoint {
+            SHOP_ENDPOINT
+        } else {
+            COMMON_ENDPOINT
+        };
+        self.has_endpoint[endpoint].then_some(endpoint)
+    }
+
+    const fn is_in_feed(self, reader_is_shop: bool, belongs_to_shop: bool) -> bool {
+        !self.is_apart || reader_is_shop == belongs_to_shop
+    }
+}
+
+/// Identifies an event by what an app can see.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    mail: String,
+    kind: String,
+    at: i64,
+}
+
+/// A mail as its app knows it.
+struct AppMail {
+    /// The id that the app was given. An operator's copy may share it with its original.
+    id: String,
+    belongs_to_shop: bool,
+}
+
+/// When an event was recorded: by the true time, and by its writer's clock.
+#[derive(Clone, Copy)]
+struct Record {
+    at: i64,
+    writer_time: i64,
+}
+
+/// The expected events of one `Key`. There are several if the provider reports the same thing under two ids.
+#[derive(Default)]
+struct ExpectedEvents {
+    belongs_to_shop: bool,
+    records: Vec<Record>,
+    /// The event ids under which apps have received them.
+    ids: Vec<String>,
+}
+
+/// The webhook's attempts to deliver one event id.
+struct Posts {
+    /// How many other events had been posted before this event's first post.
+    number: usize,
+    count: u32,
+    last_at: i64,
+    has_arrived: bool,
+}
+
+/// The events that apps must receive in one run, and those that they have received.
+#[derive(Default)]
+pub(super) struct Tracker {
+    /// `None` in a run that does not check events for apps.
+    routes: Option<Routes>,
+    /// The invocations that the shop has called.
+    shop_invocations: BTreeSet<u64>,
+    /// The mails by the id of their row in `outbox`.
+    mails: BTreeMap<String, AppMail>,
+    /// The provider events and unsubscriptions that are already among the expected events.
+    counted: BTreeSet<String>,
+    expected: BTreeMap<Key, ExpectedEvents>,
+    /// For each event id that an app has received, the key of its entry in `expected`.
+    key_by_event_id: BTreeMap<String, Key>,
+    /// The delivery attempts, by event id.
+    posts: BTreeMap<String, Posts>,
+    /// When the webhook first wrote to the database.
+    webhook_since: Option<i64>,
+    /// When the webhook or a reader of the feed first wrote to the database.
+    feed_since: Option<i64>,
+}
+
+impl Tracker {
+    fn endpoint_for(&self, expected: &ExpectedEvents) -> Option<usize> {
+        self.routes?.endpoint(expected.belongs_to_shop)
+    }
+
+    /// Expects an event of this kind, which happened at `at`, about the mail with this row.
+    fn expect_event(&mut self, row_id: &str, kind: String, at: i64, record: Record) {
+        let Some(mail) = self.mails.get(row_id) else { return };
+        let key = Key {
+            mail: mail.id.clone(),
+            kind,
+            at,
+        };
+        let expected = self.expected.entry(key).or_default();
+        expected.belongs_to_shop = mail.belongs_to_shop;
+        expected.records.push(record);
+    }
+
+    /// Expects the event for a mail's new state, if apps get one for that state.
+    fn expect_state_event(&mut self, change: &EventRow, state: &str, now: i64) {
+        let kind = match state {
+            "sent" | "failed" | "suppressed" => format!("email.{state}"),
+            "unknown" | "dead_letter" | "expired" | "canceled" => format!("sealpost.{state}"),
+            _ => return,
+        };
+        let record = Record {
+            at: now,
+            writer_time: change.at,
+        };
+        self.expect_event(&change.outbox_id, kind, change.at, record);
+    }
+
+    /// Expects an event for each stored provider event and unsubscription that has not been counted yet.
+    fn expect_provider_events(&mut self, store: &Store, now: i64) {
+        for event in store.provider_events() {
+            let kind = match event.event_type.as_str() {
+                "scheduled" | "sent" => continue,
+                "delayed" => "email.delivery_delayed".to_owned(),
+                "unsubscribed" => "sealpost.unsubscribed".to_owned(),
+                event_type => format!("email.{event_type}"),
+            };
+            if self.counted.insert(event.unique_name) {
+                let record = Record {
+                    at: now,
+                    writer_time: event.recorded_at,
+                };
+                self.expect_event(&event.outbox_id, kind, event.at, record);
+            }
+        }
+    }
+}
+
+impl State {
+    /// Adds the events that apps must receive because of a committed transaction.
+    pub(super) fn expect_app_events(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
+        let state_changes = self.check_id_states(changes, store);
+        let tracker = &mut self.events;
+        if tracker.routes.is_none() {
+            return;
+        }
+        if who.role == Role::Webhook {
+            tracker.webhook_since.get_or_insert(now);
+        }
+        if who.role.is_for_apps() {
+            tracker.feed_since.get_or_insert(now);
+        }
+        for creation in changes.iter().filter(|change| change.from.is_none()) {
+            self.record_app_mail(who, &creation.outbox_id);
+        }
+        for (change, state) in state_changes {
+            self.events.expect_state_event(change, &state, now);
+        }
+        self.events.expect_provider_events(store, now);
+        self.check_no_orphaned_details(store);
+    }
+
+    /// Records which app a new mail belongs to. A copy belongs to the app of its original.
+    fn record_app_mail(&mut self, who: Who, row_id: &str) {
+        let row = self.rows.get(row_id);
+        let original_id = row.and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref()));
+        let belongs_to_shop = match original_id.and_then(|id| self.events.mails.get(id)) {
+            Some(original) => original.belongs_to_shop,
+            None => self.events.shop_invocations.contains(&who.invocation),
+        };
+        let id = self.ids.app_visible_id[row_id].clone();
+        self.events
+            .mails
+            .insert(row_id.to_owned(), AppMail { id, belongs_to_shop });
+    }
+
+    fn check_no_orphaned_details(&mut self, store: &Store) {
+        // `receipts` holds provider events, and `letters` holds content. The helper always binds one argument, and with
+        // the empty string, `> ?1` means "is not empty".
+        const ORPHANED_DETAILS: &str = "SELECT count(*) FROM receipts WHERE details > ?1
+          AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
+        self.report.checked(I8);
+        if store.one_number(ORPHANED_DETAILS, "") > 0 {
+            self.add_violation(I8, "an event's details are left, and its letter is gone".to_owned());
+        }
+    }
+
+    /// Checks that the list `to` in the event `id` names only recipients of its mail.
+    fn check_event_recipients(&mut self, id: &str, mail: &str, to: &Json) {
+        let Some(expected_mail) = self.fact_of.get(mail).and_then(|fact| self.facts.get(fact)) else {
+            return;
+        };
+        let is_recipient = |address: &Json| {
+            let address = address.as_str().unwrap_or_default();
+            let mut recipients = expected_mail.recipients.iter();
+            recipients.any(|recipient| recipient.address.eq_ignore_ascii_case(address))
+        };
+        if !to.as_array().is_some_and(|to| to.iter().all(is_recipient)) {
+            self.add_violation(E2, format!("{id} names somebody to whom {mail} did not go"));
+        }
+    }
+
+    /// Matches an event from the webhook or the feed with an expected one. Returns its key, or `None` if nothing
+    /// matches.
+    fn match_app_event(&mut self, event: &Json, now: i64) -> Option<Key> {
+        self.report.checked(E2);
+        let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
+        let id = text(&event["id"]);
+        let mail = text(&event["data"]["email_id"]);
+        let kind = text(&event["type"]);
+        let at = text(&event["created_at"])
+            .parse()
+            .map_or(0, jiff::Timestamp::as_millisecond);
+        self.check_event_recipients(&id, &mail, &event["data"]["to"]);
+        let tracker = &mut self.events;
+        // Once retention has deleted a provider event, the app's event shows the time at which it was recorded instead.
+        let is_match = |key: &Key, expected: &ExpectedEvents| {
+            let is_old = now - key.at > KEPT_MS;
+            key.mail == mail
+                && key.kind == kind
+                && (key.at == at || (is_old && expected.records.iter().any(|record| record.writer_time == at)))
+        };
+        if let Some(key) = tracker.key_by_event_id.get(&id).cloned() {
+            if !is_match(&key, &tracker.expected[&key]) {
+                self.add_violation(E2, format!("{id} is the id of two events"));
+            }
+            return Some(key);
+        }
+        let mut without_id = tracker
+            .expected
+            .iter_mut()
+            .filter(|(_, expected)| expected.ids.len() < expected.records.len());
+        let Some((key, expected)) = without_id.find(|(key, expected)| is_match(key, expected)) else {
+            self.add_violation(
+                E2,
+                format!("{id} says {kind} of {mail}, which did not happen or has another id"),
+            );
+            return None;
+        };
+        expected.ids.push(id.clone());
+        tracker.key_by_event_id.insert(id, key.clone());
+        Some(key.clone())
+    }
+}
+
+impl Oracle {
+    pub fn record_app_routes(&self, routes: Routes) {
+        self.inner.borrow_mut().events.routes = Some(routes);
+    }
+
+    /// Records that this invocation serves the shop, so that its new mails belong to the shop.
+    pub fn record_shop_invocation(&self, who: Who) {
+        self.inner.borrow_mut().events.shop_invocations.insert(who.invocation);
+    }
+
+    /// Checks at the end of a run that no delivery rows exist without a webhook, and no event rows for apps if the feed
+    /// was unused too.
+    pub fn check_no_unused_app_rows(&self, store: &Store) {
+        // `?1` is the empty string, so the comparisons match any value that is set. `receipts` holds provider events,
+        // and `news` is an event's type.
+        const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
+        const FEED_ROWS: &str =
+            "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
+          + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";
+        let state = &mut *self.inner.borrow_mut();
+        state.report.checked(E5);
+        for (since, rows) in [
+            (state.events.webhook_since, DELIVERIES),
+            (state.events.feed_since, FEED_ROWS),
+        ] {
+            if since.is_none() && store.one_number(rows, "") > 0 {
+                state.add_violation(E5, "there are rows for an app that does not listen".to_owned());
+            }
+        }
+    }
+}
