@@ -119,7 +119,7 @@ pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
 pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
         sim.oracle
-            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
+            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
     }
     submit(sim, facts.to_vec());
 }
@@ -138,8 +138,8 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 /// Sends a request, retries it with back-off, and passes the result to the oracle.
 async fn call(sim: &Rc<Sim>, request: Request) {
     for attempt in 0..ATTEMPTS_MAX {
-        // `mix()` is `Some` while faults are injected. Then one caller in ten waits only 40 ms, and probably times out.
-        let impatient = sim.mix().is_some() && sim.choices.chance(Subject::Callers, 100);
+        // While faults are injected, one caller in ten waits only 40 ms, and probably times out.
+        let impatient = sim.active_faults().is_some() && sim.choices.chance(Subject::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
         match attempt_request(sim, &request, wait).await {
@@ -229,7 +229,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     });
     let response = Rc::new(RefCell::new(None));
     // The await, from the first to the ninth, at which the handler crashes, if it does.
-    let crashes_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.active_faults().and_then(|mix| {
         sim.choices
             .chance(Subject::Crashes, mix.crash_permille)
             .then(|| sim.choices.below(Subject::Crashes, 9) + 1)

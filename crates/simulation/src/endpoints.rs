@@ -54,8 +54,7 @@ pub type Responded = Option<(u16, Json)>;
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
-    // `mix` returns the run's fault probabilities, or `None` once faults are off.
-    let crashes_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.active_faults().and_then(|mix| {
         sim.choices
             .chance(Subject::EventsAndPeople, mix.crash_permille)
             .then(|| sim.choices.below(Subject::EventsAndPeople, AWAITS) + 1)

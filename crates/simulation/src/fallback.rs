@@ -47,7 +47,7 @@ pub struct Routes {
 
 impl Routes {
     /// The families (mail types) with `at_least_once`, which prefer a possible duplicate to a possibly lost mail.
-    pub const fn twice(self) -> &'static [&'static str] {
+    pub const fn at_least_once_families(self) -> &'static [&'static str] {
         if self.at_least_once {
             &["invitation", "notice"]
         } else {
@@ -155,8 +155,7 @@ impl Fallback {
 
     /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
-        // `quiet` is set once the run's fault phase is over.
-        let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
+        let is_on = !sim.faults_are_over.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
         let scenario_faults = self.scenario_faults.borrow().get(provider).copied();
         let kind = scenario_faults.or(kinds.map(|kinds| sim.choices.one(SUBJECT, kinds)))?;

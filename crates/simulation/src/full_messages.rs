@@ -198,7 +198,7 @@ async fn send_emails(sim: &Rc<Sim>) {
             ("/emails/batch", mails, "emails: a batch was accepted")
         }
     };
-    let what = SimRequest {
+    let request = SimRequest {
         method: "POST",
         path: path.to_owned(),
         body: body.to_string(),
@@ -208,7 +208,7 @@ async fn send_emails(sim: &Rc<Sim>) {
     };
     for attempt in 0..ATTEMPTS_MAX {
         let asked_at = sim.now();
-        match send_request(sim, Role::Intake, &what).await {
+        match send_request(sim, Role::Intake, &request).await {
             Some((200, response)) => {
                 sim.oracle.report().event(event);
                 for (position, fact) in facts.iter().enumerate() {
@@ -286,7 +286,7 @@ pub fn end(sim: &Rc<Sim>) {
 
 impl Fact {
     /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
-    pub fn truth(&self, config: &Config) -> ExpectedMail {
+    pub fn expected_mail(&self, config: &Config) -> ExpectedMail {
         let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
         let text = |value: &Json| value.as_str().expect("a text").to_owned();
         // Skip the first address, which is `self.to` and is added below.

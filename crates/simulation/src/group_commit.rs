@@ -156,7 +156,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         );
         fact.family = key.map_or(fact.family, |_| "emails");
         sim.oracle
-            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
+            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
         // One entry for each request of this fact; true makes the request a conflicting one.
         let conflict_flags: &[bool] = choices.one(SUBJECT, &[&[false][..], &[false], &[false, false], &[false, true]]);
         for contradicts in conflict_flags {
@@ -234,7 +234,7 @@ impl Caller {
                 "subject": intent["content"]["subject"], "text": intent["to"]["name"] }),
             ),
         };
-        let what = SimRequest {
+        let request = SimRequest {
             method: "POST",
             path: path.to_owned(),
             body: body.to_string(),
@@ -243,7 +243,7 @@ impl Caller {
             ..SimRequest::default()
         };
         let asked_at = sim.now();
-        let responded = request_instance(&sim, Role::Intake, &what, instance, self.crashes_in).await;
+        let responded = request_instance(&sim, Role::Intake, &request, instance, self.crashes_in).await;
         self.check_response(&sim, responded, asked_at);
     }
 

@@ -51,16 +51,16 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Writes a fact into the letterbox as the row `id`, which the coverage report calls a "letter". With `other`, writes
-/// its conflicting intent: the same deduplication key with different data.
-pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
-    sim.oracle.record_submission(&fact.name, other);
+/// Writes a fact into the letterbox as the row `id`, which the coverage report calls a "letter". A conflicting
+/// intent has the same deduplication key with different data.
+pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
+    sim.oracle.record_submission(&fact.name, is_conflicting);
     // Hash the row's id into a caller number, so that each row has its own secret link.
     let number = id
         .bytes()
         .fold(CALLER_NUMBERS_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
     let intent = ledger::with_secret_link(
-        if other { &fact.other } else { &fact.intent },
+        if is_conflicting { &fact.other } else { &fact.intent },
         CALLER_NUMBERS_FROM + number,
     );
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
@@ -72,14 +72,14 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
         sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     }
     if sim.choices.chance(Subject::Letterbox, 300) {
-        let what = SimRequest {
+        let request = SimRequest {
             method: "POST",
             path: "/v1/wake".to_owned(),
             body: json!({ "ids": [id] }).to_string(),
             authorization: Some("Bearer producer"),
             ..SimRequest::default()
         };
-        if send_request(sim, Role::Intake, &what)
+        if send_request(sim, Role::Intake, &request)
             .await
             .is_some_and(|(status, _)| status == 200)
         {

@@ -216,8 +216,7 @@ impl Scene<'_> {
                 .report_violation(A3, format!("nobody has waited for the last reply to {fact}"));
         }
         if self.has_working_fallback {
-            // `twice()` lists the families (mail types) with `at_least_once`, whose mails are sent again even in doubt.
-            if !is_in_doubt || sim.setting.fallback.routes.twice().contains(&self.family) {
+            if !is_in_doubt || sim.setting.fallback.routes.at_least_once_families().contains(&self.family) {
                 sim.oracle.check_sent(&fact, A3, "although the fallback works");
             }
             sim.oracle.report().checked(F2);

@@ -69,9 +69,9 @@ async fn operator(sim: &Rc<Sim>) {
     let subject = Subject::RateLimits;
     let scope = sim.choices.one(subject, &SCOPES);
     for _ in 0..=sim.choices.below(subject, 2) {
-        // The other moments need an existing pause. `quiet` means that the fault phase ended during the wait.
+        // The other moments need an existing pause.
         wait_for_moment(sim, &[Moment::Now, Moment::Claimed, Moment::Calling]).await;
-        if sim.quiet.get() {
+        if sim.faults_are_over.get() {
             return;
         }
         let duration_ms = sim.choices.one(subject, &[20_000, 90_000, 300_000, 1_200_000]);
@@ -97,7 +97,7 @@ async fn wait_for_moment(sim: &Rc<Sim>, kinds: &[Moment]) {
             Moment::Probing => sim.oracle.is_probing(),
             Moment::Waiting => any_mail(|row| row.status == "retry" && row.cause == "paused"),
         };
-        if has_come || sim.quiet.get() {
+        if has_come || sim.faults_are_over.get() {
             break;
         }
         sim.kernel.sleep(POLL_MS).await;

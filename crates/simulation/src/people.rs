@@ -212,8 +212,8 @@ pub async fn retry_dead(sim: &Rc<Sim>) {
 pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/unknown/{}/resolve", row.id);
     let mails = sim.oracle.accepted_message_ids(&row.id);
-    // The provider's list is final once the fault phase is over (`quiet`) and no call can still be running.
-    let certain = sim.quiet.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
+    // The provider's list is final once the fault phase is over and no call can still be running.
+    let certain = sim.faults_are_over.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
     let operation = match mails.first() {
         Some(id) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
             json!({ "verdict": "sent", "messageId": id, "note": "seen there" })
@@ -239,15 +239,15 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     }
 }
 
-/// Posts an operator's verdict on an `unknown` mail in the background, with retries. `order` is the JSON body. 409
+/// Posts an operation, such as a verdict on an `unknown` mail, in the background, with retries. 409
 /// (already decided) counts as success.
-pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
-    let order: Json = serde_json::from_str(order).expect("an order is JSON");
+pub fn start_operation(sim: &Rc<Sim>, path: String, body: &'static str) {
+    let operation: Json = serde_json::from_str(body).expect("an operation is JSON");
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         // The mail's id in `/v1/unknown/{id}/resolve`. If the response names a resent copy, the oracle checks it.
         let mail_id = path.split('/').nth(3).unwrap_or_default().to_owned();
-        let response = post_operation(&world, "operator: judges", path, &order, &[409]).await;
+        let response = post_operation(&world, "operator: judges", path, &operation, &[409]).await;
         if let Some(again) = response
             .as_ref()
             .and_then(|response| response["resendOf"].as_str().and(response["id"].as_str()))

@@ -75,9 +75,9 @@ impl Webhooks {
     }
 }
 
-/// Draws whether to inject a fault, if the run has it enabled and its fault phase is not over (`quiet`).
+/// Draws whether to inject a fault, if the run has it enabled and its fault phase is not over.
 fn draws_fault(sim: &Sim, fault: EventFault, permille: u32) -> bool {
-    let is_injected = !sim.quiet.get()
+    let is_injected = !sim.faults_are_over.get()
         && sim.webhooks.enabled_faults.contains(&fault)
         && sim.choices.chance(Subject::EventsAndPeople, permille);
     if is_injected {
@@ -311,7 +311,7 @@ fn send_foreign_events(sim: &Rc<Sim>) {
 async fn post_with_retries(sim: &Rc<Sim>, event_id: &str, body: &str, reported: Option<ReportedEvent>) {
     for wait in RETRY_WAITS_MS {
         sim.kernel.sleep(wait).await;
-        let (quiet, signed_at) = (sim.quiet.get(), sim.now());
+        let (faults_were_over, signed_at) = (sim.faults_are_over.get(), sim.now());
         match post(sim, event_id, body).await {
             Some(200..=299) => {
                 if let Some(reported) = reported {
@@ -336,7 +336,7 @@ async fn post_with_retries(sim: &Rc<Sim>, event_id: &str, body: &str, reported: 
                 return;
             }
             // The request began during the fault phase, so a 5xx is legitimate.
-            Some(_) if !quiet => {}
+            Some(_) if !faults_were_over => {}
             Some(status) => {
                 let what = format!("an event was answered {status} although nothing is wrong");
                 sim.oracle.report_violation(Invariant::I1, what);

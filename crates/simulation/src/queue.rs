@@ -96,8 +96,8 @@ impl Queue {
             due_at,
             deliveries,
         });
-        // Add up to 2 s of random latency, unless the fault phase is over (`quiet`).
-        let wait = if sim.quiet.get() {
+        // Add up to 2 s of random latency, unless the fault phase is over.
+        let wait = if sim.faults_are_over.get() {
             1
         } else {
             i64::from(sim.choices.below(Subject::Queue, 2_000)) + 1
@@ -181,9 +181,8 @@ impl Queue {
                 instance.program.name()
             )
         });
-        // The await, from the first to the sixteenth, at which the consumer crashes, if it does. `sim.mix()` holds the
-        // probability of each fault, and is `None` once the run has stopped injecting faults.
-        let crashes_in = sim.mix().and_then(|mix| {
+        // The await, from the first to the sixteenth, at which the consumer crashes, if it does.
+        let crashes_in = sim.active_faults().and_then(|mix| {
             sim.choices
                 .chance(Subject::Crashes, mix.crash_permille)
                 .then(|| sim.choices.below(Subject::Crashes, 16) + 1)

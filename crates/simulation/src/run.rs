@@ -149,7 +149,7 @@ pub fn run_until_finished(sim: &Rc<Sim>) {
 
 /// Runs the quiet phase, but does not wait for the mails that `is_stuck` selects because no provider can send them.
 pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
-    sim.quiet.set(true);
+    sim.faults_are_over.set(true);
     sim.note(|| "all is quiet".to_owned());
     // Record which mails wait for a pause, so that they do not count as overdue as soon as it ends.
     for row in sim.oracle.rows().values() {

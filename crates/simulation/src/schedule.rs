@@ -23,14 +23,13 @@ const SPARSE_FROM_MS: i64 = 40 * TICK_MS;
 /// Spawns the tasks for all of this activity.
 pub fn start(sim: &Rc<Sim>) {
     let world = Rc::clone(sim);
-    // Tick until the fault phase ends (`quiet`). Task group 0 belongs to no instance, so this task never crashes.
+    // Tick until the fault phase ends. Task group 0 belongs to no instance, so this task never crashes.
     sim.kernel.spawn(0, async move {
-        while !world.quiet.get() {
+        while !world.faults_are_over.get() {
             // A long run sees fewer ticks: most would find nothing.
             let sparse = world.setting.fault_phase_ms > SPARSE_FROM_MS;
             world.kernel.sleep(if sparse { 10 * TICK_MS } else { TICK_MS }).await;
-            // `mix` returns the run's fault probabilities, or `None` if the fault phase ended during the sleep.
-            let Some(mix) = world.mix() else { return };
+            let Some(mix) = world.active_faults() else { return };
             if world.choices.chance(Subject::Schedule, mix.skip_permille) {
                 world.count_fault(SKIPPED_TICK);
                 continue;
@@ -100,7 +99,7 @@ pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
     let invocation = worker.who.invocation;
     sim.note(|| format!("the schedule fires #{invocation} ({})", instance.program.name()));
     // The await, from the first to the tenth, at which the tick crashes, if it does.
-    let crashes_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.active_faults().and_then(|mix| {
         sim.choices
             .chance(Subject::Crashes, mix.crash_permille)
             .then(|| sim.choices.below(Subject::Crashes, 10) + 1)
@@ -120,7 +119,7 @@ pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
 
 /// Crashes an instance with all its invocations, and restarts it, possibly with another version.
 fn restart(sim: &Rc<Sim>) {
-    if sim.quiet.get() {
+    if sim.faults_are_over.get() {
         return;
     }
     let (at, instance) = sim.any_instance();

@@ -83,8 +83,7 @@ pub struct Sim {
     /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
     /// the business event that the mail is for.
     pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
-    /// Whether the fault phase is over.
-    pub quiet: Cell<bool>,
+    pub faults_are_over: Cell<bool>,
     /// The state of the scenario in `recovery.rs`.
     pub recovery: Recovery,
     /// The state of the scenarios in `scenes.rs`.
@@ -125,7 +124,7 @@ impl Sim {
                 .iter()
                 .map(|one| (one.provider, ms(one.window.usable())))
                 .collect(),
-            at_least_once_families: setting.fallback.routes.twice(),
+            at_least_once_families: setting.fallback.routes.at_least_once_families(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
             // Whether any version has an allow list of recipients, and which families a deployment removes.
@@ -140,7 +139,7 @@ impl Sim {
         // Register every planned mail with the oracle, including the backlog of held mails (`crowd`).
         let crowd = super::setting::crowd(setting.crowd);
         for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
-            oracle.record_fact(&fact.name, fact.truth(config));
+            oracle.record_fact(&fact.name, fact.expected_mail(config));
         }
         let instances = (0..setting.instances)
             .map(|number| Instance {
@@ -173,7 +172,7 @@ impl Sim {
             instances: RefCell::new(instances),
             last_excused_at: Default::default(),
             letterbox_rows: Default::default(),
-            quiet: Cell::new(false),
+            faults_are_over: Cell::new(false),
             recovery: Recovery::default(),
             scenes: Scenes::default(),
             seen: Seen::default(),
@@ -193,18 +192,18 @@ impl Sim {
     }
 
     /// The enabled faults, or `None` after the fault phase.
-    pub fn mix(&self) -> Option<&Mix> {
-        (!self.quiet.get()).then_some(&self.setting.mix)
+    pub fn active_faults(&self) -> Option<&Mix> {
+        (!self.faults_are_over.get()).then_some(&self.setting.mix)
     }
 
-    /// Like `mix`, but `None` for the app webhook and feed in runs that exempt them from faults.
+    /// Like `active_faults`, but `None` for the app webhook and feed in runs that exempt them from faults.
     pub fn active_faults_for(&self, role: Role) -> Option<&Mix> {
-        self.mix().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
+        self.active_faults().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
     /// Draws whether this fault of the queue strikes now.
     pub fn draws_queue_fault(&self, fault: QueueFault) -> bool {
-        self.mix()
+        self.active_faults()
             .is_some_and(|mix| self.choices.chance(Subject::Queue, mix.queue_permille[fault as usize]))
     }
 

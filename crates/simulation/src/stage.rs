@@ -138,12 +138,12 @@ impl Stage {
     /// Submits an operator's verdict on an `unknown` mail, one that may or may not have gone out. `order` is the
     /// request's JSON body.
     pub fn judge(&self, number: usize, order: &'static str) {
-        people::order(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
+        people::start_operation(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
     }
 
     /// Has an operator retry the dead letters, the mails that were given up.
     pub fn retry_dead(&self) {
-        people::order(&self.sim, "/v1/queues/outbox/retry-dead".to_owned(), r#"{"limit":100}"#);
+        people::start_operation(&self.sim, "/v1/queues/outbox/retry-dead".to_owned(), r#"{"limit":100}"#);
     }
 
     /// Unsubscribes the mail's recipient.

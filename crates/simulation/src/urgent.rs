@@ -160,9 +160,8 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
     // Dropped when this function ends, so that the timer below can detect that.
     let alive = Rc::new(());
     if sends {
-        // `mix()` holds the fault probabilities, and is `None` once faults have stopped.
         let crashes = sim
-            .mix()
+            .active_faults()
             .is_some_and(|mix| sim.choices.chance(SUBJECT, mix.crash_permille));
         let (lifetime_ms, event) = if crashes {
             (

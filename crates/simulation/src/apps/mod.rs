@@ -179,7 +179,7 @@ pub fn config_of_caller(worker: &Worker) -> Config {
     config.for_app(SHOP)
 }
 
-/// Starts the feed readers, and a task that keeps starting the webhook after the fault phase (`quiet`).
+/// Starts the feed readers, and a task that keeps starting the webhook after the fault phase.
 pub fn start(sim: &Rc<Sim>) {
     if !sim.apps.is_on {
         return;
@@ -197,7 +197,7 @@ pub fn start(sim: &Rc<Sim>) {
     sim.kernel.spawn(0, async move {
         loop {
             world.kernel.sleep(SPARSE_TICK_MS).await;
-            if world.quiet.get() && world.oracle.awaits_events(i64::MAX, world.now()) {
+            if world.faults_are_over.get() && world.oracle.awaits_events(i64::MAX, world.now()) {
                 start_webhook(&world);
             }
         }

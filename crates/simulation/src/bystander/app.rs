@@ -75,7 +75,7 @@ impl App<'_> {
                 fact.intent[field] = in_field.map(|one| one.1.address(number)).collect();
             }
             sim.oracle
-                .record_fact(&fact.name, fact.truth(sim.config(Program::Last)));
+                .record_fact(&fact.name, fact.expected_mail(sim.config(Program::Last)));
             // `true`: the mail comes from the app `metered`, which may have a daily limit.
             sim.oracle.record_limited_fact(&fact.name, true);
             self.facts.push(fact);

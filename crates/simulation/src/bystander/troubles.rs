@@ -34,7 +34,7 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     let (is_calm, facts) = (!run.has_faults, Vec::new());
     let app = &mut App { sim, is_calm, facts };
     // A calm run has no random faults and no slow round trips, so that deadlines can be checked.
-    sim.quiet.set(is_calm);
+    sim.faults_are_over.set(is_calm);
     sim.recovery.is_timed.set(is_calm);
     sim.webhooks.stop_random_events();
     app.advance(sim.choices.below(SUBJECT, TICK_MS as u32).into());

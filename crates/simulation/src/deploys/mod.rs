@@ -79,10 +79,10 @@ impl Deploys {
 /// Schedules the deployments, and the requests under each of them.
 pub fn start(sim: &Rc<Sim>) {
     let deploys = &sim.setting.deploys;
-    // Give the oracle each mail's expected recipients, times and files (`truth`).
+    // Give the oracle each mail's expected recipients, times and files.
     for mail in deploys.requests.iter().flat_map(|request| &request.mails) {
         sim.oracle
-            .record_fact(&mail.name, mail.truth(sim.config(Program::First)));
+            .record_fact(&mail.name, mail.expected_mail(sim.config(Program::First)));
     }
     for number in 0..deploys.deployments.len() {
         let (world, from) = (Rc::clone(sim), number as i64 * deploys.every_ms);

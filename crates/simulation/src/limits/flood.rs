@@ -57,7 +57,7 @@ fn draw_request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
     let facts = Vec::from_iter(mails.map(|at| draw_fact(sim, number * MAILS_MAX + at, is_emails)));
     for fact in &facts {
         sim.oracle
-            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
+            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
         sim.oracle.record_limited_fact(&fact.name, is_metered);
     }
     let list: Json = facts.iter().map(|fact| fact.intent.clone()).collect();

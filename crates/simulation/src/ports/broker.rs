@@ -37,7 +37,7 @@ impl SimBroker {
         let sim = &self.sim;
         let messages = (sim.planted.publish)(sim, messages);
         let is_down = sim
-            .mix()
+            .active_faults()
             .and_then(|mix| mix.queue_outage)
             .is_some_and(|outage| outage.covers(sim.now() - sim.setting.start_ms));
         if is_down {

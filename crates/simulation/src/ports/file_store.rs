@@ -29,7 +29,7 @@ pub fn start_memory_pressure(sim: &Rc<Sim>) {
     sim.kernel.spawn(0, async move {
         // Dropping a holder would release its memory, so keep them all. Each round requests everything, and then 4 MiB.
         let mut abandoned_holders = Vec::new();
-        for _ in (0..MEMORY_PRESSURE_ROUNDS).take_while(|_| !world.quiet.get()) {
+        for _ in (0..MEMORY_PRESSURE_ROUNDS).take_while(|_| !world.faults_are_over.get()) {
             for bytes in [usize::MAX, 4 * 1024 * 1024] {
                 let holder = world.memory.holder("stranger");
                 holder.ask(Budget::Files, bytes, Millis::new(world.now()));
@@ -63,9 +63,8 @@ impl Bucket for SimFileStore {
             Operation::Delete(_) => "file store: delete",
             Operation::List => "file store: list",
         };
-        // Faults stop when the run becomes `quiet`. `Whole` is the random sequence for attachments and related
-        // features.
-        let fails = !sim.quiet.get() && choices.chance(Subject::Whole, sim.setting.whole.store_permille);
+        // `Whole` is the random sequence for attachments and related features.
+        let fails = !sim.faults_are_over.get() && choices.chance(Subject::Whole, sim.setting.whole.store_permille);
         let fault = fails.then(|| choices.one(Subject::Whole, &FILE_STORE));
         sim.kernel.sleep(sim.latency()).await;
         sim.note(|| {

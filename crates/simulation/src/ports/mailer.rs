@@ -107,12 +107,12 @@ impl Drop for PendingSend {
 impl SimMailer {
     /// Draws a random fault for a call, with its name in the coverage report.
     ///
-    /// `mix` has the run's enabled faults until the fault phase ends. The `spared` provider gets none of them.
+    /// The `spared` provider gets none of them.
     fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
         if self.sim.setting.fallback.spared == Some(provider) {
             return None;
         }
-        let mix = self.sim.mix()?;
+        let mix = self.sim.active_faults()?;
         let choices = &self.sim.choices;
         if let Some((outage, (kind, name))) = mix.provider_outage
             && outage.covers(self.sim.now() - self.sim.setting.start_ms)

@@ -69,7 +69,7 @@ impl WebhookSender for Worker {
     }
 }
 
-/// Picks the fault for a post of the event `number`. Random faults stop when the fault phase ends (`quiet`).
+/// Picks the fault for a post of the event `number`. Random faults stop when the fault phase ends.
 fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault> {
     let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
     if apps
@@ -81,7 +81,7 @@ fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault
     if apps.refuses.get() == Some(number) {
         return Some(EndpointFault::EventAlwaysRefused);
     }
-    if sim.quiet.get() || !sim.choices.chance(SUBJECT, apps.fault_permille) {
+    if sim.faults_are_over.get() || !sim.choices.chance(SUBJECT, apps.fault_permille) {
         return None;
     }
     let random_faults = [

@@ -215,8 +215,7 @@ impl Program {
 /// Builds a version's configuration. It is leaked to make it `'static`, and cached so that each variant leaks only
 /// once.
 ///
-/// `routes.other` is the run's fallback provider, which this version uses only with `has_fallback`. `routes.twice()`
-/// lists the families that prefer a possible duplicate to a possibly lost mail.
+/// `routes.other` is the run's fallback provider, which this version uses only with `has_fallback`.
 pub fn version(
     profile: Profile,
     rate_limit: Buckets,
@@ -259,7 +258,7 @@ pub fn version(
         let mut config = config_with(&settings);
         let mut kinds = urgency.kinds(rate_limit.kinds(program.kinds()));
         for FamilyVersion { family, .. } in &mut kinds {
-            family.at_least_once = routes.twice().contains(&family.name);
+            family.at_least_once = routes.at_least_once_families().contains(&family.name);
         }
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
         config.timing = config.timing.for_families(config.policy);
