@@ -79,16 +79,14 @@ pub fn start(sim: &Rc<Sim>) {
             } else {
                 (300, LAST_MOMENT_MS)
             };
-            if let Some(end) = fact
-                .last_moment
-                .filter(|_| sim.choices.chance(Subject::Callers, permille))
+            if let Some(end) = fact.last_moment
+                && sim.choices.chance(Subject::Callers, permille)
             {
                 // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
                 at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
             }
             let caller = Rc::clone(sim);
-            // The 0 means that the task belongs to no Worker instance.
-            sim.kernel.spawn(0, async move {
+            sim.kernel.spawn(async move {
                 caller.kernel.sleep(at).await;
                 call(&caller, Request { facts }).await;
             });
@@ -101,8 +99,7 @@ fn crowd(sim: &Rc<Sim>) {
     for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
         let facts = chunk.iter().map(|fact| (fact.clone(), false)).collect();
         let caller = Rc::clone(sim);
-        sim.kernel
-            .spawn(0, async move { call(&caller, Request { facts }).await });
+        sim.kernel.spawn(async move { call(&caller, Request { facts }).await });
     }
 }
 
@@ -112,7 +109,7 @@ pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
         facts: facts.into_iter().map(|fact| (fact, false)).collect(),
     };
     let caller = Rc::clone(sim);
-    sim.kernel.spawn(0, async move { call(&caller, request).await });
+    sim.kernel.spawn(async move { call(&caller, request).await });
 }
 
 /// Submits facts that were not planned at the start of the run, after giving the oracle the mail to expect for each.
@@ -131,7 +128,7 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
             facts: vec![(fact.clone(), false)],
         };
         let caller = Rc::clone(sim);
-        sim.kernel.spawn(0, async move { call(&caller, request).await });
+        sim.kernel.spawn(async move { call(&caller, request).await });
     }
 }
 
@@ -286,7 +283,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, response_slot
         None if replayed => {
             // Submit the intents as a replay, which needs a batch name.
             let batch = format!("b{}", worker.who.invocation);
-            ledger::take(worker, &config, intents, &batch)
+            ledger::submit_replay(worker, &config, intents, &batch)
                 .await
                 .map(|(all, accepted)| {
                     items = all;

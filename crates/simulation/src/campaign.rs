@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use super::choices::{Choices, Subject};
-use super::setting::{BATCH_FAMILY, Setting, fact_of};
+use super::setting::{BATCH_FAMILY, Fact, Setting};
 use super::sim::Sim;
 
 /// How many of a thousand runs are a campaign.
@@ -15,10 +15,7 @@ impl Setting {
     pub fn perhaps_campaign(mut self, choices: &Choices) -> Self {
         if choices.chance(Subject::Setting, CAMPAIGNS_PERMILLE) {
             let count = u32::try_from(self.facts.len()).expect("few");
-            self.facts = (0..count)
-                // Each mail has no send window, and complete data.
-                .map(|number| fact_of(number, BATCH_FAMILY, (None, None), true))
-                .collect();
+            self.facts = (0..count).map(|number| Fact::new(number, BATCH_FAMILY)).collect();
         }
         self
     }

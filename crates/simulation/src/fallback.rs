@@ -91,14 +91,11 @@ impl Fallback {
         let other = choices.one(Subject::Routes, &others);
         // The last two kinds of outage refuse the mails themselves, so only the fallback gets them.
         let mut down = BTreeMap::from([(primary, choices.one(SUBJECT, &OUTAGES[..4]))]);
-        down.extend(
-            choices
-                .chance(SUBJECT, 600)
-                .then(|| (other, choices.one(SUBJECT, &OUTAGES))),
-        );
+        if choices.chance(SUBJECT, 600) {
+            down.insert(other, choices.one(SUBJECT, &OUTAGES));
+        }
         for (provider, kinds) in &mut down {
-            // `PROVIDERS[2..]` is SES and SMTP.
-            if PROVIDERS[2..].contains(provider) && choices.chance(Subject::Routes, 500) {
+            if ["ses", "smtp"].contains(provider) && choices.chance(Subject::Routes, 500) {
                 *kinds = choices.one(Subject::Routes, &MORE_OUTAGES);
             }
         }
@@ -146,11 +143,12 @@ impl Fallback {
 
     /// Whether this version of the Worker sets `FALLBACK_PROVIDER`.
     pub const fn is_set_in(&self, program: Program) -> bool {
-        self.versions[match program {
-            Program::First => 0,
-            Program::Changed | Program::RolledBack | Program::OtherAccount | Program::OtherProvider => 1,
-            Program::Last | Program::LastOtherAccount => 2,
-        }]
+        let [first, intermediate, last] = self.versions;
+        match program {
+            Program::First => first,
+            Program::Changed | Program::RolledBack | Program::OtherAccount | Program::OtherProvider => intermediate,
+            Program::Last | Program::LastOtherAccount => last,
+        }
     }
 
     /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.

@@ -18,7 +18,7 @@ use super::people::post_operation;
 use super::report::Invariant;
 use super::run::run_until;
 use super::schedule::{self, TICK_MS};
-use super::setting::{Fact, MARKER, Program, Setting, fact_of, hash_of};
+use super::setting::{Fact, MARKER, Program, Setting, hash_of};
 use super::sim::Sim;
 
 /// The family (mail type) with the option `requested`, whose mails are sent despite a complaint about another family.
@@ -56,7 +56,8 @@ pub struct Whole {
 
 impl Whole {
     pub fn restricts(&self, program: Program) -> bool {
-        self.is_restricted[usize::from(program != Program::First)]
+        let [in_first, in_others] = self.is_restricted;
+        if program == Program::First { in_first } else { in_others }
     }
 }
 
@@ -97,8 +98,7 @@ fn address(person: usize, fact: u32) -> String {
 
 /// Draws a fact that may have further recipients and, if it is a `report`, large attachments.
 fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
-    // The mail has no deadline (`None`), and has all the data that it needs to be rendered (`true`).
-    let mut fact = fact_of(FACTS_FROM + number, family, (not_before, None), true);
+    let mut fact = Fact::with_window(FACTS_FROM + number, family, not_before, None);
     // Facts 0 and 1 share their first recipient, so that a complaint about one concerns the other.
     let (first, intent) = (number as usize / 2, &mut fact.intent);
     fact.to = address(first, number);
@@ -158,10 +158,12 @@ pub fn start(sim: &Rc<Sim>) {
         )
     };
     // Send the request once or twice, or not at all if it has no mails.
-    for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
+    for _ in 0..=sim.choices.below(SUBJECT, 2) {
+        if whole.emails.is_empty() {
+            break;
+        }
         let (world, at) = (Rc::clone(sim), some_time());
-        // Task group 0 belongs to no Worker instance, so the task survives their crashes.
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             send_emails(&world).await;
         });
@@ -171,7 +173,7 @@ pub fn start(sim: &Rc<Sim>) {
             continue;
         }
         let (world, at, to) = (Rc::clone(sim), some_time(), random_address(sim));
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             if !forgets {
                 world.suppress(&to);
@@ -263,7 +265,7 @@ pub fn end(sim: &Rc<Sim>) {
     const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
     if sim.setting.whole.is_on && sim.choices.chance(SUBJECT, 500) {
         let (world, to) = (Rc::clone(sim), random_address(sim));
-        sim.kernel.spawn(0, async move { forget(&world, &to).await });
+        sim.kernel.spawn(async move { forget(&world, &to).await });
         run_until(sim, sim.now() + TICK_MS);
     }
     if sim.objects.borrow().is_empty() {

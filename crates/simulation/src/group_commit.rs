@@ -22,7 +22,7 @@ use super::kernel::Kernel;
 use super::oracle::Role;
 use super::report::Invariant::{G1, I2, I3};
 use super::run::run_until_finished;
-use super::setting::{Fact, PLAIN_FAMILY, Program, fact_of};
+use super::setting::{Fact, PLAIN_FAMILY, Program};
 use super::sim::{Instance, Sim};
 use super::{provider_events, recovery, scenes};
 
@@ -44,7 +44,8 @@ const AWAITS: u32 = 5;
 const RESPONSE_MS: i64 = 3_000;
 /// The possible delays from the requests to the provider events, in ms. Short ones let the events race with the
 /// sending.
-const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
+const EVENTS_AFTER_MS: [i64; 3] = [EVENTS_AFTER_MS_MAX, 1_200, 300];
+const EVENTS_AFTER_MS_MAX: i64 = 20_000;
 
 /// The group commit state of each isolate, by the isolate's id. `None` if the run shares no transactions.
 pub struct Sharing(Option<RefCell<BTreeMap<u64, Groups>>>);
@@ -107,7 +108,7 @@ fn has_rushes(sim: &Sim) -> bool {
 pub fn start(sim: &Rc<Sim>) {
     if has_rushes(sim) {
         let (world, at) = (Rc::clone(sim), sim.choices.below(SUBJECT, 20_000));
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at.into()).await;
             rush(world, false).await;
         });
@@ -119,8 +120,8 @@ pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::has_other_delays(sim) {
         // Disable slow round trips, because response times are checked.
         sim.recovery.is_timed.set(true);
-        sim.kernel.spawn(0, rush(Rc::clone(sim), true));
-        scenes::wait(sim, 2 * EVENTS_AFTER_MS[0]);
+        sim.kernel.spawn(rush(Rc::clone(sim), true));
+        scenes::wait(sim, 2 * EVENTS_AFTER_MS_MAX);
         sim.recovery.is_timed.set(false);
         run_until_finished(sim);
     }
@@ -138,23 +139,22 @@ struct Caller {
     /// The await, counted from 1, at which the request's invocation crashes. `None` for no crash.
     crashes_in: Option<u32>,
     /// Whether random faults are off, so that the request must succeed promptly.
-    is_quiet: bool,
+    is_fault_free: bool,
 }
 
-/// Sends one rush to the first instance. `is_quiet` selects the second rush, which has its own facts and keys.
-async fn rush(sim: Rc<Sim>, is_quiet: bool) {
+/// Sends one rush to the first instance. `is_fault_free` selects the second rush, which has its own facts and keys.
+async fn rush(sim: Rc<Sim>, is_fault_free: bool) {
     sim.note(|| "a rush".to_owned());
-    let (choices, instance, mut facts) = (&sim.choices, sim.instances.borrow()[0], Vec::new());
+    let choices = &sim.choices;
+    let instance = sim.instances.borrow()[0];
+    let mut facts = Vec::new();
     let crash_permille = choices.one(SUBJECT, &[0, 200, 500]);
     for number in 0..FACTS {
-        let key = KEYS[usize::from(is_quiet)].get(number as usize).copied();
-        let mut fact = fact_of(
-            FACTS_FROM + u32::from(is_quiet) * FACTS + number,
-            PLAIN_FAMILY,
-            (None, None),
-            true,
-        );
-        fact.family = key.map_or(fact.family, |_| "emails");
+        let key = KEYS[usize::from(is_fault_free)].get(number as usize).copied();
+        let mut fact = Fact::new(FACTS_FROM + u32::from(is_fault_free) * FACTS + number, PLAIN_FAMILY);
+        if key.is_some() {
+            fact.family = "emails";
+        }
         sim.oracle
             .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
         // One entry for each request of this fact; true makes the request a conflicting one.
@@ -169,9 +169,9 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
                 crashes_in: choices
                     .chance(SUBJECT, crash_permille)
                     .then(|| 1 + choices.below(SUBJECT, AWAITS)),
-                is_quiet,
+                is_fault_free,
             };
-            sim.kernel.spawn(0, caller.call(Rc::clone(&sim), instance));
+            sim.kernel.spawn(caller.call(Rc::clone(&sim), instance));
         }
         facts.push(fact);
     }
@@ -197,19 +197,21 @@ pub fn gets_provider_events(sim: &Sim, fact: &Fact) -> bool {
 }
 
 /// Makes the provider send these events about the fact's mail, if it accepted the mail and sends events at all.
-pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_type: impl Fn() -> [&'static str; N]) {
-    let row = sim
-        .oracle
-        .row_of(&fact.name)
-        .filter(|_| gets_provider_events(sim, fact));
+pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, draw_types: impl Fn() -> [&'static str; N]) {
+    let Some(row) = sim.oracle.row_of(&fact.name) else {
+        return;
+    };
+    if !gets_provider_events(sim, fact) {
+        return;
+    }
     // Look up each accepted message in all provider accounts. The `true` below tags the event with its mail's id.
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
-    for id in row.iter().flat_map(|row| sim.oracle.accepted_message_ids(&row.id)) {
+    for id in sim.oracle.accepted_message_ids(&row.id) {
         for scope in scopes
             .iter()
             .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
         {
-            for event_type in event_type() {
+            for event_type in draw_types() {
                 provider_events::send_event(sim, scope, &id, &fact.to, event_type, true);
             }
         }
@@ -251,7 +253,8 @@ impl Caller {
     fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
         // Status 0 stands for no response.
-        let ((status, body), row) = (responded.unwrap_or((0, Json::Null)), oracle.row_of(name));
+        let (status, body) = responded.unwrap_or((0, Json::Null));
+        let row = oracle.row_of(name);
         let is_contested = oracle.has_conflicting_submissions([name.as_str()].into_iter());
         match status {
             200 | 202 => {
@@ -276,7 +279,7 @@ impl Caller {
             }
             _ => {}
         }
-        if self.is_quiet && self.crashes_in.is_none() && !is_contested {
+        if self.is_fault_free && self.crashes_in.is_none() && !is_contested {
             oracle.report().checked(G1);
             let ms = sim.now() - asked_at;
             if !(200..300).contains(&status) || ms > RESPONSE_MS {

@@ -17,6 +17,9 @@ use std::task::{Context, Poll, Wake, Waker};
 /// The most rounds of dropping tasks at the end of a run. Dropping a task can spawn another.
 const DROP_ROUNDS_MAX: usize = 8;
 
+/// The group of tasks that belong to no Worker instance, and so survive the crash of any instance.
+pub const NO_INSTANCE: u64 = 0;
+
 /// Names a task.
 pub type TaskId = u64;
 type Work = Pin<Box<dyn Future<Output = ()>>>;
@@ -24,7 +27,7 @@ type Work = Pin<Box<dyn Future<Output = ()>>>;
 struct Task {
     /// The task's future. `None` while it is being polled.
     work: Option<Work>,
-    /// The Worker instance whose crash kills this task. 0 marks the simulation's own tasks, which never crash.
+    /// The Worker instance whose crash kills this task, or `NO_INSTANCE`.
     group: u64,
     /// The task crashes when it has returned `Pending` this many more times.
     crashes_in: Option<u32>,
@@ -99,9 +102,9 @@ impl Kernel {
         self.last_id.get()
     }
 
-    /// Starts a task, to be polled at the current time. Group 0 is for tasks that belong to no Worker instance.
-    pub fn spawn(self: &Rc<Self>, group: u64, work: impl Future<Output = ()> + 'static) -> TaskId {
-        self.spawn_crashable(group, None, None, work)
+    /// Starts a task that belongs to no Worker instance, to be polled at the current time.
+    pub fn spawn(self: &Rc<Self>, work: impl Future<Output = ()> + 'static) -> TaskId {
+        self.spawn_crashable(NO_INSTANCE, None, None, work)
     }
 
     /// Starts a task that crashes with its group or, given `Some(n)`, at its n-th suspension (counted from 1).
@@ -234,7 +237,7 @@ impl Kernel {
         let tasks = self.tasks.borrow();
         tasks
             .iter()
-            .filter(|(_, task)| task.group != 0)
+            .filter(|(_, task)| task.group != NO_INSTANCE)
             .map(|(id, _)| *id)
             .collect()
     }
@@ -268,11 +271,11 @@ impl Kernel {
             // The scheduler chooses among the earliest sleepers of each task.
             let mut firsts: Vec<(i64, u64)> = Vec::new();
             let mut seen: Vec<TaskId> = Vec::new();
-            for entry in &waiting {
-                let task = sleepers[&entry.1].task;
+            for &(at, id) in &waiting {
+                let task = sleepers[&id].task;
                 if !seen.contains(&task) {
                     seen.push(task);
-                    firsts.push(*entry);
+                    firsts.push((at, id));
                 }
             }
             let chosen = (!firsts.is_empty()).then(|| firsts[scheduler(&seen).min(firsts.len() - 1)]);

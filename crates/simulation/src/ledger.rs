@@ -68,7 +68,10 @@ impl Ledger {
     pub fn add(&self, facts: &mut Vec<Fact>, start: i64) {
         let number = facts.len();
         facts.extend((0..self.revisions).map(|revision| revision_fact(number, revision, start)));
-        for (number, fact) in facts.iter_mut().enumerate().filter(|_| self.names > 0) {
+        if self.names == 0 {
+            return;
+        }
+        for (number, fact) in facts.iter_mut().enumerate() {
             let name = format!("send {}", number % self.names as usize);
             for intent in [&mut fact.intent, &mut fact.other] {
                 intent["id"] = json!(name);
@@ -131,7 +134,7 @@ pub fn is_replayed(sim: &Sim) -> bool {
 }
 
 /// Submits the intents as a replay named `batch`. Returns their results in request order, and the mails to queue.
-pub async fn take(
+pub async fn submit_replay(
     worker: &Worker,
     config: &Config,
     intents: &[Json],
@@ -166,7 +169,7 @@ pub fn start(sim: &Rc<Sim>) {
         let number = sim.choices.below(Subject::Ledger, facts);
         let at = i64::from(sim.choices.below(Subject::Ledger, spread));
         let (fact, world) = (sim.setting.facts[number as usize].clone(), Rc::clone(sim));
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             backfill(&world, &fact).await;
         });

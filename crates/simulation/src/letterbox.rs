@@ -43,7 +43,7 @@ pub fn start(sim: &Rc<Sim>) {
             let at = i64::from(sim.choices.below(Subject::Letterbox, spread));
             let conflicts = sim.choices.chance(Subject::Letterbox, 60);
             let (world, fact) = (Rc::clone(sim), fact.clone());
-            sim.kernel.spawn(0, async move {
+            sim.kernel.spawn(async move {
                 world.kernel.sleep(at).await;
                 put(&world, &fact, &id, conflicts).await;
             });

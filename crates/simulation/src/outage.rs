@@ -110,9 +110,9 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     sim.recovery.is_timed.set(true);
     if is_untimed {
         // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
-        failing_providers
-            .borrow_mut()
-            .extend(fallback.map(|_| (primary, Kind::InvalidKey)));
+        if fallback.is_some() {
+            failing_providers.borrow_mut().insert(primary, Kind::InvalidKey);
+        }
         let fact = scene.new_mail();
         // A tick may retry an earlier mail that was given up. If that has two reply addresses, Cloudflare cannot send
         // it, so do not wait for it.
@@ -129,9 +129,9 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         scene.check_refused_mail();
         sim.note(|| format!("an outage of {primary} begins"));
         failing_providers.borrow_mut().insert(primary, scene.fault);
-        failing_providers
-            .borrow_mut()
-            .extend(sandboxed_fallback.map(|fallback| (fallback, Kind::Conflict)));
+        if let Some(fallback) = sandboxed_fallback {
+            failing_providers.borrow_mut().insert(fallback, Kind::Conflict);
+        }
         let began = sim.now();
         // The outage lasts 3, 12 or 39 minutes. The longest exceeds F2's half hour.
         for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
@@ -199,7 +199,11 @@ impl Scene<'_> {
         wait(sim, FAILOVER_MS / 2);
         let is_running = || sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended);
         let hangs = is_running();
-        let rate_limits = RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit);
+        let rate_limits = if self.fault == Kind::RateLimit {
+            RATE_LIMITS_MS
+        } else {
+            0
+        };
         wait(sim, began + FAILOVER_MS + rate_limits - sim.now());
         if hangs || is_running() {
             // After the final dot of a message, the SMTP client waits longer for the reply.
@@ -216,7 +220,14 @@ impl Scene<'_> {
                 .report_violation(A3, format!("nobody has waited for the last reply to {fact}"));
         }
         if self.has_working_fallback {
-            if !is_in_doubt || sim.setting.fallback.routes.at_least_once_families().contains(&self.family) {
+            if !is_in_doubt
+                || sim
+                    .setting
+                    .fallback
+                    .routes
+                    .at_least_once_families()
+                    .contains(&self.family)
+            {
                 sim.oracle.check_sent(&fact, A3, "although the fallback works");
             }
             sim.oracle.report().checked(F2);

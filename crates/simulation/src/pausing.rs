@@ -57,7 +57,7 @@ pub fn start(sim: &Rc<Sim>) {
     for _ in 0..operators {
         let at = i64::from(sim.choices.below(subject, BUSY_MS));
         let world = Rc::clone(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             operator(&world).await;
         });

@@ -58,7 +58,7 @@ pub fn start(sim: &Rc<Sim>) {
     for _ in 0..sim.people.operations {
         let at = i64::from(sim.choices.below(Subject::EventsAndPeople, fault_phase_ms));
         let world = Rc::clone(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             perform_random_operation(&world).await;
         });
@@ -74,10 +74,10 @@ pub fn resolve_leftovers(sim: &Rc<Sim>) -> bool {
     let rows = sim.oracle.rows();
     for row in rows.values().filter(|row| needs_verdict(row)) {
         let (world, row) = (Rc::clone(sim), row.clone());
-        sim.kernel.spawn(0, async move { judge(&world, &row).await });
+        sim.kernel.spawn(async move { judge(&world, &row).await });
     }
     let world = Rc::clone(sim);
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         recover_dead_letters(&world).await;
     });
     true
@@ -244,7 +244,7 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
 pub fn start_operation(sim: &Rc<Sim>, path: String, body: &'static str) {
     let operation: Json = serde_json::from_str(body).expect("an operation is JSON");
     let world = Rc::clone(sim);
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         // The mail's id in `/v1/unknown/{id}/resolve`. If the response names a resent copy, the oracle checks it.
         let mail_id = path.split('/').nth(3).unwrap_or_default().to_owned();
         let response = post_operation(&world, "operator: judges", path, &operation, &[409]).await;

@@ -148,7 +148,7 @@ pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[Strin
             _ => i64::from(sim.choices.below(Subject::EventsAndPeople, 120_000)),
         };
         let (world, scope, id, to) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), to.clone());
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(after).await;
             deliver_with_faults(&world, &scope, &id, planned, &to).await;
         });
@@ -166,7 +166,7 @@ pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_
         panic!("the provider knows {message_id}");
     };
     let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         post_with_retries(&world, &event_id, &body, Some(reported)).await;
     });
 }
@@ -256,7 +256,7 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, plann
         };
         let (world, event_id, body, reported) = (Rc::clone(sim), second, body.clone(), reported.clone());
         let again = wait + draw_delay_ms(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(again).await;
             post_with_retries(&world, &event_id, &body, Some(reported)).await;
         });
@@ -301,7 +301,7 @@ fn send_foreign_events(sim: &Rc<Sim>) {
     }
     for body in bodies {
         let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             post_with_retries(&world, &event_id, &body.to_string(), None).await;
         });
     }

@@ -108,7 +108,7 @@ impl Queue {
     /// Schedules a delivery attempt.
     fn schedule_delivery(&self, sim: &Rc<Sim>, wait_ms: i64) {
         let (later, role) = (Rc::clone(sim), self.role);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             later.kernel.sleep(wait_ms).await;
             Self::for_role(&later, role).deliver(&later);
         });
@@ -122,7 +122,7 @@ impl Queue {
         }
         self.polls.set(self.polls.get() + 1);
         let (later, role) = (Rc::clone(sim), self.role);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             later.kernel.sleep(500).await;
             let queue = Self::for_role(&later, role);
             queue.polls.set(queue.polls.get() - 1);

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use super::choices::{Choices, Subject};
 use super::faults::PROVIDER;
-use super::setting::{BATCH_FAMILY, Fact, Program, Setting, fact_of};
+use super::setting::{BATCH_FAMILY, Fact, Program, Setting};
 use super::sim::Sim;
 use super::store::OutboxRow;
 
@@ -94,7 +94,7 @@ impl Setting {
             // The burst has mails of all families, or of a single one.
             let kinds = choices.one(subject, &[&BURST_FAMILIES[..], &["notice"], &[BATCH_FAMILY]]);
             self.facts.extend((BURST_FROM..BURST_FROM + count).map(|number| {
-                let fact = fact_of(number, choices.one(subject, kinds), (None, None), true);
+                let fact = Fact::new(number, choices.one(subject, kinds));
                 fact.at_domain(choices.one(subject, &DOMAINS))
             }));
             if choices.chance(subject, 300) {

@@ -17,7 +17,7 @@ use super::ports::ms;
 use super::rate_limited::Buckets;
 use super::report::Invariant;
 use super::run::run_until;
-use super::setting::{Fact, Program, fact_of};
+use super::setting::{Fact, Program};
 use super::sim::Sim;
 use super::{callers, pausing};
 
@@ -145,7 +145,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
             .push_back(ProbeFailure::Provider(FaultKind::Refuse));
     }
     let operator = Rc::clone(sim);
-    sim.kernel.spawn(0, async move { pausing::lift(&operator, "*").await });
+    sim.kernel.spawn(async move { pausing::lift(&operator, "*").await });
     scene.deadline.set(sim.now() + SOON_MS);
     // Each fault moves the deadline.
     let mut end = 0;
@@ -176,10 +176,7 @@ pub fn has_other_delays(sim: &Sim) -> bool {
 }
 
 fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
-    let facts: Vec<Fact> = FACTS
-        // Each mail has no send window, and complete data.
-        .map(|number| fact_of(number, "notice", (None, None), true))
-        .collect();
+    let facts: Vec<Fact> = FACTS.map(|number| Fact::new(number, "notice")).collect();
     callers::submit_new(sim, &facts);
     facts
 }

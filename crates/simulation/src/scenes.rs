@@ -40,7 +40,8 @@ const THROUGH_A_FLOOD_MS: i64 = 10_000;
 /// the first provider call and its retry.
 const STOPPED_AFTER_MS: i64 = 400;
 /// When operators act on a dead letter, in ms: together, a round trip apart, or after the first one's mail has left.
-const OPERATORS_AFTER_MS: [i64; 4] = [0, 0, 30, 90_000];
+const OPERATORS_AFTER_MS: [i64; 4] = [0, 0, 30, OPERATORS_AFTER_MS_MAX];
+const OPERATORS_AFTER_MS_MAX: i64 = 90_000;
 
 /// The provider faults that a scenario has arranged.
 #[derive(Default)]
@@ -109,7 +110,7 @@ fn race_for_dead_letter(sim: &Rc<Sim>) {
     for retries in [false, true, false] {
         let (world, id) = (Rc::clone(sim), row.id.clone());
         let after = sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(after).await;
             match retries {
                 true => people::retry_dead(&world).await,
@@ -117,7 +118,7 @@ fn race_for_dead_letter(sim: &Rc<Sim>) {
             }
         });
     }
-    wait(sim, 2 * OPERATORS_AFTER_MS[3]);
+    wait(sim, 2 * OPERATORS_AFTER_MS_MAX);
     run_until_finished(sim);
 }
 
@@ -213,7 +214,7 @@ fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
     let batch_retry_row = batch_retry_row.filter(|row| row.batch.is_some() && row.status == "retry");
     if let Some(stop) = stop {
         let (world, target) = (Rc::clone(sim), target.clone());
-        sim.kernel.spawn(0, async move { stop.apply_to(&world, &target).await });
+        sim.kernel.spawn(async move { stop.apply_to(&world, &target).await });
     }
     run_until_finished(sim);
     for fact in others {

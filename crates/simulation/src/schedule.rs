@@ -23,8 +23,7 @@ const SPARSE_FROM_MS: i64 = 40 * TICK_MS;
 /// Spawns the tasks for all of this activity.
 pub fn start(sim: &Rc<Sim>) {
     let world = Rc::clone(sim);
-    // Tick until the fault phase ends. Task group 0 belongs to no instance, so this task never crashes.
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         while !world.faults_are_over.get() {
             // A long run sees fewer ticks: most would find nothing.
             let sparse = world.setting.fault_phase_ms > SPARSE_FROM_MS;
@@ -45,7 +44,7 @@ pub fn start(sim: &Rc<Sim>) {
     for _ in 0..sim.setting.mix.instance_crashes {
         let at = i64::from(sim.choices.below(Subject::Crashes, fault_phase_ms));
         let world = Rc::clone(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             restart(&world);
         });
@@ -57,7 +56,7 @@ pub fn start(sim: &Rc<Sim>) {
             .choices
             .below(Subject::Operators, u32::try_from(sim.setting.facts.len()).expect("few"));
         let world = Rc::clone(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             world.suppress(&world.setting.facts[which as usize].to);
         });
@@ -70,7 +69,7 @@ pub fn start(sim: &Rc<Sim>) {
             .one(Subject::Operators, &["*", "notice", "invitation", HELD_FAMILY]);
         let lasts = sim.choices.one(Subject::Operators, &[60_000, 600_000, 3_600_000]);
         let world = Rc::clone(sim);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             world.pause(scope, lasts);
         });

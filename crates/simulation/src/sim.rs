@@ -198,7 +198,8 @@ impl Sim {
 
     /// Like `active_faults`, but `None` for the app webhook and feed in runs that exempt them from faults.
     pub fn active_faults_for(&self, role: Role) -> Option<&Mix> {
-        self.active_faults().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
+        self.active_faults()
+            .filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
     /// Draws whether this fault of the queue strikes now.

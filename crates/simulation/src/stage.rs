@@ -151,7 +151,7 @@ impl Stage {
         let (sim, row) = (Rc::clone(&self.sim), self.row(number));
         self.sim
             .kernel
-            .spawn(0, async move { people::unsubscribe_recipient(&sim, &row).await });
+            .spawn(async move { people::unsubscribe_recipient(&sim, &row).await });
     }
 
     /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys, because

@@ -12,7 +12,7 @@ use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
-use super::setting::{Fact, MARKER, START_MS, fact_of};
+use super::setting::{Fact, MARKER, START_MS};
 
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
@@ -29,7 +29,8 @@ const HALF_HOUR: (u16, u16) = (75, 105);
 const SHORT_ZONE: &str = "America/New_York";
 /// A family with a send window, and that window's offsets from `businessAt` in ms.
 const WINDOW_FAMILY: &str = "renewal_notice";
-const WINDOW: (i64, i64) = (-72 * HOUR, -24 * HOUR);
+const WINDOW_OPENS_MS: i64 = -72 * HOUR;
+const WINDOW_CLOSES_MS: i64 = -24 * HOUR;
 
 /// Start times of runs, each with the zone and family whose quiet hours are about to begin or end. The first is the
 /// default.
@@ -79,7 +80,7 @@ impl Start {
         };
         let at = at.parse::<Timestamp>().expect("a time").as_millisecond();
         // The default entry must agree with the start time that other modules assume.
-        assert!(zone != STARTS[0].1 || at == START_MS);
+        assert!(zone != "UTC" || at == START_MS);
         Self { at, zone, family }
     }
 
@@ -93,16 +94,17 @@ impl Start {
         (0..count).map(|number| self.fact(choices, 100 + number)).collect()
     }
 
-    /// Draws a fact with quiet hours, a delay or a send window. Each starts as `fact_of(.., (None, None), true)`: a
-    /// mail without a window and with complete data.
+    /// Draws a fact with quiet hours, a delay or a send window.
     fn fact(self, choices: &Choices, number: u32) -> Fact {
         let subject = Subject::Times;
         match choices.below(subject, 8) {
-            0..=3 if self.family == NIGHT_FAMILY => self.quiet(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
-            0..=3 => self.quiet(choices, number, SHORT_FAMILY, HALF_HOUR, SHORT_ZONE),
-            4 => self.quiet(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
+            0..=3 if self.family == NIGHT_FAMILY => {
+                self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY, NIGHT, "UTC")
+            }
+            0..=3 => self.fact_with_quiet_hours(choices, number, SHORT_FAMILY, HALF_HOUR, SHORT_ZONE),
+            4 => self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
             5 => {
-                let mut fact = fact_of(number, "notice", (None, None), true);
+                let mut fact = Fact::new(number, "notice");
                 fact.set_field("delay", &json!(choices.below(subject, 300_000)));
                 fact
             }
@@ -111,7 +113,7 @@ impl Start {
     }
 
     /// A fact with quiet hours. The family's default zone applies if the intent names none.
-    fn quiet(
+    fn fact_with_quiet_hours(
         self,
         choices: &Choices,
         number: u32,
@@ -119,7 +121,7 @@ impl Start {
         (from, until): (u16, u16),
         default_zone: &'static str,
     ) -> Fact {
-        let mut fact = fact_of(number, family, (None, None), true);
+        let mut fact = Fact::new(number, family);
         let zone = match choices.below(Subject::Times, 10) {
             0..=6 => Some(self.zone),
             7..=8 => Some(choices.one(Subject::Times, &ZONES)),
@@ -154,9 +156,9 @@ impl Start {
                     23 * HOUR,
                 ],
             );
-        let mut fact = fact_of(number, WINDOW_FAMILY, (None, None), true);
+        let mut fact = Fact::new(number, WINDOW_FAMILY);
         fact.set_field("businessAt", &json!(Millis::new(charge).to_string()));
-        let (mut opens, mut closes) = (charge + WINDOW.0, charge + WINDOW.1);
+        let (mut opens, mut closes) = (charge + WINDOW_OPENS_MS, charge + WINDOW_CLOSES_MS);
         // Sometimes the intent narrows the family's window by a few minutes, with ISO 8601 offsets from the charge.
         if choices.chance(subject, 300) {
             fact.set_field("notBefore", &json!("-PT71H58M"));
@@ -190,7 +192,7 @@ impl Fact {
 }
 
 /// Gives `SHORT_FAMILY` its quiet hours, and leaves other families unchanged.
-pub fn change(family: &mut Family) {
+pub fn set_quiet_hours(family: &mut Family) {
     if family.name == SHORT_FAMILY {
         (family.quiet_hours, family.time_zone) = (Some(HALF_HOUR), SHORT_ZONE);
     }

@@ -13,7 +13,7 @@ use sealpost::pipeline::after_intake::{are_all_left_to_queue, publish_and_send};
 use super::choices::{Choices, Subject};
 use super::ports::Worker;
 use super::rate_limited::Buckets;
-use super::setting::{Fact, Setting, fact_of};
+use super::setting::{Fact, Setting};
 use super::sim::Sim;
 use super::{callers, people};
 
@@ -46,12 +46,7 @@ pub enum Urgency {
     SharedNotices,
 }
 
-pub const URGENCIES: [Urgency; 4] = [
-    Urgency::None,
-    Urgency::Invitations,
-    Urgency::NoticesAndReports,
-    Urgency::SharedNotices,
-];
+const URGENCIES: [Urgency; 3] = [Urgency::Invitations, Urgency::NoticesAndReports, Urgency::SharedNotices];
 
 impl Urgency {
     pub const fn urgent(self) -> &'static [&'static str] {
@@ -88,9 +83,7 @@ impl Urgency {
 
 /// Builds one fact for each number, without a send window and with complete data.
 pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
-    numbers
-        .map(|number| fact_of(number, family, (None, None), true))
-        .collect()
+    numbers.map(|number| Fact::new(number, family)).collect()
 }
 
 impl Setting {
@@ -100,7 +93,7 @@ impl Setting {
         if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
         }
-        self.urgency = choices.one(SUBJECT, &URGENCIES[1..]);
+        self.urgency = choices.one(SUBJECT, &URGENCIES);
         self.rate_limit = choices.one(SUBJECT, &[self.rate_limit, Buckets::Defaults, Buckets::Tight]);
         self.facts.extend(facts(URGENT_FACTS, self.urgency.urgent()[0]));
         self.facts.extend(facts(SHARED_FACTS, self.urgency.shared()[0]));
@@ -118,7 +111,7 @@ pub fn start(sim: &Rc<Sim>) {
     let target = shared[sim.choices.below(SUBJECT, SHARED_FACTS.len() as u32) as usize].clone();
     let (world, stop) = (Rc::clone(sim), sim.choices.one(SUBJECT, &STOPS));
     let stop_after_ms = i64::from(sim.choices.below(SUBJECT, 20_000));
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         callers::submit(&world, shared);
         world.kernel.sleep(i64::from(world.choices.below(SUBJECT, 2_000))).await;
         callers::submit(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
@@ -172,7 +165,7 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
             (AFTER_THE_RESPONSE_MS, "at once: ended by the platform")
         };
         let (world, task, alive) = (Rc::clone(sim), sim.kernel.current(), Rc::downgrade(&alive));
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(lifetime_ms).await;
             if alive.strong_count() > 0 {
                 world.oracle.report().event(event);

@@ -85,7 +85,7 @@ pub fn end(sim: &Rc<Sim>) {
 /// After a delay, reads pages until the feed ends, unless this reader is already reading.
 fn schedule_poll(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
     let (world, reader) = (Rc::clone(sim), Rc::clone(reader));
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         world.kernel.sleep(after_ms).await;
         if reader.is_reading.replace(true) {
             return;

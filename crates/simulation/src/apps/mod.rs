@@ -21,6 +21,7 @@ use sha2::{Digest, Sha256};
 
 use super::choices::{Choices, Subject};
 use super::faults::{INVOCATION_CRASH, Outage};
+use super::kernel::NO_INSTANCE;
 use super::oracle::{DAY_MS, Role, Routes, SOON_MS};
 use super::people::post_operation;
 use super::ports::Worker;
@@ -194,7 +195,7 @@ pub fn start(sim: &Rc<Sim>) {
         start_webhook(sim);
     }
     let world = Rc::clone(sim);
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         loop {
             world.kernel.sleep(SPARSE_TICK_MS).await;
             if world.faults_are_over.get() && world.oracle.awaits_events(i64::MAX, world.now()) {
@@ -213,7 +214,7 @@ pub fn start_webhook(sim: &Rc<Sim>) {
     // Check the deadline, except with a large backlog of mails (`crowd`), whose events take longer.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
         let (world, started) = (Rc::clone(sim), sim.now());
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             let hanging = world.apps.hanging;
             // Only the events beyond `SOON_EVENTS` may still be unposted at the deadline. One more is a violation.
             let may_wait = world
@@ -252,8 +253,7 @@ fn run(sim: &Rc<Sim>, before: RunState) {
         world.oracle.report().event("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });
-    // Task group 0 belongs to no instance, so it survives the crashes of instances.
-    let group = if sim.apps.is_calm { 0 } else { instance.group };
+    let group = if sim.apps.is_calm { NO_INSTANCE } else { instance.group };
     sim.kernel
         .spawn_crashable(group, crashes_in, Some(on_crash), async move {
             let (sim, mut config) = (&worker.sim, worker.config());
@@ -290,7 +290,7 @@ fn send_again(sim: &Rc<Sim>) {
     };
     sim.apps.refuses.take();
     let (world, operation) = (Rc::clone(sim), json!({ "event": id }));
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         let path = "/v1/webhook/retry".to_owned();
         post_operation(&world, "app: an operator sent an event again", path, &operation, &[]).await;
     });

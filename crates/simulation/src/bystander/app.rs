@@ -15,7 +15,7 @@ use crate::limits::flood;
 use crate::report::Invariant::{B1, B2, I1, I6};
 use crate::run::run_until;
 use crate::schedule::{self, TICK_MS};
-use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program, fact_of};
+use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
 use crate::sim::Sim;
 
 /// The time allowed until a provider accepts a legitimate code, in ms. It covers one refusal and a switch to the
@@ -64,10 +64,10 @@ impl App<'_> {
     pub(super) fn submit(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
-            // `fact_of` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
+            // `Fact::new` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
             // code and then gets its own name. `(None, None)` means no send window, and `true` complete data.
             let base_family = if family == PLAIN_FAMILY { family } else { CODES };
-            let mut fact = fact_of(number, base_family, (None, None), true);
+            let mut fact = Fact::new(number, base_family);
             (fact.family, fact.intent["family"]) = (family, family.into());
             fact.to = recipients[0].1.address(number);
             for (field, _) in recipients {
@@ -97,7 +97,7 @@ impl App<'_> {
         };
         // Send the request in the background, with retries.
         sim.kernel
-            .spawn(0, async move { flood::call(&world, &what, &facts).await });
+            .spawn(async move { flood::call(&world, &what, &facts).await });
         self.facts[from..].to_vec()
     }
 

@@ -85,7 +85,7 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
     let reply_contains = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
         let recipients = [
-            GOOD[0],
+            ("to", To::Good),
             (field, app.sim.choices.one(SUBJECT, &[To::Junk, To::SameJunk])),
         ];
         if reply_contains("5.1.1") || reply_contains("5.2.2") {
@@ -113,11 +113,11 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
         app.submit(1, CODES, &[("to", To::SameGood), archive]);
         app.advance(app.sim.choices.one(SUBJECT, &[300, 5]));
     }
-    app.expect_prompt_code(&[GOOD[0], archive], "beside a loop");
+    app.expect_prompt_code(&[("to", To::Good), archive], "beside a loop");
     // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal. An
     // exhausted quota (`full`) for one second provokes the refusal.
     refusals.full.set(Some(app.sim.setting.profile.provider()));
-    app.submit(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
+    app.submit(1, CODES, &[("to", To::Good), ("to", To::SameGood)]);
     app.advance(1_000);
     refusals.full.take();
 }
@@ -127,8 +127,13 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     // Bulk mail only, ordinary mail only, or both in either order.
-    let all = [MAILINGS, PLAIN_FAMILY, MAILINGS];
-    let families = sim.choices.one(SUBJECT, &[&all[..1], &all[1..2], &all[..2], &all[1..]]);
+    let orders: [&[&str]; 4] = [
+        &[MAILINGS],
+        &[PLAIN_FAMILY],
+        &[MAILINGS, PLAIN_FAMILY],
+        &[PLAIN_FAMILY, MAILINGS],
+    ];
+    let families = sim.choices.one(SUBJECT, &orders);
     for family in families {
         app.submit(mails / families.len(), family, GOOD);
     }
@@ -183,7 +188,10 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
         app.expect_prompt_code(GOOD, "although the account has room again");
     }
     app.advance(RECOVERED_TICKS * TICK_MS);
-    for fact in mails.iter().chain(&ordinary).filter(|_| app.is_calm) {
+    if !app.is_calm {
+        return;
+    }
+    for fact in mails.iter().chain(&ordinary) {
         oracle.check_sent(&fact.name, B2, "long after the limit");
     }
 }

@@ -15,7 +15,7 @@ pub use responses::{Seen, end};
 pub use settings::{CHANGED_FAMILIES, CHANGES, Deployment};
 
 use super::choices::{Choices, Subject};
-use super::setting::{PLAIN_FAMILY, Program, Setting, fact_of};
+use super::setting::{Fact, PLAIN_FAMILY, Program, Setting};
 use super::sim::Sim;
 use super::urgent::Urgency;
 use requests::Request;
@@ -49,8 +49,7 @@ impl Setting {
         if choices.below(SUBJECT, 20) < 20 - RUNS_OF_TWENTY || has_other_feature {
             return self;
         }
-        // The plain mail has no send window, and complete data.
-        self.facts = vec![fact_of(0, PLAIN_FAMILY, (None, None), true)];
+        self.facts = vec![Fact::new(0, PLAIN_FAMILY)];
         self.programs = PROGRAMS.to_vec();
         let deployments = Deployment::draw_all(choices);
         self.deploys = Deploys {
@@ -86,7 +85,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
     for number in 0..deploys.deployments.len() {
         let (world, from) = (Rc::clone(sim), number as i64 * deploys.every_ms);
-        sim.kernel.spawn(0, async move {
+        sim.kernel.spawn(async move {
             world.kernel.sleep(from).await;
             deploy(&world, number);
         });
@@ -96,7 +95,7 @@ pub fn start(sim: &Rc<Sim>) {
             }
             let at = from + i64::from(sim.choices.below(SUBJECT, deploys.every_ms as u32));
             let world = Rc::clone(sim);
-            sim.kernel.spawn(0, async move {
+            sim.kernel.spawn(async move {
                 world.kernel.sleep(at).await;
                 responses::call(&world, &world.setting.deploys.requests[request]).await;
             });

@@ -13,7 +13,7 @@ use super::SUBJECT;
 use super::settings::team;
 use crate::choices::Choices;
 use crate::ledger::{LINK, SECRET_FAMILY};
-use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY, fact_of};
+use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY};
 
 /// The probability in 1,000 that a run uses a given way, and that the blog then uses it too.
 const WAY_PERMILLE: u32 = 300;
@@ -74,14 +74,21 @@ pub struct Request {
     pub replaces: Vec<String>,
 }
 
+#[derive(Clone, Copy)]
+struct MailOptions {
+    from: &'static str,
+    /// Whether the recipient is on the allow list.
+    is_allowed: bool,
+    /// Whether the mail has a large file or two reply addresses, which not every deployment supports.
+    is_special: bool,
+}
+
 /// The random parameters from which requests are built. The blog reuses the shop's.
 #[derive(Clone, Copy)]
 struct RequestBuilder {
     way: Way,
     is_from_blog: bool,
-    /// For each mail: its sender, whether its recipient is on the allow list, and whether it has a large file or two
-    /// reply addresses, which not every deployment supports.
-    mails: [(&'static str, bool, bool); 3],
+    mails: [MailOptions; 3],
     charge_at: Millis,
 }
 
@@ -94,7 +101,11 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
         }
         let mail = |_| {
             let from = choices.one(SUBJECT, &["App <app@example.com>", "Shop <app@shop.example>"]);
-            (from, !choices.chance(SUBJECT, 200), choices.chance(SUBJECT, 300))
+            MailOptions {
+                from,
+                is_allowed: !choices.chance(SUBJECT, 200),
+                is_special: choices.chance(SUBJECT, 300),
+            }
         };
         let builder = RequestBuilder {
             way,
@@ -124,14 +135,20 @@ impl RequestBuilder {
     fn requests(self) -> Vec<Request> {
         match self.way {
             Way::Intents => {
-                let all = [(0, "invitation"), (1, "report"), (2, PLAIN_FAMILY)].map(|(at, of)| self.intent(at, of));
+                let all =
+                    [(0, "invitation"), (1, "report"), (2, PLAIN_FAMILY)].map(|(at, family)| self.intent(at, family));
                 let list = |mails: &[Fact]| self.request(json!({ "intents": intents(mails) }), mails.to_vec());
                 // Two requests that overlap in the invitation, so that one request can mix a new and a recorded mail.
                 vec![list(&all[..2]), list(&[all[2].clone(), all[0].clone()])]
             }
             Way::Letterbox => {
-                // A mail that was drawn to have two reply addresses (`.2`) is a notice.
-                let mail = self.intent(0, if self.mails[0].2 { "notice" } else { "invitation" });
+                // A mail that was drawn to have two reply addresses is a notice.
+                let family = if self.mails[0].is_special {
+                    "notice"
+                } else {
+                    "invitation"
+                };
+                let mail = self.intent(0, family);
                 vec![self.request(json!({ "intents": [mail.intent] }), vec![mail])]
             }
             Way::Email => vec![self.request(self.email(0).intent, vec![self.email(0)])],
@@ -192,8 +209,8 @@ impl RequestBuilder {
             word[capital..=capital].make_ascii_uppercase();
         }
         // Only `example.org` is on the allow list.
-        let domain = if self.mails[at].1 { "org" } else { "net" };
-        let mut fact = fact_of(number, family, (None, None), true);
+        let domain = if self.mails[at].is_allowed { "org" } else { "net" };
+        let mut fact = Fact::new(number, family);
         fact.name = format!("{:?} {at} of the {}", self.way, self.app());
         fact.to = format!("{MARKER}.{word}.{number}@example.{domain}");
         fact.intent["to"] = json!([fact.to]);
@@ -202,7 +219,8 @@ impl RequestBuilder {
 
     /// Builds a fact with its drawn sender, and possibly a large file or two reply addresses.
     fn intent(self, at: usize, family: &'static str) -> Fact {
-        let (mut fact, (from, _, is_special)) = (self.mail(at, 0, family), self.mails[at]);
+        let mut fact = self.mail(at, 0, family);
+        let MailOptions { from, is_special, .. } = self.mails[at];
         fact.intent["from"] = json!(from);
         if is_special && family == "report" {
             let large = Bytes::from(&[7; SMALL_FILE_BYTES_MAX + 1][..]);
@@ -216,7 +234,8 @@ impl RequestBuilder {
     /// Builds a fact whose request has Resend's format.
     fn email(self, at: usize) -> Fact {
         // Only the notice's name and recipient matter here. Its family (mail type) and intent are replaced.
-        let (mut fact, (from, _, is_special)) = (self.mail(at, 0, "notice"), self.mails[at]);
+        let mut fact = self.mail(at, 0, "notice");
+        let MailOptions { from, is_special, .. } = self.mails[at];
         fact.family = "emails";
         fact.intent = json!({ "from": from, "to": [fact.to], "subject": "News", "text": "Good news." });
         if is_special {

@@ -13,17 +13,17 @@
 //! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
 
 use super::Pair;
-use crate::setting::{Fact, Profile, START_MS, fact_of};
+use crate::setting::{Fact, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage};
 
 /// One mail without a start time or deadline, and with complete template data.
 fn one_invitation() -> Vec<Fact> {
-    vec![fact_of(0, "invitation", (None, None), true)]
+    vec![Fact::new(0, "invitation")]
 }
 
 /// One mail that expires two minutes after the start.
 fn one_with_deadline() -> Vec<Fact> {
-    vec![fact_of(0, "invitation", (None, Some(START_MS + 120_000)), true)]
+    vec![Fact::with_window(0, "invitation", None, Some(START_MS + 120_000))]
 }
 
 fn two_consumers(stage: &Stage) {
@@ -361,5 +361,5 @@ const SEND_AGAIN: &str = r#"{"verdict":"send_again","note":"it matters"}"#;
 
 /// One mail that lacks data for its template, and therefore becomes a dead letter.
 fn one_unreadable() -> Vec<Fact> {
-    vec![fact_of(0, "invitation", (None, None), false)]
+    vec![Fact::unrenderable(0)]
 }

@@ -74,7 +74,7 @@ pub fn play(sim: &Rc<Sim>) {
     check_family(sim, Expected::Paused, event_type);
     // After the lift, even enough new events about the earlier mails must not pause the family again.
     let world = Rc::clone(sim);
-    sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
+    sim.kernel.spawn(async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
     send_events_and_tick(sim, &rest[1..=events_min], event_type);
     check_family(sim, Expected::Sending, event_type);

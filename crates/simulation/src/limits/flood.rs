@@ -14,7 +14,7 @@ use crate::endpoints::{SimRequest, send_request};
 use crate::oracle::Role;
 use crate::people;
 use crate::report::Invariant::{I1, L2};
-use crate::setting::{Fact, MARKER, Program, fact_of};
+use crate::setting::{Fact, MARKER, Program};
 use crate::sim::Sim;
 
 /// The number of the first fact.
@@ -41,7 +41,7 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
         for after in choices.one(SUBJECT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
             let at = from + after + choices.below(SUBJECT, within);
             let (world, request, facts) = (Rc::clone(sim), request.clone(), facts.clone());
-            sim.kernel.spawn(0, async move {
+            sim.kernel.spawn(async move {
                 world.kernel.sleep(at.into()).await;
                 call(&world, &request, &facts).await;
                 intervene(&world, &facts[0]).await;
@@ -100,9 +100,9 @@ fn draw_fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     let some_time = |from: i64| {
         (!is_emails && choices.chance(SUBJECT, 150)).then(|| from + i64::from(choices.below(SUBJECT, 200_000)))
     };
-    let window = (some_time(sim.now()), some_time(sim.now() + 600_000));
-    // `true` requests a mail with complete data.
-    let mut fact = fact_of(FACTS_FROM + number, "notice", window, true);
+    let not_before = some_time(sim.now());
+    let not_after = some_time(sim.now() + 600_000);
+    let mut fact = Fact::with_window(FACTS_FROM + number, "notice", not_before, not_after);
     if is_emails {
         fact.intent = json!({ "from": "App <app@example.com>", "subject": fact.intent["content"]["subject"], "text": "Good news." });
         fact.family = "emails";

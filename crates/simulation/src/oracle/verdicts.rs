@@ -88,8 +88,8 @@ impl State {
         self.copies.insert(row.id.clone(), obligation_name);
     }
 
-    /// Checks a new resend of the row `original_id`: it has the same recipient and family, has a new idempotency key, and is the
-    /// only one.
+    /// Checks a new resend of the row `original_id`: it has the same recipient and family, has a new idempotency
+    /// key, and is the only one.
     pub(super) fn check_resend(&mut self, row: &OutboxRow, original_id: &str) {
         self.report.checked(Invariant::I2);
         let first = self.rows.get(original_id).cloned();

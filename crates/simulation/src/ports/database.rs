@@ -240,7 +240,7 @@ impl SimDatabase {
                     i64::from(sim.choices.below(self.subject(), longest))
                 };
                 let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
-                sim.kernel.spawn(0, async move {
+                sim.kernel.spawn(async move {
                     late.kernel.sleep(wait).await;
                     let _ = execute(&late, who, &transaction);
                 });

@@ -26,7 +26,7 @@ pub fn start_memory_pressure(sim: &Rc<Sim>) {
         return;
     }
     let world = Rc::clone(sim);
-    sim.kernel.spawn(0, async move {
+    sim.kernel.spawn(async move {
         // Dropping a holder would release its memory, so keep them all. Each round requests everything, and then 4 MiB.
         let mut abandoned_holders = Vec::new();
         for _ in (0..MEMORY_PRESSURE_ROUNDS).take_while(|_| !world.faults_are_over.get()) {

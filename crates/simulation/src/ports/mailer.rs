@@ -89,7 +89,7 @@ impl PendingSend {
             // The provider keeps the idempotency key locked until after the client's timeout.
             let wait = self.timeout + i64::from(sim.choices.below(Subject::Provider, 60_000));
             let (later, scope) = (Rc::clone(sim), self.scope.clone());
-            sim.kernel.spawn(0, async move {
+            sim.kernel.spawn(async move {
                 later.kernel.sleep(wait).await;
                 later.with_provider(&scope, |model| model.complete_after_release(ticket));
             });
@@ -324,7 +324,7 @@ impl SimMailer {
                     let drawn = || i64::from(sim.choices.below(Subject::Provider, 30_000));
                     let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
                     let later = Rc::clone(sim);
-                    sim.kernel.spawn(0, async move {
+                    sim.kernel.spawn(async move {
                         later.kernel.sleep(wait).await;
                         drop(pending_send);
                     });

@@ -33,6 +33,22 @@ pub struct Fact {
     pub last_moment: Option<i64>,
 }
 
+impl Fact {
+    /// A fact whose intent sets no send window.
+    pub fn new(number: u32, family: &'static str) -> Self {
+        Self::with_window(number, family, None, None)
+    }
+
+    pub fn with_window(number: u32, family: &'static str, not_before: Option<i64>, not_after: Option<i64>) -> Self {
+        build(number, family, not_before, not_after, true)
+    }
+
+    /// An invitation that lacks data for its template, and so becomes a dead letter.
+    pub fn unrenderable(number: u32) -> Self {
+        build(number, "invitation", None, None, false)
+    }
+}
+
 /// Draws a fact with a random family and send window, for a run that begins at `start`.
 pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
     let subject = Subject::Setting;
@@ -60,17 +76,12 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
         _ => (None, None),
     };
     let complete = choices.below(subject, 10) < 9;
-    fact_of(number, family, (not_before, not_after), complete)
+    build(number, family, not_before, not_after, complete)
 }
 
 /// Builds a fact with the given send window. If `complete` is false, an invitation loses template data and cannot be
 /// rendered.
-pub fn fact_of(
-    number: u32,
-    family: &'static str,
-    (not_before, not_after): (Option<i64>, Option<i64>),
-    complete: bool,
-) -> Fact {
+fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: Option<i64>, complete: bool) -> Fact {
     let name = format!("fact {number}");
     let to = format!("{MARKER}.{number}@example.org");
     let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
@@ -127,6 +138,7 @@ pub fn fact_of(
     if let Some(at) = not_after {
         intent["notAfter"] = json!(Millis::new(at).to_string());
     }
+    let (night_from, night_until) = times::NIGHT;
     let mut other = intent.clone();
     other["to"]["name"] = json!(format!("{MARKER} Bob"));
     Fact {
@@ -138,7 +150,7 @@ pub fn fact_of(
         times: Times {
             opens: not_before,
             closes: not_after,
-            quiet: (family == BATCH_FAMILY).then_some((times::NIGHT.0, times::NIGHT.1, MORNING_ZONE)),
+            quiet: (family == BATCH_FAMILY).then_some((night_from, night_until, MORNING_ZONE)),
         },
         last_moment: not_after,
     }

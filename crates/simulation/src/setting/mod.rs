@@ -5,7 +5,7 @@ mod facts;
 mod versions;
 
 use facts::fact;
-pub use facts::{Fact, crowd, fact_of, hash_of};
+pub use facts::{Fact, crowd, hash_of};
 pub use sealpost_testkit::START_MS;
 use versions::{PROFILES, SECOND_PROGRAMS, Version};
 pub use versions::{Profile, Program, SMTP_URL, version};

@@ -162,7 +162,7 @@ impl Program {
         let mut kinds = Policy::built_in_kinds();
         for kind in &mut kinds {
             // Give one family quiet hours, and let another be sent despite complaints about other mail.
-            times::change(&mut kind.family);
+            times::set_quiet_hours(&mut kind.family);
             kind.family.requested = kind.family.name == REQUESTED_FAMILY;
             let last = matches!(self, Self::Last | Self::LastOtherAccount);
             match kind.family.name {

@@ -10,21 +10,18 @@
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
 
-use super::{ANY_TIME, DEFAULTS, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, notices, three_families};
+use super::{DEFAULTS, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, notices, three_families};
 use crate::script::Io;
-use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
+use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
-    // `true` gives the mail all the data that it needs to be rendered.
-    vec![fact_of(0, "invitation", ANY_TIME, true)]
+    vec![Fact::new(0, "invitation")]
 }
 
 /// Three mails that are sent in one batch call.
 fn batch_of_three() -> Vec<Fact> {
-    (0..3)
-        .map(|number| fact_of(number, BATCH_FAMILY, ANY_TIME, true))
-        .collect()
+    (0..3).map(|number| Fact::new(number, BATCH_FAMILY)).collect()
 }
 
 fn five_notices() -> Vec<Fact> {
@@ -35,10 +32,10 @@ fn five_notices() -> Vec<Fact> {
 /// path suppresses.
 fn mixed() -> Vec<Fact> {
     vec![
-        fact_of(0, "notice", ANY_TIME, true),
-        fact_of(1, "invitation", ANY_TIME, false),
-        fact_of(2, "notice", (None, Some(START_MS + 60_000)), true),
-        fact_of(3, "notice", ANY_TIME, true),
+        Fact::new(0, "notice"),
+        Fact::unrenderable(1),
+        Fact::with_window(2, "notice", None, Some(START_MS + 60_000)),
+        Fact::new(3, "notice"),
     ]
 }
 

@@ -16,11 +16,9 @@ mod consumer;
 use super::Path;
 use crate::oracle::Role;
 use crate::script::Io;
-use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
+use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
 
-/// A sending window with neither a start nor a deadline.
-const ANY_TIME: (Option<i64>, Option<i64>) = (None, None);
 /// A queue message that cannot be parsed.
 const UNREADABLE_MESSAGE: &str = "hello";
 /// A valid queue message for a mail that does not exist.
@@ -28,9 +26,7 @@ const ORPHAN_MESSAGE: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId"
 
 /// Builds `count` plain mails. The last argument, `true`, gives a mail all the data that it needs to be rendered.
 fn notices(count: u32) -> Vec<Fact> {
-    (0..count)
-        .map(|number| fact_of(number, "notice", ANY_TIME, true))
-        .collect()
+    (0..count).map(|number| Fact::new(number, "notice")).collect()
 }
 
 fn one_notice() -> Vec<Fact> {
@@ -40,18 +36,18 @@ fn one_notice() -> Vec<Fact> {
 /// Three facts of different families. The first has attachments.
 fn three_families() -> Vec<Fact> {
     vec![
-        fact_of(0, "report", ANY_TIME, true),
-        fact_of(1, "notice", ANY_TIME, true),
-        fact_of(2, "invitation", ANY_TIME, true),
+        Fact::new(0, "report"),
+        Fact::new(1, "notice"),
+        Fact::new(2, "invitation"),
     ]
 }
 
 /// One fact for each state in which the relay can find a mail.
 fn for_the_relay() -> Vec<Fact> {
     let mut facts = notices(5);
-    facts.push(fact_of(5, HELD_FAMILY, ANY_TIME, true));
-    facts.push(fact_of(6, "invitation", ANY_TIME, true));
-    facts.push(fact_of(7, "notice", (None, Some(START_MS + 120_000)), true));
+    facts.push(Fact::new(5, HELD_FAMILY));
+    facts.push(Fact::new(6, "invitation"));
+    facts.push(Fact::with_window(7, "notice", None, Some(START_MS + 120_000)));
     facts
 }
 
@@ -253,8 +249,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "a retry of a dead letter",
-        // `false` leaves out data that the template needs, so the mail becomes a dead letter.
-        facts: || vec![fact_of(0, "invitation", ANY_TIME, false)],
+        facts: || vec![Fact::unrenderable(0)],
         prepare: Stage::dead_letter,
         start: |stage| stage.retry_dead(),
         role: Role::People,
