@@ -29,7 +29,6 @@ const TOKEN_BYTES_MAX: usize = 16 * 1024;
 const SKEW: Duration = Duration::from_secs(60);
 
 /// Why a token was not accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotSignedIn {
     /// It is forged, has expired, is for another application, or names no person.
     Invalid,
@@ -57,7 +56,7 @@ pub(super) async fn person<W: World>(
         cache.put(url, keys.clone(), now);
     }
     let key = keys.into_iter().find(matches_key_id);
-    key.and_then(|key| token.is_signed_by(&key))
+    key.and_then(|key| token.verify_signature(&key))
         .ok_or(NotSignedIn::Invalid)?;
     Ok(email.to_ascii_lowercase())
 }
@@ -86,7 +85,10 @@ struct Token<'a> {
 
 impl<'a> Token<'a> {
     fn read(text: &'a str) -> Option<Self> {
-        let (signed, signature) = text.rsplit_once('.').filter(|_| text.len() <= TOKEN_BYTES_MAX)?;
+        if text.len() > TOKEN_BYTES_MAX {
+            return None;
+        }
+        let (signed, signature) = text.rsplit_once('.')?;
         let (header, claims) = signed.split_once('.')?;
         let part = |part| json::read(&URL_SAFE_NO_PAD.decode(part).ok()?).ok();
         Some(Self {
@@ -113,7 +115,7 @@ impl<'a> Token<'a> {
     }
 
     /// Returns `Some` if the signature is valid for `key`, a JSON Web Key (RFC 7517).
-    fn is_signed_by(&self, key: &Value) -> Option<()> {
+    fn verify_signature(&self, key: &Value) -> Option<()> {
         let number = |name| {
             Some(BoxedUint::from_be_slice_vartime(
                 &URL_SAFE_NO_PAD.decode(key.get(name)?.as_str()?).ok()?,

@@ -6,46 +6,8 @@
 //! Sealpost could not read and has quarantined.
 
 use super::attention::SOURCES;
-use super::fields::Fields;
+use super::operation_page::{Field, Input, OperationPage, page};
 use crate::operate::catalogue::Need;
-
-/// The page of one action. One operation can have several, such as "Retry the mail" and "Retry dead letters".
-pub(super) struct Action {
-    /// The operation, whose name is the page's path.
-    pub(super) name: &'static str,
-    /// A field, and the value that selects this action among those of the operation. `*` stands for any value.
-    pub(super) selector: Option<(&'static str, &'static str)>,
-    /// The path of the menu tab under which the page appears.
-    pub(super) tab: &'static str,
-    /// The heading, and the text of the button that carries it out.
-    pub(super) title: &'static str,
-    /// The introduction above the form.
-    pub(super) about: &'static str,
-    pub(super) fields: &'static [Field],
-}
-
-/// A field of an action's form.
-pub(super) struct Field {
-    pub(super) name: &'static str,
-    pub(super) label: &'static str,
-    pub(super) input: Input,
-    pub(super) need: Need,
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum Input {
-    /// An id that the link to the page normally supplies. The field is shown only if the URL lacks it.
-    Reference,
-    /// An HTML input with this `type`.
-    Typed(&'static str),
-    Checkbox,
-    /// A drop-down list of these (value, label) pairs.
-    Choice(&'static [(&'static str, &'static str)]),
-    /// The same, followed by all families.
-    Family(&'static [(&'static str, &'static str)]),
-    /// A drop-down list of durations, each submitted as an end time. The string labels the empty first choice.
-    End(&'static str),
-}
 
 const fn required(name: &'static str, label: &'static str, input: Input) -> Field {
     Field {
@@ -119,93 +81,82 @@ const PURGE: &str = "A canceled mail is not sent, unless an admin brings it back
 const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, including those that are waiting.";
 const LIFT: &str = "New mails to this recipient go out again. Mails that were suppressed meanwhile are not sent. The provider may keep a suppression list of its own.";
 
-const fn action(
-    (name, selector): (&'static str, Option<(&'static str, &'static str)>),
-    tab: &'static str,
-    title: &'static str,
-    about: &'static str,
-    fields: &'static [Field],
-) -> Action {
-    Action {
-        name,
-        selector,
-        tab,
-        title,
-        about,
-        fields,
-    }
-}
-
-/// Each entry is: (operation, selecting field and value), menu tab, title, introduction, form fields. The first match
-/// wins, so an operation's entry without a selector comes last.
+/// `page` takes the operation, the menu tab, the title and the introduction.
+/// The first match wins, so an operation's entry without `when` comes last.
 #[rustfmt::skip]
-const ACTIONS: [Action; 29] = [
-    action(("send_again", Some(("elsewhere", "*"))), "/mails", "Send the mail to another address",
-        "Sealpost records a new mail with the same content. It goes to this address only.",
-        &[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
-    action(("send_again", None), "/mails", "Send the mail again",
-        "Sealpost records a new mail with the same content.", &[MAIL]),
-    action(("cancel", None), "/mails", "Cancel the mail", "Sealpost makes no further attempt.", &[MAIL]),
-    action(("try_now", Some(("ids", "*"))), "/mails", "Try the mail now",
-        "Use this when the cause of its failure is over.", &[]),
-    action(("try_now", None), "/mails", "Try failed mails now",
-        "Mails that failed wait longer before each new attempt. Use this when an outage is over.", &[FAMILY]),
-    action(("purge", Some(("scope", "dead"))), "/dead_letters", "Cancel dead letters", PURGE,
-        &[FAMILY, APP, FROM, UNTIL]),
-    action(("purge", Some(("scope", "all"))), "/mails", "Cancel waiting mails and dead letters", PURGE,
-        &[FAMILY, APP, FROM, UNTIL]),
-    action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, APP, FROM, UNTIL]),
-    action(("retry_dead", Some(("ids", "*"))), "/dead_letters", "Retry the mail",
-        "Its attempts start over. Fix its cause first, or it ends as a dead letter again.", &[]),
-    action(("retry_dead", None), "/dead_letters", "Retry dead letters",
-        "Their attempts start over. Fix their cause first, or they end as dead letters again.", &[FAMILY]),
-    action(("look_up", None), "/unknown", "Ask the provider",
-        "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.",
-        &[MAIL]),
-    action(("resolve", Some(("verdict", "sent"))), "/unknown", "Mark the mail as sent",
-        "Use this if you have found the mail in the provider's dashboard.",
-        &[MAIL, required("messageId", "The provider's id of the mail", Input::Typed("text"))]),
-    action(("resolve", Some(("verdict", "not_sent"))), "/unknown", "Mark the mail as not sent",
-        "Use this if you are sure that it did not go out, and it need not go out any more.", &[MAIL]),
-    action(("resolve", Some(("verdict", "send_again"))), "/unknown", "Send the mail again",
-        "If the first mail did go out, the recipient gets it twice.", &[MAIL]),
-    action(("resolve", None), "/unknown", "Decide about an unknown mail", "Record what you have found out.",
-        &[MAIL, required("verdict", "Decision", Input::Choice(&VERDICTS))]),
-    action(("suppress", Some(("recipientHash", "*"))), "/suppressions", "Suppress the recipient", SUPPRESS,
-        &[FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
-    action(("suppress", None), "/suppressions", "Suppress the address", SUPPRESS,
-        &[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
-    action(("import_suppressions", None), "/suppressions", "Import suppressions",
-        "Paste a few addresses from a former provider's list. For a whole export, use the command sealpost suppress --file.",
-        &[required("addresses", "Email addresses, separated by commas or spaces", Input::Typed("text")), SUPPRESSION_REASON]),
-    action(("lift_suppression", Some(("recipientHash", "*"))), "/suppressions", "Lift the suppression", LIFT, &[]),
-    action(("lift_suppression", None), "/suppressions", "Lift the suppression", LIFT, &[ADDRESS, FAMILY]),
-    action(("forget", Some(("recipientHash", "*"))), "/mails", "Erase the person's data", FORGET, &[CANCEL_WAITING, ERASE_ELSEWHERE]),
-    action(("forget", None), "/suppressions", "Erase the person's data", FORGET, &[ADDRESS, CANCEL_WAITING, ERASE_ELSEWHERE]),
-    action(("replay_parked", None), "/parking", "Read the input again",
-        "This helps once the input is corrected, or a version runs that understands it.", &[INPUT]),
-    action(("discard_parked", None), "/parking", "Discard the input", "This cannot be undone.", &[INPUT]),
-    action(("discard_many", None), "/parking", "Discard unreadable input",
-        "This cannot be undone. Discarding a dead letter cancels its mail.",
-        &[required("source", "Kind of input", Input::Choice(&SOURCES))]),
-    action(("pause", None), "/pauses", "Pause sending",
-        "Mails are still recorded, and wait until the pause ends or is lifted.",
-        &[SCOPE, required("until", "Duration", Input::End("Choose")), required("reason", "Cause", Input::Choice(&PAUSE_REASONS))]),
-    action(("lift_pause", None), "/pauses", "Lift the pause",
-        "If Sealpost set the pause and its cause is still there, it pauses again.", &[SCOPE]),
-    action(("retry_events", None), "/undelivered_events", "Retry events for the app",
-        "Use this when the app's endpoint works again. Each event is tried for another day.", &[]),
-    action(("accept_missing", None), "/reconciliation", "Accept the loss",
-        "This ends the alarm about missing mails. It restores nothing.", &[required("day", "Day", Input::Reference)]),
+pub(super) const ACTIONS: [OperationPage; 29] = [
+    page("send_again", "/mails", "Send the mail to another address",
+        "Sealpost records a new mail with the same content. It goes to this address only.")
+        .when("elsewhere", "*").form(&[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
+    page("send_again", "/mails", "Send the mail again",
+        "Sealpost records a new mail with the same content.")
+        .form(&[MAIL]),
+    page("cancel", "/mails", "Cancel the mail", "Sealpost makes no further attempt.")
+        .form(&[MAIL]),
+    page("try_now", "/mails", "Try the mail now",
+        "Use this when the cause of its failure is over.")
+        .when("ids", "*"),
+    page("try_now", "/mails", "Try failed mails now",
+        "Mails that failed wait longer before each new attempt. Use this when an outage is over.")
+        .form(&[FAMILY]),
+    page("purge", "/dead_letters", "Cancel dead letters", PURGE)
+        .when("scope", "dead").form(&[FAMILY, APP, FROM, UNTIL]),
+    page("purge", "/mails", "Cancel waiting mails and dead letters", PURGE)
+        .when("scope", "all").form(&[FAMILY, APP, FROM, UNTIL]),
+    page("purge", "/mails", "Cancel waiting mails", PURGE)
+        .form(&[FAMILY, APP, FROM, UNTIL]),
+    page("retry_dead", "/dead_letters", "Retry the mail",
+        "Its attempts start over. Fix its cause first, or it ends as a dead letter again.")
+        .when("ids", "*"),
+    page("retry_dead", "/dead_letters", "Retry dead letters",
+        "Their attempts start over. Fix their cause first, or they end as dead letters again.")
+        .form(&[FAMILY]),
+    page("look_up", "/unknown", "Ask the provider",
+        "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.")
+        .form(&[MAIL]),
+    page("resolve", "/unknown", "Mark the mail as sent",
+        "Use this if you have found the mail in the provider's dashboard.")
+        .when("verdict", "sent").form(&[MAIL, required("messageId", "The provider's id of the mail", Input::Typed("text"))]),
+    page("resolve", "/unknown", "Mark the mail as not sent",
+        "Use this if you are sure that it did not go out, and it need not go out any more.")
+        .when("verdict", "not_sent").form(&[MAIL]),
+    page("resolve", "/unknown", "Send the mail again",
+        "If the first mail did go out, the recipient gets it twice.")
+        .when("verdict", "send_again").form(&[MAIL]),
+    page("resolve", "/unknown", "Decide about an unknown mail", "Record what you have found out.")
+        .form(&[MAIL, required("verdict", "Decision", Input::Choice(&VERDICTS))]),
+    page("suppress", "/suppressions", "Suppress the recipient", SUPPRESS)
+        .when("recipientHash", "*").form(&[FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
+    page("suppress", "/suppressions", "Suppress the address", SUPPRESS)
+        .form(&[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
+    page("import_suppressions", "/suppressions", "Import suppressions",
+        "Paste a few addresses from a former provider's list. For a whole export, use the command sealpost suppress --file.")
+        .form(&[required("addresses", "Email addresses, separated by commas or spaces", Input::Typed("text")), SUPPRESSION_REASON]),
+    page("lift_suppression", "/suppressions", "Lift the suppression", LIFT)
+        .when("recipientHash", "*"),
+    page("lift_suppression", "/suppressions", "Lift the suppression", LIFT)
+        .form(&[ADDRESS, FAMILY]),
+    page("forget", "/mails", "Erase the person's data", FORGET)
+        .when("recipientHash", "*").form(&[CANCEL_WAITING, ERASE_ELSEWHERE]),
+    page("forget", "/suppressions", "Erase the person's data", FORGET)
+        .form(&[ADDRESS, CANCEL_WAITING, ERASE_ELSEWHERE]),
+    page("replay_parked", "/parking", "Read the input again",
+        "This helps once the input is corrected, or a version runs that understands it.")
+        .form(&[INPUT]),
+    page("discard_parked", "/parking", "Discard the input", "This cannot be undone.")
+        .form(&[INPUT]),
+    page("discard_many", "/parking", "Discard unreadable input",
+        "This cannot be undone. Discarding a dead letter cancels its mail.")
+        .form(&[required("source", "Kind of input", Input::Choice(&SOURCES))]),
+    page("pause", "/pauses", "Pause sending",
+        "Mails are still recorded, and wait until the pause ends or is lifted.")
+        .form(&[SCOPE, required("until", "Duration", Input::End("Choose")), required("reason", "Cause", Input::Choice(&PAUSE_REASONS))]),
+    page("lift_pause", "/pauses", "Lift the pause",
+        "If Sealpost set the pause and its cause is still there, it pauses again.")
+        .form(&[SCOPE]),
+    page("retry_events", "/undelivered_events", "Retry events for the app",
+        "Use this when the app's endpoint works again. Each event is tried for another day."),
+    page("accept_missing", "/reconciliation", "Accept the loss",
+        "This ends the alarm about missing mails. It restores nothing.")
+        .form(&[required("day", "Day", Input::Reference)]),
 ];
-
-impl Action {
-    /// Returns the first action of this operation that matches the request's fields.
-    pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_match = |action: &&Self| {
-            let is_given = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));
-            action.selector.is_none_or(is_given)
-        };
-        ACTIONS.iter().filter(|action| action.name == name).find(is_match)
-    }
-}

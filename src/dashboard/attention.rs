@@ -1,142 +1,45 @@
-//! Renders the dashboard's "Needs attention" summary and the lists behind it: mails that wait, have an unknown outcome,
-//! are stuck or did not arrive, quarantined input, and events that the app has not accepted.
+//! Renders the dashboard's lists of what needs attention: mails that wait, have an unknown outcome, are stuck or did
+//! not arrive, quarantined input, and events that the app has not accepted.
 //!
 //! A *dead letter* is a mail that is stuck until an operator retries or cancels it. *Quarantined input* (`parking` and
 //! `parked` in URLs) is a message or event that Sealpost could not read. A *report* is the provider's event about a
 //! delivery or bounce.
 //!
-//! In the list functions, `listed.visit` is the operator's request, and `visit.given` has its query or form fields.
 //! `button_if_effective` renders a button only if a dry run of its operation would change something.
 
 use az::SaturatingAs;
-use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::format::{counted, grouped, or_empty, phrase, size, when};
-use super::frame::PageContext;
+use super::format::{counted, or_empty, phrase, size};
+use super::frame::Visit;
 use super::lists::ListContext;
-use super::mails::{MailRow, mail_table};
+use super::mails::{MailRow, mail_list};
 use super::parts::{
-    Tone, badge, buttons, facts, family_filter, hidden, input, link, mail_link, mail_url, plain, switch, table, tile,
+    Tone, badge, buttons, facts, family_filter, hidden, link, mail_link, mail_url, period_filter, plain, switch, table,
 };
-use super::{personal, troubles};
+use super::personal;
 use crate::db::operate::quarantine::State;
-use crate::http::message::Response;
-use crate::http::responses::{Paged, Time};
 use crate::mail::app_event::AppEventType;
 use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::wait::can_be_tried_now;
-use crate::operate::catalogue::Need;
 use crate::operate::mails::Mail;
 use crate::operate::quarantine::{Quarantined, QuarantinedWithBody};
-use crate::operate::queues::{DeadMail, QueueStats};
+use crate::operate::queues::DeadMail;
 use crate::operate::reconciliation::UndeliveredMail;
 use crate::operate::unknown::UnknownMail;
 use crate::operate::webhook::UndeliveredEvent;
-use crate::ports::World;
-
-/// Shows the summary page: the current problems, and the size of each list.
-pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response {
-    let no_arguments = Fields::default();
-    // `context.read` chooses its operation by the result's type, so the two calls read different lists.
-    let (troubles, undelivered, events) = join3(
-        troubles::read(context),
-        context.read(&no_arguments),
-        context.read(&no_arguments),
-    )
-    .await;
-    let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
-    context.visit.page(200, "/attention", &plain("Needs attention"), &body)
-}
-
-/// Renders a tile with a count for each kind of task. An argument is `None` if it was not read, and is then left out.
-pub(super) fn tiles(
-    stats: Option<&QueueStats>,
-    undelivered: Option<Paged<UndeliveredMail>>,
-    events: Option<Paged<UndeliveredEvent>>,
-) -> Markup {
-    let task_tile = |name, path: &str, explanation: &str, figure: String, tone| {
-        let tone = if figure == "0" { Tone::Plain } else { tone };
-        tile(name, &format!("/dashboard/{path}"), &figure, explanation, tone)
-    };
-    // Only the first page of these two lists is counted. A "+" shows that there are more.
-    let has_more = undelivered.iter().any(|page| page.next.is_some()) || events.iter().any(|page| page.next.is_some());
-    let more = if has_more { "+" } else { "" };
-    // Three lists share the tile "Check the set-up", which links to the first that has entries. Each is given as (path,
-    // count, description).
-    let set_up = [
-        stats.map(|stats| ("parking", stats.quarantined, "unreadable input")),
-        events.map(|page| {
-            (
-                "undelivered_events",
-                page.items.len().saturating_as(),
-                "events that the app refused",
-            )
-        }),
-        undelivered.map(|page| {
-            (
-                "undelivered",
-                page.items.len().saturating_as(),
-                "mails without a report",
-            )
-        }),
-    ];
-    let set_up = Vec::from_iter(set_up.into_iter().flatten());
-    let found = set_up
-        .iter()
-        .filter(|(_, count, _)| *count > 0)
-        .map(|(.., explanation)| *explanation);
-    let explanation = match Vec::from_iter(found).join(", ") {
-        none if none.is_empty() => "reports, input and events".to_owned(),
-        some => some,
-    };
-    html! {
-        ul.tiles {
-            @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
-                (task_tile("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
-                // Dead letters have two classes: a fault on our side (`pipeline`), or a refusal by the provider.
-                (task_tile(
-                    "Retry or cancel",
-                    "dead_letters",
-                    "mails that are stuck",
-                    grouped(dead.pipeline.saturating_add(dead.recipient)),
-                    Tone::Bad
-                ))
-                (task_tile(
-                    "Check the address",
-                    "mails?which=unreached",
-                    "bounced or stopped in 24 hours",
-                    grouped(*unreached),
-                    Tone::Warn
-                ))
-            }
-            @if let Some((path, ..)) = set_up.iter().find(|(_, count, _)| *count > 0).or(set_up.first()) {
-                @let total = set_up.iter().fold(0i64, |total, (_, count, _)| total.saturating_add(*count));
-                @let tone = if *path == "undelivered" { Tone::Warn } else { Tone::Bad };
-                (task_tile("Check the set-up", path, &explanation, grouped(total) + more, tone))
-            }
-        }
-    }
-}
 
 /// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
 fn mails(listed: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
-    html! {
-        @if !rows.is_empty() {
-            (personal::reveal_form(listed.visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
-        }
-        (mail_table(listed.visit, rows, &listed.revealed, time, "There are no such mails."))
-    }
+    mail_list(listed.visit, rows, &listed.revealed, time, "There are no such mails.")
 }
 
 /// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
 /// list. An empty, unfiltered list has no toolbar.
 fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
     let (config, given) = (listed.visit.config, &listed.visit.given);
-    let is_set = ["family", "settledFrom", "settledUntil"]
-        .iter()
-        .any(|name| given.has(name));
+    let is_set = given.has_any(&["family", "settledFrom", "settledUntil"]);
     html! {
         @if is_set || !rows.is_empty() {
             div.tools {
@@ -154,23 +57,18 @@ fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Ma
 
 /// Renders the mails that wait to be sent, with buttons to skip the delay after a failed attempt, and to cancel them.
 pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
-    let (visit, rows): (_, Vec<_>) = (listed.visit, items.iter().map(MailRow::from).collect());
+    let visit = listed.visit;
+    let rows = Vec::from_iter(items.iter().map(MailRow::from));
     let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
-    let has_failed = |mail: &Mail| {
-        let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
-        is_later && mail.status == "retry" && can_be_tried_now(&mail.cause)
-    };
+    let has_failed =
+        |mail: &Mail| visit.is_future(mail.waits_until) && mail.status == "retry" && can_be_tried_now(&mail.cause);
     let mut actions = Vec::new();
     if items.iter().any(has_failed) {
-        actions.push(
-            listed
-                .visit
-                .button(&url("try_now", &[("family", family)]), "Try failed mails now"),
-        );
+        actions.push(visit.button(&url("try_now", &[("family", family)]), "Try failed mails now"));
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
-        actions.push(listed.button_if_effective("purge", Fields::of(&[("family", family)]), "Cancel all these"));
+        actions.push(listed.button_if_effective("purge", Fields::one("family", family), "Cancel all these"));
     }
     html! {
         @if !cause.is_empty() {
@@ -189,12 +87,7 @@ pub(super) fn ended(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
         ..mail.into()
     });
     let rows: Vec<_> = rows.collect();
-    // The first ten characters of a time are its date.
-    let day = |name: &str| listed.visit.given.get(name).get(..10).unwrap_or_default();
-    let period = html! {
-        (input("From (UTC)", "settledFrom", "date", day("settledFrom"), Need::Optional))
-        (input("Until (UTC)", "settledUntil", "date", day("settledUntil"), Need::Optional))
-    };
+    let period = period_filter(&listed.visit.given, "settledFrom", "settledUntil");
     html! { (filters(listed, &rows, "mails", &period, &[])) (mails(listed, "When", &rows)) }
 }
 
@@ -229,7 +122,7 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
     let selection = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
     let mut actions = Vec::new();
     if items.iter().any(can_retry) {
-        actions.push(listed.visit.button(&selection.url("retry_dead"), "Retry all these"));
+        actions.push(visit.button(&selection.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
         actions.push(listed.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
@@ -241,8 +134,8 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
         cause: &mail.cause,
         time: Some(mail.since),
         buttons: html! {
-            @if can_retry(mail) { (listed.visit.button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
-            (listed.visit.button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
+            @if can_retry(mail) { (visit.button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
+            (visit.button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
         },
         ..MailRow::default()
     });
@@ -317,7 +210,7 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
             visit.link(&url("parked", &[("hash", &entry.hash)]), &plain(source(entry))),
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
-            when(entry.last_seen_at, visit.now),
+            visit.when(entry.last_seen_at),
             quarantined_actions(listed, entry),
         ]
     };
@@ -325,7 +218,7 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
         div.tools {
             (switch("parking", &visit.given, "state", &states))
             @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Quarantined) {
-                (buttons(&[listed.visit.button("/dashboard/discard_many", "Discard all of one kind")]))
+                (buttons(&[visit.button("/dashboard/discard_many", "Discard all of one kind")]))
             }
         }
         (table(&["Input", "Problem", "Arrived", "Last", ""], items, "There is no such input.", &cells))
@@ -342,7 +235,7 @@ pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWi
                 (facts(&[
                     ("Input", plain(source(entry))),
                     ("Problem", plain(&phrase(&entry.reason))),
-                    ("First arrived", when(entry.first_seen_at, visit.now)),
+                    ("First arrived", visit.when(entry.first_seen_at)),
                     ("Size", plain(&size(entry.body_bytes.saturating_as()))),
                 ]))
                 @if entry.body_gone {
@@ -357,30 +250,27 @@ pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWi
 }
 
 /// Renders the events that could not be posted to an app's webhook.
-pub(super) fn events(listed: &ListContext<'_>, items: &[UndeliveredEvent]) -> Markup {
-    let now = listed.visit.now;
+pub(super) fn events(visit: &Visit<'_>, items: &[UndeliveredEvent]) -> Markup {
     let cells = |event: &UndeliveredEvent| {
         let error = &event.last_error;
         let error = error
             .strip_prefix("http_")
             .map_or_else(|| phrase(error), |status| format!("HTTP status {status}"));
         vec![
-            html! { code { (event.r#type.map_or("", AppEventType::as_str)) } small { (when(event.at, now)) } },
+            html! { code { (event.r#type.map_or("", AppEventType::as_str)) } small { (visit.when(event.at)) } },
             mail_link(&event.id),
             plain(or_empty(&event.app)),
             html! { (error) small { (counted(event.tries, "attempt")) } },
             match event.next_try_at {
-                Some(at) => when(at, now),
+                Some(at) => visit.when(at),
                 None => badge("Given up", Tone::Bad),
             },
-            listed
-                .visit
-                .button(&url("retry_events", &[("event", &event.event)]), "Retry"),
+            visit.button(&url("retry_events", &[("event", &event.event)]), "Retry"),
         ]
     };
     let columns = ["Event", "Mail", "App", "Last response", "Next attempt", ""];
     html! {
-        @if !items.is_empty() { (buttons(&[listed.visit.button("/dashboard/retry_events", "Retry all events")])) }
+        @if !items.is_empty() { (buttons(&[visit.button("/dashboard/retry_events", "Retry all events")])) }
         (table(&columns, items, "No event is waiting for the app.", &cells))
     }
 }

@@ -10,56 +10,43 @@ const HEIGHT_MIN: f64 = 2.0;
 /// Up to this many bars, each gets a label. Longer charts label only the first and the last.
 const LABELS_MAX: usize = 7;
 
-pub(super) struct Chart<'a> {
-    pub(super) title: &'a str,
-    /// Each bar's label and value, the oldest first.
-    pub(super) bars: Vec<(String, f64)>,
-    pub(super) format: fn(f64) -> String,
-    /// A limit that is drawn as a line. Bars that reach it are red.
-    pub(super) limit: Option<f64>,
-}
-
-impl Chart<'_> {
-    pub(super) fn draw(&self) -> Markup {
-        let (bars, format) = (&self.bars, self.format);
-        let highest = bars.iter().fold(0.0_f64, |highest, (_, value)| highest.max(*value));
-        // The scale leaves 15% of headroom above the limit line, and is never zero, because it is a divisor.
-        let top = highest
-            .max(self.limit.unwrap_or_default() * 1.15)
-            .max(f64::MIN_POSITIVE);
-        let height = |value: f64| (value / top * HEIGHT).round().max(HEIGHT_MIN);
-        let width = bars.len().saturating_mul(STEP);
-        let is_short = bars.len() <= LABELS_MAX;
-        html! {
-            figure {
-                figcaption {
-                    b { (self.title) }
-                    small {
-                        "Highest: " (format(highest))
-                        @if let Some(limit) = self.limit { " · Dashed line: the limit of " (format(limit)) }
+/// Draws a bar for each label and value, the oldest first. `limit` is drawn as a line, and bars that reach it are red.
+pub(super) fn bar_chart(title: &str, bars: &[(String, f64)], format: fn(f64) -> String, limit: Option<f64>) -> Markup {
+    let highest = bars.iter().fold(0.0_f64, |highest, (_, value)| highest.max(*value));
+    // The scale leaves 15% of headroom above the limit line, and is never zero, because it is a divisor.
+    let top = highest.max(limit.unwrap_or_default() * 1.15).max(f64::MIN_POSITIVE);
+    let height = |value: f64| (value / top * HEIGHT).round().max(HEIGHT_MIN);
+    let width = bars.len().saturating_mul(STEP);
+    let is_short = bars.len() <= LABELS_MAX;
+    html! {
+        figure {
+            figcaption {
+                b { (title) }
+                small {
+                    "Highest: " (format(highest))
+                    @if let Some(limit) = limit { " · Dashed line: the limit of " (format(limit)) }
+                }
+            }
+            svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none"
+                role="img" aria-label=(title) {
+                @for (index, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
+                    // `.over[condition]` sets the CSS class of a red bar. Each bar has a gap of one unit on either
+                    // side.
+                    rect.over[limit.is_some_and(|limit| *value >= limit)] x=(index.saturating_mul(STEP).saturating_add(1))
+                        width=(STEP - 2) y=(HEIGHT - height(*value)) height=(height(*value)) {
+                        title { (label) ": " (format(*value)) }
                     }
                 }
-                svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none"
-                    role="img" aria-label=(self.title) {
-                    @for (index, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
-                        // `.over[condition]` sets the CSS class of a red bar. Each bar has a gap of one unit on either
-                        // side.
-                        rect.over[self.limit.is_some_and(|limit| *value >= limit)] x=(index.saturating_mul(STEP).saturating_add(1))
-                            width=(STEP - 2) y=(HEIGHT - height(*value)) height=(height(*value)) {
-                            title { (label) ": " (format(*value)) }
-                        }
-                    }
-                    @if let Some(y) = self.limit.map(|limit| HEIGHT - height(limit)) {
-                        line x2=(width) y1=(y) y2=(y) {}
-                    }
+                @if let Some(y) = limit.map(|limit| HEIGHT - height(limit)) {
+                    line x2=(width) y1=(y) y2=(y) {}
                 }
-                // The CSS class `each` centres a label under each bar.
-                p.axis.each[is_short] {
-                    @if is_short {
-                        @for (label, value) in bars { span { b { (format(*value)) } (label) } }
-                    } @else {
-                        @for (label, _) in bars.first().into_iter().chain(bars.last()) { span { (label) } }
-                    }
+            }
+            // The CSS class `each` centres a label under each bar.
+            p.axis.each[is_short] {
+                @if is_short {
+                    @for (label, value) in bars { span { b { (format(*value)) } (label) } }
+                } @else {
+                    @for (label, _) in bars.first().into_iter().chain(bars.last()) { span { (label) } }
                 }
             }
         }

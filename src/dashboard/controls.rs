@@ -8,12 +8,12 @@ use az::SaturatingAs;
 use maud::{Markup, html};
 
 use super::fields::url;
-use super::format::{duration, grouped, or_empty, phrase, refusal, scope, short, when};
+use super::format::{duration, grouped, or_empty, phrase, scope, short};
 use super::frame::Visit;
 use super::lists::ListContext;
 use super::parts::{
-    Tone, alert, badge, buttons, facts, link, mail_link, mail_url, plain, recipient_link, split_mailbox, switch, table,
-    untrusted,
+    Tone, alert, badge, buttons, facts, link, mail_link, mail_url, plain, recipient_link, refusal_alert, search_url,
+    split_mailbox, switch, table, untrusted,
 };
 use super::personal;
 use crate::http::message::Response;
@@ -57,7 +57,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
         let revealed = listed.revealed.mail(mail).map(core::slice::from_ref);
         vec![
             match address_of(visit, revealed.unwrap_or_default(), hash) {
-                Some(address) => html! { a href=(url("mails", &[("q", hash)])) { (address) } },
+                Some(address) => html! { a href=(search_url(hash)) { (address) } },
                 None => recipient_link(hash),
             },
             html! {
@@ -66,10 +66,10 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
                 }
             },
             plain(scope(&entry.family)),
-            when(entry.created_at, visit.now),
+            visit.when(entry.created_at),
             match entry.lifted_at {
-                Some(at) => html! { "Lifted " (when(at, visit.now)) },
-                None => when(entry.until, visit.now),
+                Some(at) => html! { "Lifted " (visit.when(at)) },
+                None => visit.when(entry.until),
             },
             lift_button(visit, entry),
         ]
@@ -98,7 +98,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
 /// Warns of each suppression that is in force for one recipient.
 pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, Response>) -> Markup {
     html! {
-        @if let Err(refused) = recipient { (alert(refusal(refused))) }
+        @if let Err(refused) = recipient { (refusal_alert(refused)) }
         @for entry in recipient.iter().flat_map(|record| &record.entries).filter(|entry| entry.in_force) {
             p.note.bad.line {
                 span {
@@ -106,8 +106,8 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
                         "*" => "This recipient is suppressed.",
                         family => { "This recipient gets no mails of the family " (family) "." }
                     } }
-                    " " (phrase(&entry.reason)) ", " (when(entry.created_at, visit.now)) "."
-                    @if entry.until.is_some() { " It ends by itself: " (when(entry.until, visit.now)) "." }
+                    " " (phrase(&entry.reason)) ", " (visit.when(entry.created_at)) "."
+                    @if entry.until.is_some() { " It ends by itself: " (visit.when(entry.until)) "." }
                 }
                 (lift_button(visit, entry))
             }
@@ -117,9 +117,9 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
 
 /// Renders a recipient's suppression history, and the buttons to suppress them or erase their data.
 ///
-/// `stored_as` is their hash if a stored mail still contains their address. Otherwise it is empty, and the erasure form
-/// asks for the address.
-pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored_as: &str) -> Markup {
+/// `hash_to_erase` is their hash if a stored mail still contains their address. Otherwise it is empty, and the erasure
+/// form asks for the address.
+pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, hash_to_erase: &str) -> Markup {
     let blocks_all_mail = |entry: &Suppression| entry.in_force && entry.family == "*";
     let cells = |change: &SuppressionChange| {
         vec![
@@ -127,7 +127,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
             plain(&phrase(&change.reason)),
             plain(scope(&change.family)),
             mail_link(or_empty(&change.outbox_id)),
-            when(change.at, visit.now),
+            visit.when(change.at),
         ]
     };
     html! {
@@ -136,7 +136,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
                 (visit.button(&url("suppress", &[("recipientHash", &record.recipient_hash)]), "Suppress this recipient"))
             }
             (visit.button(
-                &url("forget", &[("recipientHash", stored_as), ("cancelWaiting", "true")]),
+                &url("forget", &[("recipientHash", hash_to_erase), ("cancelWaiting", "true")]),
                 "Erase this person's data"
             ))
         }
@@ -147,8 +147,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
     }
 }
 
-pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
-    let (visit, now) = (listed.visit, listed.visit.now);
+pub(super) fn pauses(visit: &Visit<'_>, items: &[ShownPause]) -> Markup {
     let cells = |pause: &ShownPause| {
         let (state, tone, can_be_lifted) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
@@ -173,12 +172,12 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
                 (phrase(&pause.reason))
                 @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } }
             },
-            html! { (by) small { (when(pause.since, now)) } },
+            html! { (by) small { (visit.when(pause.since)) } },
             // A pause for too many bounces or complaints does not end by itself.
             if can_be_lifted && pause.strikes > 0 && is_rate_reason(&pause.reason) {
                 plain("When it is lifted")
             } else {
-                when(pause.until, now)
+                visit.when(pause.until)
             },
             html! { @if can_be_lifted { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
         ]

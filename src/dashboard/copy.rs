@@ -16,15 +16,15 @@ use crate::ports::World;
 /// has one recipient, or if the operator has entered another address for the copy (the form field `to`).
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
-    let (visit, mail_fields) = (&context.visit, Fields::of(&[("id", &copy.resend_of)]));
+    let (visit, mail_fields) = (&context.visit, Fields::one("id", &copy.resend_of));
     let mut original_recipients = match context.run("timeline", &mail_fields).await {
-        Ok(OperationResponse::Timeline(course)) if course.recipients.len() > 1 && !visit.given.has("to") => {
-            course.recipients
+        Ok(OperationResponse::Timeline(history)) if history.recipients.len() > 1 && !visit.given.has("to") => {
+            history.recipients
         }
         _ => return html! {},
     };
     // Only the operation `message` returns the addresses. It is used if the operator has chosen to see personal data
-    // (`reveals`), and records that access with the operator's `note`.
+    // and records that access with the operator's `note`.
     if let Some(note) = &visit.reveals
         && let Ok(OperationResponse::Message(message)) = context.run("message", &mail_fields.with("note", note)).await
     {

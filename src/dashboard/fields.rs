@@ -29,6 +29,10 @@ impl Fields {
         Self(trimmed.filter(|(_, value)| !value.is_empty()).collect())
     }
 
+    pub(super) fn one(name: &str, value: &str) -> Self {
+        Self::default().with(name, value)
+    }
+
     pub(super) fn of(pairs: &[(&str, &str)]) -> Self {
         pairs
             .iter()
@@ -43,6 +47,10 @@ impl Fields {
 
     pub(super) fn has(&self, name: &str) -> bool {
         !self.get(name).is_empty()
+    }
+
+    pub(super) fn has_any(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.has(name))
     }
 
     /// Returns these fields with one changed. An empty value removes it.

@@ -5,12 +5,12 @@
 
 use maud::html;
 
-use super::format::{moment, refusal};
+use super::format::moment;
 use super::frame::{PageContext, redirect};
-use super::mails::{MailRow, mail_table};
-use super::parts::{alert, buttons, untrusted};
-use super::personal::{self, Revealed};
-use super::search::filters;
+use super::mails::{MailRow, mail_list};
+use super::parts::{buttons, refusal_alert, untrusted};
+use super::personal::Revealed;
+use super::search::{filters, needs_filters};
 use super::troubles::refused_mails;
 use crate::http::message::Response;
 use crate::http::responses::Time;
@@ -21,20 +21,16 @@ use crate::ports::World;
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     // Remove `q` from the request's fields, so that no link on this page contains search words.
     let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
-    let words = visit
-        .session
-        .words(visit.config, visit.cookies, given.get("search"), visit.now);
+    let words = visit.session.words(visit.cookies, given.get("search"), visit.now);
     let Some(words) = &words else {
         return redirect("/dashboard/mails");
     };
     let title = html! { "Mails with “" (untrusted(words)) "”" };
-    // The search is logged. `note` is the reason that the operator gave for viewing personal data, if any.
-    let arguments = given
-        .with("q", words)
-        .with("note", visit.reveals.as_deref().unwrap_or_default());
+    // The search is logged.
+    let arguments = given.with("q", words).with("note", visit.note());
     let found: FoundByParts = match context.read(&arguments).await {
         Ok(found) => found,
-        Err(refused) => return visit.page(refused.status, "/mails", &title, &alert(refusal(&refused))),
+        Err(refused) => return visit.page(refused.status, "/mails", &title, &refusal_alert(&refused)),
     };
     // The mails' recipients and subjects; empty while personal data is hidden.
     let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
@@ -46,15 +42,14 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         .map(|next| visit.button(&given.with("after", next).url("find"), "Look further back"));
     let body = html! {
         (refused_mails(visit, &found.refused))
-        (filters(visit, "find", rows.len()))
-        @if !rows.is_empty() {
-            (personal::reveal_form(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
-        }
-        (mail_table(visit, &rows, &revealed, "Recorded", empty))
+        @if needs_filters(given, rows.len()) { (filters(visit, "find")) }
+        (mail_list(visit, &rows, &revealed, "Recorded", empty))
         p { small {
-            @match found.looked_back_to.filter(|_| next_page_button.is_some()) {
-                Some(Time(at)) => { "The search looked back to " (moment(&at.to_string())) "." }
-                None => "The search looked through all mails.",
+            @match found.looked_back_to {
+                Some(Time(at)) if found.next.is_some() => {
+                    "The search looked back to " (moment(&at.to_string())) "."
+                }
+                _ => "The search looked through all mails.",
             }
             " Only a whole address, id or key finds those whose content has been deleted."
         } }

@@ -4,7 +4,6 @@ use az::SaturatingCast;
 use maud::{Markup, html};
 
 use crate::http::message::Response;
-use crate::http::responses::Time;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::{DAY_MS, Millis, whole_ms};
 use crate::mail::wait::Wait;
@@ -78,12 +77,8 @@ pub(super) fn moment(text: &str) -> String {
     format!("{}, {} UTC", date(text), text.get(11..19).unwrap_or_default())
 }
 
-/// Renders a time, if there is one: relative to now if it is within a day ("5 min ago"), and otherwise as a date.
-pub(super) fn when(time: impl Into<Option<Time>>, now: Millis) -> Markup {
-    time.into().map(|Time(at)| relative_time(at, now)).unwrap_or_default()
-}
-
-fn relative_time(at: Millis, now: Millis) -> Markup {
+/// Renders a time relative to now if it is within a day ("5 min ago"), and otherwise as a date.
+pub(super) fn relative_time(at: Millis, now: Millis) -> Markup {
     let text = &at.to_string();
     // `since` is never negative, so at least one of the two is zero.
     let (ago, ahead) = (whole_ms(now.since(at)), whole_ms(at.since(now)));
@@ -160,11 +155,12 @@ pub(super) fn phrase(code: &str) -> String {
         "webhook_fails" => "The endpoint fails",
         "receipt_unreadable" => "Not an event that this version knows",
         "manual" => "Set by an operator",
-        _ => "",
+        _ => return as_words(code),
     };
-    if !fixed_label.is_empty() {
-        return fixed_label.to_owned();
-    }
+    fixed_label.to_owned()
+}
+
+fn as_words(code: &str) -> String {
     let mut words = code.replace('_', " ");
     if let Some(first) = words.get_mut(..1) {
         first.make_ascii_uppercase();

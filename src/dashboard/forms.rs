@@ -1,29 +1,27 @@
 //! Runs a dashboard action, such as canceling a mail, in three steps: a form asks for missing fields, a preview shows
 //! the result of a dry run, and the operator's confirmation runs the operation.
 //!
-//! The preview carries a signed token (`proof`). If the token has expired or the result would differ, the confirmation
+//! The preview carries a signed token. If the token has expired or the result would differ, the confirmation
 //! changes nothing and leads to a new preview. A *note* is the operator's reason, for the operator log.
-
-use core::time::Duration;
 
 use maud::{Markup, html};
 
-use super::actions::{Action, Field, Input};
 use super::controls::address_of;
-use super::fields::{Fields, url};
+use super::fields::Fields;
 use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
+use super::operation_page::{Field, Input, OperationPage};
 use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
-use super::parts::{alert, families, hidden, input, link, mail_url, plain, select};
+use super::parts::{alert, hidden, input, link, mail_url, plain, refusal_alert, search_url};
 use super::personal::Revealed;
+use super::search_box::exact_search;
 use crate::http::lists::{note, query_invalid, required_note};
 use crate::http::message::Response;
 use crate::http::responses::OrNull;
 use crate::mail::id::is_outbox_id;
 use crate::operate::catalogue::{Need, Operation, OperationResponse};
 use crate::operate::confirm::{CONFIRM, Step, step};
-use crate::operate::search::FoundMails;
 use crate::ports::World;
 
 const NOTE: &str = "note";
@@ -32,32 +30,20 @@ const KEEP_PLEDGES: &str = "keepPledges";
 pub(super) const DRY_RUN_NOTE: &str = "dry run";
 /// The most stuck mails (dead letters) that one confirmation of `retry_dead` retries.
 const RETRIES_MAX: &str = "100";
-/// The durations of a pause or a suppression that are offered, in hours.
-const DURATIONS: [(u64, &str); 6] = [
-    (1, "1 hour"),
-    (6, "6 hours"),
-    (24, "1 day"),
-    (72, "3 days"),
-    (168, "7 days"),
-    (720, "30 days"),
-];
-
 /// The data from which an action's page is rendered.
 struct Form<'a> {
     visit: &'a Visit<'a>,
-    action: &'a Action,
+    action: &'a OperationPage,
     operation: &'a Operation,
     /// Shows the mail or person concerned. Empty unless there is exactly one.
-    mail: Markup,
+    target: Markup,
     /// Lists the recipients of a mail that is sent again.
     recipients: Markup,
 }
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
-pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action) -> Response {
-    // `given` has the fields of the URL's query or of the posted form. Its `with` returns a copy with one field set, or
-    // removed if the value is empty.
-    let (visit, given, is_posted) = (&context.visit, &context.visit.given, context.visit.is_posted);
+pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &OperationPage) -> Response {
+    let (visit, given) = (&context.visit, &context.visit.given);
     let Some(operation) = Operation::named(action.name) else {
         return super::not_found();
     };
@@ -65,83 +51,51 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         visit,
         action,
         operation,
-        mail: html! {},
+        target: html! {},
         recipients: html! {},
     };
-    // An incomplete form is an error only once it has been submitted.
-    let refusal_status = if is_posted { 422 } else { 200 };
-    let lacks_required_field = action
-        .fields
-        .iter()
-        .any(|field| field.need == Need::Required && !given.has(field.name));
-    let mut operation_fields = given.with(
-        NOTE,
-        if form.note() == Some(Need::Required) {
-            DRY_RUN_NOTE
-        } else {
-            ""
-        },
+    // An incomplete or refused form is an error only once it has been submitted.
+    let refusal_status = if visit.is_posted { 422 } else { 200 };
+    if form.lacks_required_field() {
+        form.target = form.read_target(context).await;
+        let problem = visit.is_posted.then_some("Fill in the fields below.");
+        return form.page(refusal_status, &form.input_step(problem));
+    }
+
+    let is_confirmed = visit.is_posted && given.has(CONFIRM);
+    let note_error = if is_confirmed { form.note_error() } else { None };
+    // Without the token, `step` only does a dry run. So an invalid note leads to the preview again.
+    let token = (is_confirmed && note_error.is_none()).then_some(given.get(CONFIRM));
+    let note = form.note_need().is_some().then_some(given.get(NOTE));
+    let (operator, arguments) = (&visit.session.operator, form.operation_fields().arguments(operation));
+    let outcome = step(
+        context.world,
+        visit.config,
+        operator,
+        operation,
+        &arguments,
+        token,
+        note,
     );
-    // Apply a default limit, unless the request has one or selects mails by id or sequence number (`seq`).
-    if action.name == "retry_dead" && !["ids", "seq", "limit"].iter().any(|name| given.has(name)) {
-        operation_fields = operation_fields.with("limit", RETRIES_MAX);
-    }
-    let is_confirmed = is_posted && given.has(CONFIRM);
-    let note_error = form.check_note().filter(|_| is_confirmed);
-    // If the note is invalid, withhold the token, so that the preview is shown again.
-    let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && note_error.is_none());
-    let outcome = if lacks_required_field {
-        None
-    } else {
-        let (operator, arguments) = (&context.session.operator, operation_fields.arguments(operation));
-        let note = form.note().map(|_| given.get(NOTE));
-        // Without a token, this does a dry run. With one, it runs the operation, unless the result would differ
-        // (`Changed`).
-        let outcome = step(
-            context.world,
-            visit.config,
-            operator,
-            operation,
-            &arguments,
-            proof,
-            note,
-        );
-        let outcome = Box::pin(outcome).await;
-        Some(outcome.unwrap_or_else(|_| Step::Refused(query_invalid())))
-    };
-    // Show above the form which mail the action concerns. It is found by a search, whose search term is `q`.
-    if let Some(id) = form.mail_id()
-        && let Ok(FoundMails { items, .. }) = context.read(&Fields::of(&[("q", id)])).await
-        && let Some(mail) = items.iter().find(|mail| mail.id == id)
-    {
-        let revealed = Revealed::of(context, &[id]).await;
-        form.mail = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
-    }
-    // For an erasure (`forget`), show the person's address, if the operator has chosen to see personal data
-    // (`reveals`).
-    if action.name == "forget" && given.has("recipientHash") && visit.reveals.is_some() {
-        let hash = given.get("recipientHash");
-        let found: FoundMails = context.read(&Fields::of(&[("q", hash)])).await.unwrap_or_default();
-        let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
-        form.mail = html! { @if let Some(address) = address_of(visit, &revealed.mails, hash) { h2 { (address) } } };
-    }
-    if let Some(Step::DryRun(done, _) | Step::Changed(done, _)) = &outcome
-        && let OperationResponse::SendAgain(copy) = &done.response
+    let outcome = Box::pin(outcome)
+        .await
+        .unwrap_or_else(|_| Step::Refused(query_invalid()));
+
+    // The target is read after the operation, so that the page shows its new state.
+    form.target = form.read_target(context).await;
+    if let Step::DryRun(dry_run, _) | Step::Changed(dry_run, _) = &outcome
+        && let OperationResponse::SendAgain(copy) = &dry_run.response
     {
         form.recipients = super::copy::recipients(context, copy).await;
     }
     match outcome {
-        None => form.page(
-            refusal_status,
-            &form.input_step(is_posted.then_some("Fill in the fields below.")),
-        ),
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
         // runs at most once.
-        Some(Step::Refused(failed)) if failed.status == 503 && proof.is_some() => {
-            let body = html! { (alert(refusal(&failed))) (form.confirmation(given.get(CONFIRM))) };
+        Step::Refused(failed) if failed.status == 503 && token.is_some() => {
+            let body = html! { (refusal_alert(&failed)) (form.confirmation(given.get(CONFIRM))) };
             form.page(503, &body)
         }
-        Some(Step::Refused(failed)) => {
+        Step::Refused(failed) => {
             let status = if failed.status >= 500 {
                 failed.status
             } else {
@@ -149,42 +103,87 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             };
             form.page(status, &form.input_step(Some(refusal(&failed))))
         }
-        Some(Step::Done(done)) => Response {
+        Step::Done(done) => Response {
             // Carry over the work that follows the response: queueing the mails that the operation has made due.
             to_publish: done.to_publish,
             sweeps: done.sweeps,
-            ..form.page(200, &form.done(&done.response))
+            ..form.page(200, &form.result_step(&done.response))
         },
-        Some(Step::Changed(dry_run, proof)) => {
+        Step::Changed(dry_run, token) => {
             let warning =
                 "Nothing was changed, because this page was too old or the result would differ by now. Check it again.";
-            form.page(200, &form.preview_step(&dry_run.response, &proof, Some(warning)))
+            form.page(200, &form.preview_step(&dry_run.response, &token, Some(warning)))
         }
-        Some(Step::DryRun(dry_run, proof)) => {
+        Step::DryRun(dry_run, token) => {
             let warning = note_error.as_ref().map(refusal);
             let status = if warning.is_some() { refusal_status } else { 200 };
-            form.page(status, &form.preview_step(&dry_run.response, &proof, warning))
+            form.page(status, &form.preview_step(&dry_run.response, &token, warning))
         }
     }
 }
 
 impl Form<'_> {
+    fn lacks_required_field(&self) -> bool {
+        self.action
+            .fields
+            .iter()
+            .any(|field| field.need == Need::Required && !self.visit.given.has(field.name))
+    }
+
+    /// Returns the fields that become the operation's arguments. The operator's note is passed separately.
+    fn operation_fields(&self) -> Fields {
+        let needs_note = self.note_need() == Some(Need::Required);
+        let fields = self.visit.given.with(NOTE, if needs_note { DRY_RUN_NOTE } else { "" });
+        // Apply a default limit, unless the request has one or selects mails by id or sequence number.
+        if self.action.name == "retry_dead" && !fields.has_any(&["ids", "seq", "limit"]) {
+            return fields.with("limit", RETRIES_MAX);
+        }
+        fields
+    }
+
+    /// Looks up and renders the mail that the action concerns, or the address of the person whose data it erases.
+    async fn read_target<W: World>(&self, context: &PageContext<'_, W>) -> Markup {
+        let visit = self.visit;
+        let mut target = html! {};
+        if let Some(id) = self.mail_id()
+            && let Ok(found) = exact_search(context, id).await
+            && let Some(mail) = found.items.iter().find(|mail| mail.id == id)
+        {
+            let revealed = Revealed::of(context, &[id]).await;
+            target = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
+        }
+        if let Some(hash) = self.recipient_to_erase()
+            && visit.reveals.is_some()
+        {
+            let found = exact_search(context, hash).await.unwrap_or_default();
+            let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
+            target = html! { @if let Some(address) = address_of(visit, &revealed.mails, hash) { h2 { (address) } } };
+        }
+        target
+    }
+
+    /// The hash of the recipient whose data the action erases.
+    fn recipient_to_erase(&self) -> Option<&str> {
+        let hash = self.visit.given.get("recipientHash");
+        (self.action.name == "forget" && !hash.is_empty()).then_some(hash)
+    }
+
     fn page(&self, status: u16, body: &Markup) -> Response {
-        let body = html! { p.lead { (self.action.about) } (self.mail) div.card.sheet { (body) } };
+        let body = html! { p.lead { (self.action.about) } (self.target) div.card.sheet { (body) } };
         self.visit
             .page(status, self.action.tab, &plain(self.action.title), &body)
     }
 
     /// Whether the operation requires a note; `None` if it has no such argument.
-    fn note(&self) -> Option<Need> {
+    fn note_need(&self) -> Option<Need> {
         let found = self.operation.arguments.iter().find(|argument| argument.name == NOTE);
         found.map(|argument| argument.need)
     }
 
     /// Returns the problem with the note that was given, if there is one.
-    fn check_note(&self) -> Option<Response> {
+    fn note_error(&self) -> Option<Response> {
         let text = Some(self.visit.given.get(NOTE).to_owned());
-        match self.note()? {
+        match self.note_need()? {
             Need::Required => required_note(text).err(),
             Need::Optional | Need::Default(_) => note(text).err(),
         }
@@ -197,10 +196,10 @@ impl Form<'_> {
 
     /// The page that the person came from.
     fn back(&self) -> String {
-        match (self.mail_id(), self.visit.given.get("recipientHash")) {
+        match (self.mail_id(), self.recipient_to_erase()) {
             (Some(id), _) => mail_url(id),
-            (None, hash) if self.action.name == "forget" && !hash.is_empty() => url("mails", &[("q", hash)]),
-            (None, _) => format!("/dashboard{}", self.action.tab),
+            (None, Some(hash)) => search_url(hash),
+            (None, None) => format!("/dashboard{}", self.action.tab),
         }
     }
 
@@ -230,57 +229,27 @@ impl Form<'_> {
     }
 
     /// The form that leads to a dry run.
-    fn fields(&self) -> Markup {
+    fn input_form(&self) -> Markup {
         let visible_fields = self.visible_fields();
         let names: Vec<&str> = visible_fields.iter().map(|field| field.name).collect();
         let content = html! {
             (self.hidden_fields(&names))
-            @for field in visible_fields { (self.field(field)) }
+            @for field in visible_fields { (field.render(self.visit)) }
             p.buttons { button { "Preview" } small { "Nothing is changed before you confirm the preview." } }
         };
         self.visit.form(self.action.name, "stack", &content)
-    }
-
-    /// Renders one input. In a drop-down list, `first` is what precedes the generated choices.
-    fn field(&self, field: &Field) -> Markup {
-        let Field { name, label, need, .. } = *field;
-        let value = self.visit.given.get(name);
-        match field.input {
-            Input::Reference => input(label, name, "text", value, need),
-            // A `datetime-local` input only holds the 16 characters of `2026-01-31T09:00`. It would discard a value
-            // with an offset, so a longer value gets a text input.
-            Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, need),
-            Input::Typed(kind) => input(label, name, kind, value, need),
-            Input::Checkbox => {
-                html! {
-                    label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) }
-                }
-            }
-            Input::Choice(choices) => select(label, name, choices, value, need),
-            Input::Family(first) => select(label, name, &families(self.visit.config, first), value, need),
-            // A list of durations, each submitted as its end time. An end that was chosen earlier stays in the list.
-            Input::End(first) => {
-                let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
-                let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
-                let current_label = format!("Until {}", super::format::moment(value));
-                let mut choices = vec![("", first)];
-                choices.extend(Some((value, current_label.as_str())).filter(|_| !value.is_empty()));
-                choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
-                select(label, name, &choices, value, need)
-            }
-        }
     }
 
     /// Renders the form, below an error if there is one. An action without fields only gets a link back.
     fn input_step(&self, problem: Option<&str>) -> Markup {
         html! {
             @if let Some(problem) = problem { (alert(problem)) }
-            @if self.visible_fields().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.fields()) }
+            @if self.visible_fields().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.input_form()) }
         }
     }
 
     /// Shows the result of the dry run, with the button that carries it out unless that would change nothing.
-    fn preview_step(&self, response: &OperationResponse, proof: &str, warning: Option<&str>) -> Markup {
+    fn preview_step(&self, response: &OperationResponse, token: &str, warning: Option<&str>) -> Markup {
         html! {
             @if let Some(warning) = warning { (alert(warning)) }
             p.outcome { (describe(&self.visit.given, response, Tense::Future)) }
@@ -290,11 +259,11 @@ impl Form<'_> {
                     p { "Too many match for one step. You can go on with the rest afterwards." }
                 }
                 (self.pledges(response))
-                (self.confirmation(proof))
+                (self.confirmation(token))
             } @else {
                 (self.next_links(response))
             }
-            @if !self.visible_fields().is_empty() { details { summary { "Change the details" } (self.fields()) } }
+            @if !self.visible_fields().is_empty() { details { summary { "Change the details" } (self.input_form()) } }
         }
     }
 
@@ -320,11 +289,11 @@ impl Form<'_> {
     }
 
     /// The form that carries the operation out. It repeats the arguments and holds the confirmation token.
-    fn confirmation(&self, proof: &str) -> Markup {
+    fn confirmation(&self, token: &str) -> Markup {
         let content = html! {
-            (hidden(CONFIRM, proof))
+            (hidden(CONFIRM, token))
             (self.hidden_fields(&[NOTE]))
-            @if let Some(need) = self.note() {
+            @if let Some(need) = self.note_need() {
                 @let label = if need == Need::Required {
                     "Reason, for the operator log"
                 } else { "Reason, for the operator log (optional)" };
@@ -335,7 +304,7 @@ impl Form<'_> {
         self.visit.form(self.action.name, "stack", &content)
     }
 
-    fn done(&self, response: &OperationResponse) -> Markup {
+    fn result_step(&self, response: &OperationResponse) -> Markup {
         let tone = if has_warning(response) { "warn" } else { "good" };
         html! {
             p.note.(tone) role="status" { (describe(&self.visit.given, response, Tense::Past)) }

@@ -8,14 +8,16 @@ use serde_json::Value;
 
 use super::access::SIGN_OUT;
 use super::fields::Fields;
+use super::format::relative_time;
 use super::forms::DRY_RUN_NOTE;
-use super::menu::{MENU, SET_UP, role_for_url};
+use super::menu::{MENU, SET_UP, SET_UP_TAB, role_for_url};
 use super::outcomes::has_effect;
 use super::parts::{hidden, link};
 use super::session::Session;
 use crate::config::Config;
 use crate::http::lists::query_invalid;
 use crate::http::message::{RawBody, Response};
+use crate::http::responses::Time;
 use crate::mail::time::Millis;
 use crate::operate::catalogue::{DRY_RUN, Effect, Operation, OperationResponse, Shown};
 use crate::operate::run::run_call;
@@ -33,7 +35,7 @@ const POLICY: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; scri
 pub(super) struct Visit<'a> {
     pub(super) config: &'a Config,
     pub(super) now: Millis,
-    pub(super) session: &'a Session,
+    pub(super) session: Session<'a>,
     /// The fields of the query, or of the posted form.
     pub(super) given: Fields,
     pub(super) is_posted: bool,
@@ -52,7 +54,6 @@ pub(super) struct Visit<'a> {
 /// A `Visit`, together with the access to the outside world that running operations requires.
 pub(super) struct PageContext<'a, W: World> {
     pub(super) world: &'a W,
-    pub(super) session: &'a Session,
     pub(super) visit: Visit<'a>,
 }
 
@@ -68,7 +69,13 @@ impl<W: World> PageContext<'_, W> {
             operation.call(&arguments).ok()
         });
         let call = call.ok_or_else(query_invalid)?;
-        let done = Box::pin(run_call(self.world, self.visit.config, &self.session.operator, &call)).await?;
+        let done = Box::pin(run_call(
+            self.world,
+            self.visit.config,
+            &self.visit.session.operator,
+            &call,
+        ))
+        .await?;
         Ok(done.response)
     }
 
@@ -85,6 +92,21 @@ impl<W: World> PageContext<'_, W> {
 }
 
 impl Visit<'_> {
+    /// The operator's reason for viewing personal data, for the operator log. It may be empty.
+    pub(super) fn note(&self) -> &str {
+        self.reveals.as_deref().unwrap_or_default()
+    }
+
+    /// Renders a time, if there is one, as in "5 min ago".
+    pub(super) fn when(&self, time: impl Into<Option<Time>>) -> Markup {
+        html! { @if let Some(Time(at)) = time.into() { (relative_time(at, self.now)) } }
+    }
+
+    /// Whether a time is set and still to come.
+    pub(super) fn is_future(&self, time: Option<Time>) -> bool {
+        time.is_some_and(|Time(at)| at > self.now)
+    }
+
     /// Whether the operator's role allows the page with this URL.
     pub(super) fn may_open(&self, url: &str) -> bool {
         self.session.operator.role >= role_for_url(url)
@@ -113,12 +135,12 @@ impl Visit<'_> {
         }
     }
 
-    /// Wraps `body` in a whole page. `tab` is the page's path in the menu, or that of the list which it belongs to.
-    pub(super) fn page(&self, status: u16, tab: &str, title: &Markup, body: &Markup) -> Response {
+    /// Wraps `body` in a whole page. `menu_path` is the page's path in the menu, or that of the list it belongs to.
+    pub(super) fn page(&self, status: u16, menu_path: &str, title: &Markup, body: &Markup) -> Response {
         // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
         // of the first of them, and get an extra row of links.
-        let is_set_up = SET_UP.iter().any(|(path, _)| *path == tab);
-        let (page, tab) = (tab, SET_UP.first().filter(|_| is_set_up).map_or(tab, |(path, _)| path));
+        let is_set_up = SET_UP.iter().any(|(path, _)| *path == menu_path);
+        let tab = if is_set_up { SET_UP_TAB } else { menu_path };
         let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
         let (section, tabs) = current.copied().unwrap_or(("Dashboard", &[]));
         let is_allowed = |(path, _): &&(&str, &str)| self.may_open(&format!("/dashboard{path}"));
@@ -154,7 +176,7 @@ impl Visit<'_> {
             @if is_set_up {
                 p.switch {
                     @for (path, name) in SET_UP {
-                        a href={ "/dashboard" (path) } aria-current=[(*path == page).then_some("true")] { (name) }
+                        a href={ "/dashboard" (path) } aria-current=[(*path == menu_path).then_some("true")] { (name) }
                     }
                 }
             }
@@ -239,13 +261,17 @@ fn document(status: u16, title: &str, header: &Markup, main: &Markup) -> Respons
             }
         }
     };
+    text_response(status, "text/html; charset=utf-8", page.into_string())
+        .with_header("content-security-policy", POLICY)
+        .with_header("referrer-policy", "same-origin")
+        .uncached()
+        .with_header("x-robots-tag", "noindex")
+}
+
+pub(super) fn text_response(status: u16, content_type: &'static str, text: String) -> Response {
     Response {
-        content_type: "text/html; charset=utf-8",
-        content: Some(RawBody::Text(page.into_string()).into()),
+        content_type,
+        content: Some(RawBody::Text(text).into()),
         ..Response::json(status, Value::Null)
     }
-    .with_header("content-security-policy", POLICY)
-    .with_header("referrer-policy", "same-origin")
-    .uncached()
-    .with_header("x-robots-tag", "noindex")
 }

@@ -34,12 +34,9 @@ pub(super) struct HtmlWithImages {
 /// the arguments that identify the mail to that operation.
 pub(super) async fn with_embedded_images<W: World>(
     context: &PageContext<'_, W>,
-    message: Option<&ShownMessage>,
+    message: &ShownMessage,
     mail: &Fields,
 ) -> HtmlWithImages {
-    let Some(message) = message else {
-        return HtmlWithImages::default();
-    };
     let html = or_empty(&message.html);
     let has_links = html.to_ascii_lowercase().contains(SCHEME);
     let files = message

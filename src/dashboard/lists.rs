@@ -9,9 +9,9 @@ use core::cell::RefCell;
 use maud::{Markup, html};
 
 use super::fields::Fields;
-use super::format::refusal;
 use super::frame::{PageContext, Visit};
-use super::parts::{alert, link, paging, plain, switch};
+use super::operation_page::{OperationPage, page};
+use super::parts::{paging, plain, refusal_with_link, switch};
 use super::personal::Revealed;
 use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
@@ -41,98 +41,71 @@ impl ListContext<'_> {
     }
 }
 
-/// The definition of a list page.
-pub(super) struct List {
-    /// The operation, whose name is the page's path.
-    name: &'static str,
-    /// A field of the query, and the value that selects this page among those of the operation.
-    selector: Option<(&'static str, &'static str)>,
-    /// The menu tab to highlight, as its path below `/dashboard`.
-    tab: &'static str,
-    title: &'static str,
-    /// The introduction below the title.
-    about: &'static str,
-}
-
-const fn list(
-    (name, selector): (&'static str, Option<(&'static str, &'static str)>),
-    tab: &'static str,
-    title: &'static str,
-    about: &'static str,
-) -> List {
-    List {
-        name,
-        selector,
-        tab,
-        title,
-        about,
-    }
-}
-
-/// Each entry is: (operation, selecting field and value), menu tab, title, introduction. The first match wins.
+/// `page` takes the operation, the menu tab, the title and the introduction.
+/// The first match wins.
 ///
 /// `parking` lists the quarantine, which holds unreadable input, and `parked` shows one of its entries. The letterbox
 /// is a table into which apps write requests for mail.
 #[rustfmt::skip]
-const LISTS: [List; 20] = [
-    list(("mails", Some(("which", "unreached"))), "/mails?which=unreached", "Mails that did not arrive",
-        "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again."),
-    list(("mails", Some(("which", "sent"))), "/mails", "Sent mails",
-        "The provider has accepted these mails."),
-    list(("mails", None), "/mails", "Waiting mails",
+const LISTS: [OperationPage; 20] = [
+    page("mails", "/mails?which=unreached", "Mails that did not arrive",
+        "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again.")
+        .when("which", "unreached"),
+    page("mails", "/mails", "Sent mails",
+        "The provider has accepted these mails.")
+        .when("which", "sent"),
+    page("mails", "/mails", "Waiting mails",
         "These mails wait for their first attempt, or a retry. Those whose turn comes first are at the top."),
-    list(("unknown", None), "/unknown", "Mails with an unknown outcome",
+    page("unknown", "/unknown", "Mails with an unknown outcome",
         "The provider may have accepted these mails, but its response was lost. Sealpost does not risk sending them twice. Open each one and decide."),
-    list(("dead_letters", Some(("class", "recipient"))), "/dead_letters", "Declined mails",
-        "The provider declined these mails until no attempts were left. None of them went out."),
-    list(("dead_letters", None), "/dead_letters", "Mails that are stuck",
+    page("dead_letters", "/dead_letters", "Declined mails",
+        "The provider declined these mails until no attempts were left. None of them went out.")
+        .when("class", "recipient"),
+    page("dead_letters", "/dead_letters", "Mails that are stuck",
         "These dead letters did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
-    list(("undelivered", None), "/undelivered", "Mails without a delivery report",
+    page("undelivered", "/undelivered", "Mails without a delivery report",
         "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook."),
-    list(("parking", None), "/parking", "Unreadable input",
+    page("parking", "/parking", "Unreadable input",
         "Sealpost keeps every queue message, provider event and letterbox row that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it."),
-    list(("parked", None), "/parking", "One unreadable input",
+    page("parked", "/parking", "One unreadable input",
         "This is the input as it arrived."),
-    list(("undelivered_events", None), "/undelivered_events", "Events that the app has not accepted",
+    page("undelivered_events", "/undelivered_events", "Events that the app has not accepted",
         "The app's webhook endpoint refused these events, or did not respond. The mails are not affected. Each event is tried for about a day."),
-    list(("rates", None), "/rates", "Rates",
+    page("rates", "/rates", "Rates",
         "A mail counts on the day (UTC) on which the provider accepted it. Bounces and complaints can still arrive for the last days."),
-    list(("suppressions", None), "/suppressions", "Suppressions",
+    page("suppressions", "/suppressions", "Suppressions",
         "Sealpost sends nothing to these recipients. It stores a hash in place of each address. To check one person, search for their address."),
-    list(("pauses", None), "/pauses", "Pauses",
+    page("pauses", "/pauses", "Pauses",
         "During a pause, mails are recorded and wait. Sealpost also pauses by itself when the provider refuses every call."),
-    list(("queues", None), "/queues", "Families",
+    page("queues", "/queues", "Families",
         "A family is a kind of mail. To change one, edit families.toml and deploy."),
-    list(("tokens", None), "/tokens", "Tokens",
+    page("tokens", "/tokens", "Tokens",
         "Apps and operators are known by these tokens. The command sealpost token adds and removes them."),
-    list(("audit", None), "/audit", "Operator log",
+    page("audit", "/audit", "Operator log",
         "Every change by an operator, and every view of personal data."),
-    list(("reconciliation", None), "/reconciliation", "Daily check",
+    page("reconciliation", "/reconciliation", "Daily check",
         "Once a day, Sealpost checks that every recorded mail is still in the database, and that the provider has reported on every mail that it accepted."),
-    list(("differences", None), "/reconciliation", "What did not add up",
+    page("differences", "/reconciliation", "What did not add up",
         "These are the findings of one daily check."),
-    list(("replays", None), "/replays", "Replays",
+    page("replays", "/replays", "Replays",
         "In a replay, an app hands over a backlog of mails once more. Sealpost records only those that it does not know."),
-    list(("replay", None), "/replays", "One replay",
+    page("replay", "/replays", "One replay",
         "These are the totals of one replay."),
 ];
 
-impl List {
-    pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_match = |list: &&Self| list.selector.is_none_or(|(field, value)| given.get(field) == value);
-        // A page about one entry shows the whole list if the URL names none.
-        let name = match name {
-            "parked" if !given.has("hash") => "parking",
-            "differences" if !given.has("day") => "reconciliation",
-            "replay" if !given.has("batch") => "replays",
-            other => other,
-        };
-        LISTS.iter().filter(|list| list.name == name).find(is_match)
-    }
+pub(super) fn find(name: &str, given: &Fields) -> Option<&'static OperationPage> {
+    // A page about one entry shows the whole list if the URL names none.
+    let name = match name {
+        "parked" if !given.has("hash") => "parking",
+        "differences" if !given.has("day") => "reconciliation",
+        "replay" if !given.has("batch") => "replays",
+        other => other,
+    };
+    OperationPage::find(&LISTS, name, given)
 }
 
 /// Shows a list.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) -> Response {
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &OperationPage) -> Response {
     let visit = &context.visit;
     let response = match list.name {
         // `parked` shows the body of one unreadable input, so it is not run while personal data is hidden.
@@ -142,24 +115,14 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     let response = match response {
         Ok(response) => response,
         Err(refused) => {
-            let whole = link(&format!("/dashboard{}", list.tab), "Show the whole list");
-            let body = html! { p.lead { (list.about) } (alert(refusal(&refused))) p { (whole) } };
+            let problem = refusal_with_link(&refused, &format!("/dashboard{}", list.tab), "Show the whole list");
+            let body = html! { p.lead { (list.about) } (problem) };
             return visit.page(refused.status, list.tab, &plain(list.title), &body);
         }
     };
-    let ids: Vec<&str> = match &response {
-        Some(OperationResponse::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
-        Some(OperationResponse::Suppressions(page)) => {
-            page.items.iter().filter_map(|item| item.outbox_id.as_deref()).collect()
-        }
-        _ => Vec::new(),
-    };
     let mut listed = ListContext {
         visit,
-        revealed: Revealed::of(context, &ids).await,
+        revealed: Revealed::of(context, &mail_ids(response.as_ref())).await,
         candidate_buttons: RefCell::default(),
         effective_urls: Vec::new(),
     };
@@ -194,39 +157,56 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     visit.page(200, list.tab, &plain(list.title), &body)
 }
 
+/// Returns the ids of the mails whose recipients a list can show.
+fn mail_ids(response: Option<&OperationResponse>) -> Vec<&str> {
+    match response {
+        Some(OperationResponse::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(OperationResponse::Suppressions(page)) => {
+            page.items.iter().filter_map(|item| item.outbox_id.as_deref()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
 /// Returns the content of a list, and the cursor of its next page. `response` is `None` for a quarantined input while
 /// personal data is hidden.
 fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
-    let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
+    let Some(response) = response else {
+        return (attention::quarantined(listed, None), &None);
+    };
+    let visit = listed.visit;
+    let has_ended = matches!(visit.given.get("which"), "sent" | "unreached");
     match response {
-        Some(OperationResponse::Mails(page)) if has_ended => (attention::ended(listed, &page.items), &page.next),
-        Some(OperationResponse::Mails(page)) => (attention::waiting(listed, &page.items), &page.next),
-        Some(OperationResponse::Unknown(page)) => (attention::unknown(listed, &page.items), &page.next),
-        Some(OperationResponse::DeadLetters(page)) => (attention::dead_letters(listed, &page.items), &page.next),
-        Some(OperationResponse::Undelivered(page)) => (attention::undelivered(listed, &page.items), &page.next),
-        Some(OperationResponse::Quarantine(page)) => (attention::quarantine(listed, &page.items), &page.next),
-        Some(OperationResponse::Quarantined(input)) => (attention::quarantined(listed, Some(input)), &None),
-        None => (attention::quarantined(listed, None), &None),
-        Some(OperationResponse::UndeliveredEvents(page)) => (attention::events(listed, &page.items), &page.next),
-        Some(OperationResponse::Rates(rates)) => (rates::render(listed.visit, rates), &None),
-        Some(OperationResponse::Suppressions(page)) => (controls::suppressions(listed, &page.items), &page.next),
-        Some(OperationResponse::Pauses(pauses)) => (controls::pauses(listed, &pauses.items), &None),
-        Some(OperationResponse::Queues(queues)) => (controls::families(&queues.items), &None),
-        Some(OperationResponse::Audit(page)) => (logs::audit(listed, &page.items), &page.next),
-        Some(OperationResponse::Reconciliation(days)) => (logs::days(listed, &days.items), &None),
-        Some(OperationResponse::Differences(day)) => (logs::differences(listed, day), &None),
-        Some(OperationResponse::Replays(all)) => {
+        OperationResponse::Mails(page) if has_ended => (attention::ended(listed, &page.items), &page.next),
+        OperationResponse::Mails(page) => (attention::waiting(listed, &page.items), &page.next),
+        OperationResponse::Unknown(page) => (attention::unknown(listed, &page.items), &page.next),
+        OperationResponse::DeadLetters(page) => (attention::dead_letters(listed, &page.items), &page.next),
+        OperationResponse::Undelivered(page) => (attention::undelivered(listed, &page.items), &page.next),
+        OperationResponse::Quarantine(page) => (attention::quarantine(listed, &page.items), &page.next),
+        OperationResponse::Quarantined(input) => (attention::quarantined(listed, Some(input)), &None),
+        OperationResponse::UndeliveredEvents(page) => (attention::events(visit, &page.items), &page.next),
+        OperationResponse::Rates(rates) => (rates::render(visit, rates), &None),
+        OperationResponse::Suppressions(page) => (controls::suppressions(listed, &page.items), &page.next),
+        OperationResponse::Pauses(pauses) => (controls::pauses(visit, &pauses.items), &None),
+        OperationResponse::Queues(queues) => (controls::families(&queues.items), &None),
+        OperationResponse::Audit(page) => (logs::audit(visit, &page.items), &page.next),
+        OperationResponse::Reconciliation(days) => (logs::days(visit, &days.items), &None),
+        OperationResponse::Differences(day) => (logs::differences(listed, day), &None),
+        OperationResponse::Replays(all) => {
             let entries: Vec<_> = all.items.iter().map(|item| (&item.batch, &item.totals)).collect();
-            (logs::replays(listed, &entries), &None)
+            (logs::replays(visit, &entries), &None)
         }
-        Some(OperationResponse::Replay(item)) => {
+        OperationResponse::Replay(item) => {
             let entries: Vec<_> = item.modes.iter().map(|totals| (&item.batch, totals)).collect();
-            (logs::replays(listed, &entries), &None)
+            (logs::replays(visit, &entries), &None)
         }
-        Some(OperationResponse::Tokens(tokens)) => (controls::tokens(tokens), &None),
+        OperationResponse::Tokens(tokens) => (controls::tokens(tokens), &None),
         // These have no list.
         #[rustfmt::skip]
-        Some(OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_)
+        OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_)
         | OperationResponse::Search(_) | OperationResponse::RevealMails(_) | OperationResponse::RetryDead(_)
         | OperationResponse::TryNow(_) | OperationResponse::Purge(_) | OperationResponse::Explain(_)
         | OperationResponse::Intent(_) | OperationResponse::Cancel(_) | OperationResponse::Reveal(_)
@@ -236,6 +216,6 @@ fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>)
         | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_) | OperationResponse::DiscardMany(_)
         | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
         | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
-        | OperationResponse::ImportSuppressions(_)) => (html! {}, &None),
+        | OperationResponse::ImportSuppressions(_) => (html! {}, &None),
     }
 }

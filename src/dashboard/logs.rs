@@ -5,7 +5,8 @@ use maud::{Markup, html};
 use serde_json::Value;
 
 use super::fields::{Fields, url};
-use super::format::{counted, date, grouped, or_empty, phrase, scope, short, when};
+use super::format::{counted, date, grouped, or_empty, phrase, scope, short};
+use super::frame::Visit;
 use super::lists::ListContext;
 use super::mails::{MailRow, mail_table};
 use super::parts::{Tone, badge, buttons, link, mail_link, plain, recipient_link, switch, table, untrusted};
@@ -13,9 +14,8 @@ use crate::operate::audit::LogEntry;
 use crate::operate::reconciliation::{Differences, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
 
-/// Renders the operator log. `listed.visit` is the current page request, and its `given` are the query parameters.
-pub(super) fn audit(listed: &ListContext<'_>, items: &[LogEntry]) -> Markup {
-    let visit = listed.visit;
+/// Renders the operator log.
+pub(super) fn audit(visit: &Visit<'_>, items: &[LogEntry]) -> Markup {
     let cells = |entry: &LogEntry| {
         let (action_text, subject) = action_text(entry);
         vec![
@@ -23,7 +23,7 @@ pub(super) fn audit(listed: &ListContext<'_>, items: &[LogEntry]) -> Markup {
             subject,
             html! { @if let Some(note) = &entry.note { (untrusted(note)) } },
             plain(&entry.operator),
-            when(entry.at, visit.now),
+            visit.when(entry.at),
         ]
     };
     let columns = ["Action", "About", "Reason", "Operator", "When"];
@@ -104,7 +104,7 @@ fn revealed(entry: &LogEntry) -> Markup {
 }
 
 /// Renders the results of the daily checks. A "report" is an event from the provider, such as a delivery or a bounce.
-pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup {
+pub(super) fn days(visit: &Visit<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
         let day_query = [("day", day.day.as_str())];
         let missing = day.missing;
@@ -125,7 +125,7 @@ pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup 
             },
             plain(&grouped(day.sent)),
             plain(&grouped(day.recorded)),
-            html! { @if !is_clean { (listed.visit.button(&url("differences", &day_query), "See the findings")) } },
+            html! { @if !is_clean { (visit.button(&url("differences", &day_query), "See the findings")) } },
         ]
     };
     let columns = ["Day", "Result", "Sent that day", "Recorded in all", ""];
@@ -136,11 +136,11 @@ pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup 
 /// Renders the findings of one daily check in detail.
 pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup {
     let visit = listed.visit;
-    let event_cells = |event_type: &StrayEvent| {
+    let event_cells = |event: &StrayEvent| {
         vec![
-            plain(&phrase(&event_type.event_type)),
-            untrusted(or_empty(&event_type.message_id)),
-            when(event_type.at, visit.now),
+            plain(&phrase(&event.event_type)),
+            untrusted(or_empty(&event.message_id)),
+            visit.when(event.at),
         ]
     };
     let is_clean = day.missing.is_empty()
@@ -163,7 +163,7 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
             }
             (buttons(&[listed.button_if_effective(
                 "accept_missing",
-                Fields::of(&[("day", &day.day)]),
+                Fields::one("day", &day.day),
                 "Accept the loss"
             )]))
         }
@@ -183,11 +183,11 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
 }
 
 /// Shows the latest replays, or one.
-pub(super) fn replays(listed: &ListContext<'_>, entries: &[(&String, &ReplayTotals)]) -> Markup {
+pub(super) fn replays(visit: &Visit<'_>, entries: &[(&String, &ReplayTotals)]) -> Markup {
     let cells = |(batch, totals): &(&String, &ReplayTotals)| {
         let mut cells = vec![untrusted(batch), plain(&phrase(&totals.mode))];
         cells.extend([totals.new, totals.known, totals.changed].map(|count| plain(&grouped(count))));
-        cells.push(when(totals.last_at, listed.visit.now));
+        cells.push(visit.when(totals.last_at));
         cells
     };
     let columns = [

@@ -8,10 +8,12 @@ use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::format::{moment, or_empty, phrase, refusal, when};
+use super::format::{moment, or_empty, phrase};
 use super::frame::{PageContext, Visit, redirect};
-use super::images::{HtmlWithImages, with_embedded_images};
-use super::parts::{Tone, alert, badge, buttons, facts, link, mail_link, mailboxes, plain, untrusted};
+use super::images::with_embedded_images;
+use super::parts::{
+    Tone, badge, buttons, facts, link, mail_link, mailboxes, plain, refusal_with_link, search_url, untrusted,
+};
 use super::states::{UNCLEAR, state_badge, state_text, step_tone};
 use super::{message, personal};
 use crate::db::operate::send_again::original;
@@ -48,25 +50,22 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     if !is_outbox_id(id) {
         return redirect("/dashboard/mails");
     }
-    // `reveals` is set while personal data is shown, and holds the operator's reason for the log.
-    let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
+    let fields = Fields::of(&[("id", id), ("note", visit.note())]);
     // Both operations return the timeline. `message` adds the content, and logs the view.
     let operation = if visit.reveals.is_some() { "message" } else { "timeline" };
-    // `context.read` chooses its operation by the result's type: first `Explained`, and then `Story`.
     let responses = join3(
-        context.read(&fields),
-        context.read(&fields),
+        context.read::<Explained>(&fields),
+        context.read::<Story>(&fields),
         context.run(operation, &fields),
     )
     .await;
-    // `course` is the `Timeline`, and `message` is the mail's content, if it is revealed.
-    let (explained, story, course, message) = match &responses {
+    let (explained, story, history, message) = match &responses {
         (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
             (explained, story, &message.history, Some(message))
         }
-        (Ok(explained), Ok(story), Ok(OperationResponse::Timeline(course))) => (explained, story, course, None),
+        (Ok(explained), Ok(story), Ok(OperationResponse::Timeline(history))) => (explained, story, history, None),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
-            let body = html! { (alert(refusal(refused))) p { (link("/dashboard/mails", "See all mails")) } };
+            let body = refusal_with_link(refused, "/dashboard/mails", "See all mails");
             return visit.page(refused.status, "/mails", &plain("This mail cannot be shown"), &body);
         }
         _ => return super::not_found(),
@@ -81,16 +80,38 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             actions.push(visit.button(&fields.url(name), text));
         }
     }
-    let page = with_embedded_images(context, message, &fields).await;
-    render(
-        visit,
-        explained,
-        story,
-        course,
-        message.zip(Some(&page)),
-        can_send_again,
-        &actions,
-    )
+    let content = match message {
+        Some(message) => {
+            let embedded = with_embedded_images(context, message, &fields).await;
+            html! { div.card { (message::show(message, &embedded)) } }
+        }
+        None if visit.may_open("/dashboard/message") => personal::reveal_form(
+            visit,
+            "The recipient, the content and the words of any refusal are hidden.",
+            "Show the mail",
+        ),
+        None => html! { p.empty { "Your role does not show recipients or content." } },
+    };
+    let title = match message.map_or("", |message| or_empty(&message.subject)) {
+        "" => html! { "Mail " span.id { (explained.id) } },
+        subject => untrusted(subject),
+    };
+    let body = html! {
+        div.card {
+            (state_summary(visit, explained, story, history, message))
+            (buttons(&actions))
+            // Shown only for a mail that has ended, and has no replacement.
+            @if let (CanSendAgain::No(why), Some(_), None) = (can_send_again, story.settled_at, &story.state_of) {
+                p { small { "It cannot be sent again. " (why) } }
+            }
+        }
+        div.columns {
+            section { h2 { "Content" } (content) }
+            section { h2 { "Timeline" } (steps(history)) }
+            section { h2 { "Details" } div.card { (details(visit, explained, story, history)) } }
+        }
+    };
+    visit.page(200, "/mails", &title, &body)
 }
 
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
@@ -101,7 +122,7 @@ fn candidate_actions(
     can_send_again: CanSendAgain,
 ) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.id.as_str();
-    let (id_field, ids_field) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
+    let (id_field, ids_field) = (Fields::one("id", id), Fields::one("ids", id));
     let suppressed = or_empty(&explained.suppressed_for);
     let mut actions = Vec::new();
     // "Send again" is not offered for a dead letter (a stuck mail), which is retried instead, for a mail that already
@@ -136,7 +157,7 @@ fn candidate_actions(
                 .map(|(verdict, text)| ("resolve", id_field.with("verdict", verdict), text)),
             ),
             May::LiftPause => {
-                let pause = Fields::of(&[("scope", or_empty(&explained.paused_for))]);
+                let pause = Fields::one("scope", or_empty(&explained.paused_for));
                 actions.push(("lift_pause", pause, "Lift the pause"));
             }
             May::LiftSuppression => {
@@ -166,25 +187,19 @@ fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
     })
 }
 
-fn render(
+/// Renders the mail's state with its reason, the provider's reports and advice.
+fn state_summary(
     visit: &Visit<'_>,
     explained: &Explained,
     story: &Story,
-    course: &Timeline,
-    content: Option<(&ShownMessage, &HtmlWithImages)>,
-    can_send_again: CanSendAgain,
-    actions: &[Markup],
-) -> Response {
-    let (id, state, family) = (&explained.id, &course.state, &explained.family);
-    let message = content.map(|(message, _)| message);
-    let title = match message.map_or("", |message| or_empty(&message.subject)) {
-        "" => html! { "Mail " span.id { (id) } },
-        subject => untrusted(subject),
-    };
+    history: &Timeline,
+    message: Option<&ShownMessage>,
+) -> Markup {
+    let (state, recipient_states) = (&history.state, &history.recipients);
     // `stop` is the reason why a waiting mail must not be sent any more.
     let blocked_by = explained.stop.or(explained.pause_reason.as_deref());
     let reason = match blocked_by.unwrap_or(&explained.cause) {
-        _ if state == "bounced" && course.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
+        _ if state == "bounced" && history.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
             format!("{} bounce", phrase(or_empty(&story.delivery_detail)))
         }
         _ if explained.status == Status::Sent => String::new(),
@@ -192,106 +207,97 @@ fn render(
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
-    let recipient_states = &course.recipients;
-    let body = html! {
-        div.card {
-            p.standing { (state_badge(state)) " " (state_text(explained, recipient_states)) }
-            // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
-            @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
-            (recipients(visit, recipient_states))
-            (facts(&[
-                ("Recipient", html! { @if let Some(message) = message.filter(|message| recipient_states.is_empty() && !message.to.is_empty()) {
-                    (visit.link(&url("mails", &[("q", &explained.recipient_hash)]), &mailboxes(&message.to)))
-                } }),
-                ("Reason", plain(&reason)),
-                ("Suppressed", plain(match explained.suppressed_for.as_deref() {
-                    Some("*") => "The recipient gets no mail now.",
-                    Some(_) => "The recipient gets no mail of this family now.",
-                    None => "",
-                })),
-                (
-                    if explained.why == Why::WillExpire {
-                        "Expires"
-                    } else if explained.attempts.is_empty() {
-                        "Goes out"
-                    } else {
-                        "Next attempt"
-                    },
-                    next_attempt_text(visit, explained)
-                ),
-                ("Wrong data", html! {
-                    @for error in &explained.errors {
-                        div { code { (untrusted(&error.path)) } " " (error.detail) }
-                    }
-                }),
-                ("Repeats", mail_link(or_empty(&course.resend_of))),
-                ("Sent again as", html! { @for id in &course.sent_again_as { div { (mail_link(id)) } } }),
-            ]))
-            @if let Some(message) = message { (message::reports(message, visit.now)) }
-            @if let Some(advice) = explained.advice { p.advice { (advice) } }
-            (buttons(actions))
-            // Shown only for a mail that has ended, and has no replacement.
-            @if let (CanSendAgain::No(why), Some(_), None) = (can_send_again, story.settled_at, &story.state_of) {
-                p { small { "It cannot be sent again. " (why) } }
-            }
-        }
-        div.columns {
-            section {
-                h2 { "Content" }
-                @if let Some((message, page)) = content {
-                    div.card { (message::show(message, page)) }
-                } @else if visit.may_open("/dashboard/message") {
-                    (personal::reveal_form(
-                        visit,
-                        "The recipient, the content and the words of any refusal are hidden.",
-                        "Show the mail"
-                    ))
-                } @else {
-                    p.empty { "Your role does not show recipients or content." }
+    html! {
+        p.standing { (state_badge(state)) " " (state_text(explained, recipient_states)) }
+        // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
+        @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
+        (recipients(visit, recipient_states))
+        (facts(&[
+            ("Recipient", html! { @if let Some(message) = message.filter(|message| recipient_states.is_empty() && !message.to.is_empty()) {
+                (visit.link(&search_url(&explained.recipient_hash), &mailboxes(&message.to)))
+            } }),
+            ("Reason", plain(&reason)),
+            ("Suppressed", plain(match explained.suppressed_for.as_deref() {
+                Some("*") => "The recipient gets no mail now.",
+                Some(_) => "The recipient gets no mail of this family now.",
+                None => "",
+            })),
+            (
+                if explained.why == Why::WillExpire {
+                    "Expires"
+                } else if explained.attempts.is_empty() {
+                    "Goes out"
+                } else {
+                    "Next attempt"
+                },
+                next_attempt_text(visit, explained)
+            ),
+            ("Wrong data", html! {
+                @for error in &explained.errors {
+                    div { code { (untrusted(&error.path)) } " " (error.detail) }
                 }
-            }
-            section {
-                h2 { "Timeline" }
-                ol.card.timeline {
-                    @for step in &course.timeline {
-                        li class=(step_tone(step.step).class()) data-step=(step.step) {
-                            (step.text)
-                            @if matches!(step.step, "attempt_failed" | "failed" | "dead_letter") && !or_empty(&step.code).is_empty() {
-                                " Reason: " (phrase(or_empty(&step.code))) "."
-                            }
-                            @let at = step.at.0.to_string();
-                            small {
-                                time datetime=(at) { (moment(&at)) }
-                                @if let Some(name) = &step.provider { " · " (name) }
-                            }
-                        }
+            }),
+            ("Repeats", mail_link(or_empty(&history.resend_of))),
+            ("Sent again as", html! { @for id in &history.sent_again_as { div { (mail_link(id)) } } }),
+        ]))
+        @if let Some(message) = message { (message::reports(visit, message)) }
+        @if let Some(advice) = explained.advice { p.advice { (advice) } }
+    }
+}
+
+fn steps(history: &Timeline) -> Markup {
+    html! {
+        ol.card.timeline {
+            @for step in &history.timeline {
+                li class=(step_tone(step.step).class()) data-step=(step.step) {
+                    (step.text)
+                    @if matches!(step.step, "attempt_failed" | "failed" | "dead_letter") && !or_empty(&step.code).is_empty() {
+                        " Reason: " (phrase(or_empty(&step.code))) "."
+                    }
+                    @let at = step.at.0.to_string();
+                    small {
+                        time datetime=(at) { (moment(&at)) }
+                        @if let Some(name) = &step.provider { " · " (name) }
                     }
                 }
             }
-            section {
-                h2 { "Details" }
-                div.card { (facts(&[
-                    ("Id", html! { span.id { (id) } }),
-                    (if story.status == Status::Sent { "Sent through" } else { "Tried through" }, html! {
-                        @if let Some(name) = story.provider.as_ref().filter(|_| !story.attempts.is_empty()) {
-                            (name) @if visit.config.providers.is_fallback_of(family, name) { ", the fallback" }
-                        }
-                    }),
-                    ("Provider's id", html! {
-                        @if let Some(id) = &story.provider_message_id { span.id { (id) } }
-                    }),
-                    ("Family", link(&url("mails", &[("family", family)]), family)),
-                    ("App", plain(or_empty(&story.app))),
-                    ("Recipient", html! { @if recipient_states.is_empty() && visit.may_open("/dashboard/search") {
-                        (link(&url("mails", &[("q", &explained.recipient_hash)]), "All mails to this recipient"))
-                    } }),
-                    ("Not after", when(story.not_after, visit.now)),
-                    ("Revision", html! { @if story.revision > 0 { (story.revision) } }),
-                ])) }
-            }
         }
-    };
-    visit.page(200, "/mails", &title, &body)
+    }
+}
+
+fn details(visit: &Visit<'_>, explained: &Explained, story: &Story, history: &Timeline) -> Markup {
+    let (id, family) = (&explained.id, &explained.family);
+    facts(&[
+        ("Id", html! { span.id { (id) } }),
+        (
+            if story.status == Status::Sent {
+                "Sent through"
+            } else {
+                "Tried through"
+            },
+            html! {
+                @if let Some(name) = story.provider.as_ref().filter(|_| !story.attempts.is_empty()) {
+                    (name) @if visit.config.providers.is_fallback_of(family, name) { ", the fallback" }
+                }
+            },
+        ),
+        (
+            "Provider's id",
+            html! {
+                @if let Some(id) = &story.provider_message_id { span.id { (id) } }
+            },
+        ),
+        ("Family", link(&url("mails", &[("family", family)]), family)),
+        ("App", plain(or_empty(&story.app))),
+        (
+            "Recipient",
+            html! { @if history.recipients.is_empty() && visit.may_open("/dashboard/search") {
+                (link(&search_url(&explained.recipient_hash), "All mails to this recipient"))
+            } },
+        ),
+        ("Not after", visit.when(story.not_after)),
+        ("Revision", html! { @if story.revision > 0 { (story.revision) } }),
+    ])
 }
 
 /// Describes when a waiting mail gets its next attempt. Empty for other mails.
@@ -300,10 +306,12 @@ fn next_attempt_text(visit: &Visit<'_>, explained: &Explained) -> Markup {
     if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
         return html! { "When the pause is lifted" };
     }
-    if let Some(Time(at)) = explained.until.filter(|_| explained.why != Why::BeingSent) {
+    if let Some(Time(at)) = explained.until
+        && explained.why != Why::BeingSent
+    {
         return html! {
             @if explained.why == Why::Paused { "When the pause is lifted, or else " }
-            (when(Time(at), visit.now))
+            (visit.when(Time(at)))
             // Within a day, `when` gives a relative time, so the exact one is added.
             @if at.since(visit.now).as_secs() < 86_400 { " " small { (moment(&at.to_string())) } } @else { " UTC" }
         };
@@ -330,7 +338,7 @@ fn recipients(visit: &Visit<'_>, recipient_states: &[RecipientState]) -> Markup 
             ol.recipients {
                 @for (recipient, number) in recipient_states.iter().zip(1..) {
                     li {
-                        (visit.link(&url("mails", &[("q", &recipient.recipient_hash)]), &html! {
+                        (visit.link(&search_url(&recipient.recipient_hash), &html! {
                             "Recipient " (number)
                             @if recipient.address.is_some() { ": " (mailboxes(recipient.address.as_slice())) }
                         }))

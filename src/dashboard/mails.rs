@@ -3,10 +3,10 @@
 
 use maud::{Markup, html};
 
-use super::format::{or_empty, phrase, when};
+use super::format::{or_empty, phrase};
 use super::frame::Visit;
 use super::parts::{mail_link, mail_url, plain, split_mailbox, table, untrusted};
-use super::personal::Revealed;
+use super::personal::{Revealed, reveal_form};
 use super::states::{UNCLEAR, state_badge};
 use crate::http::responses::Time;
 use crate::mail::recipient_results::state_of;
@@ -67,6 +67,22 @@ impl<'a> From<&'a FoundMail> for MailRow<'a> {
     }
 }
 
+/// Renders [`mail_table`] below the form that reveals its recipients and subjects.
+pub(super) fn mail_list(
+    visit: &Visit<'_>,
+    rows: &[MailRow<'_>],
+    revealed: &Revealed,
+    time: &str,
+    empty: &str,
+) -> Markup {
+    html! {
+        @if !rows.is_empty() {
+            (reveal_form(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
+        }
+        (mail_table(visit, rows, revealed, time, empty))
+    }
+}
+
 /// Renders the table, or the text `empty` if there are no rows. `time` is the heading of the time column.
 pub(super) fn mail_table(
     visit: &Visit<'_>,
@@ -95,7 +111,7 @@ pub(super) fn mail_table(
             },
             html! { (state_badge(state_of(mail.status, mail.delivery))) (reason(visit, mail)) },
             plain(mail.family),
-            when(mail.time, visit.now),
+            visit.when(mail.time),
             mail.buttons.clone(),
         ]
     };
@@ -121,16 +137,16 @@ fn recipients(mailboxes: &[String]) -> Markup {
 
 /// Describes why a mail has not gone out, and until when it waits.
 fn reason(visit: &Visit<'_>, mail: &MailRow<'_>) -> Markup {
-    let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
+    let is_later = visit.is_future(mail.waits_until);
     html! {
         @match mail.cause {
             _ if mail.is_unclear => small { (UNCLEAR) },
             // These need no reason: the mail was sent, sent by another system, or deliberately only counted.
             _ if matches!(mail.status, "sent" | "external" | "shadowed") => {}
             // The cause `recorded` means that nothing has happened to the mail yet.
-            "recorded" if is_later => small { "Scheduled: " (when(mail.waits_until, visit.now)) },
+            "recorded" if is_later => small { "Scheduled: " (visit.when(mail.waits_until)) },
             "recorded" | "recipient_suppressed" | "" => {}
-            cause => small { (phrase(cause)) @if is_later { ", next try " (when(mail.waits_until, visit.now)) } },
+            cause => small { (phrase(cause)) @if is_later { ", next try " (visit.when(mail.waits_until)) } },
         }
     }
 }

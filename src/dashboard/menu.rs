@@ -19,7 +19,7 @@ pub(super) const MENU: [(&str, Pages); 6] = [
             ("/unknown", "Decide"),
             ("/dead_letters", "Retry or cancel"),
             ("/mails?which=unreached", "Check the address"),
-            ("/undelivered", "Check the set-up"),
+            (SET_UP_TAB, "Check the set-up"),
         ],
     ),
     ("Rates", &[("/rates", "")]),
@@ -42,9 +42,10 @@ pub(super) const MENU: [(&str, Pages); 6] = [
     ),
 ];
 
+pub(super) const SET_UP_TAB: &str = "/undelivered";
 /// The pages that share the tab "Check the set-up", which links to the first of them.
 pub(super) const SET_UP: Pages = &[
-    ("/undelivered", "No delivery report"),
+    (SET_UP_TAB, "No delivery report"),
     ("/parking", "Unreadable input"),
     ("/undelivered_events", "Events for the app"),
 ];
@@ -52,7 +53,7 @@ pub(super) const SET_UP: Pages = &[
 /// Returns the lowest role that may open a page, which is the role required by the operation behind it.
 pub(super) fn role_for(page: &str, given: &Fields) -> Role {
     let operation = match page {
-        // `given` holds the query parameters, and `q` is the text to search for.
+        // `q` is the text to search for.
         "mails" if given.has("q") => "search",
         // These two pages switch the display of personal data on and off.
         "show" | "hide" => "reveal_mails",

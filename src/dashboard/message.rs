@@ -4,10 +4,10 @@
 use maud::{Markup, html};
 
 use super::fields::url;
-use super::format::{or_empty, size, when};
+use super::format::{or_empty, size};
+use super::frame::Visit;
 use super::images::HtmlWithImages;
 use super::parts::{facts, mailboxes, untrusted};
-use crate::mail::time::Millis;
 use crate::operate::message::ShownMessage;
 
 /// Is inserted before the mail's HTML in the frame.
@@ -75,7 +75,7 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
 
 /// Quotes the messages of the provider and the receiving server. Of identical consecutive messages, only the last is
 /// shown.
-pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
+pub(super) fn reports(visit: &Visit<'_>, message: &ShownMessage) -> Markup {
     html! {
         @for report in message.reports.chunk_by(|previous, next| previous.text == next.text).filter_map(<[_]>::last) {
             figure.report {
@@ -86,7 +86,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
                         _ => "Report of the provider",
                     }
                     @if let Some(provider) = &report.provider { " · " (provider) }
-                    " · " small { (when(report.at, now)) }
+                    " · " small { (visit.when(report.at)) }
                 }
                 pre { (untrusted(&report.text)) }
                 @if let Some(explanation) = explanation(&report.text) { p { (explanation) } }
@@ -99,22 +99,25 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
 /// recipients, they must all have the same explanation.
 fn explanation(text: &str) -> Option<&'static str> {
     let words = text.split(|character: char| !character.is_ascii_digit() && character != '.');
-    // Each word yields `None` if it is to be skipped, `Some(None)` for an unknown code, or `Some(Some(explanation))`.
-    let mut explanations = words.filter_map(|word| {
-        Some(Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
+    let mut common = None;
+    for word in words {
+        let explanation = match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
             ["5", "2", "1"] => "The recipient's mailbox is disabled.",
             ["4" | "5", "2", "2"] => "The recipient's mailbox is full.",
             ["5", "2", "3"] | ["5", "3", "4"] => "The mail is too large for the recipient's mail server.",
-            ["4" | "5", "7", _] => "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
+            ["4" | "5", "7", _] => {
+                "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain."
+            }
             // An unknown code may contradict the others, so it prevents an explanation. The generic x.0.0 is skipped.
-            ["4" | "5", subject, _] if *subject != "0" => return Some(None),
-            _ => return None,
-        }))
-    });
-    explanations
-        .next()
-        .filter(|first| explanations.all(|other| other == *first))?
+            ["4" | "5", subject, _] if *subject != "0" => return None,
+            _ => continue,
+        };
+        if *common.get_or_insert(explanation) != explanation {
+            return None;
+        }
+    }
+    common
 }
 
 #[cfg(test)]

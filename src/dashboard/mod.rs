@@ -6,7 +6,9 @@
 
 mod access;
 mod actions;
+mod alarms;
 mod attention;
+mod causes;
 mod chart;
 mod controls;
 mod copy;
@@ -23,29 +25,31 @@ mod mail;
 mod mails;
 mod menu;
 mod message;
+mod operation_page;
 mod outcomes;
 mod overview;
 mod parts;
 mod personal;
 mod rates;
 mod search;
+mod search_box;
 mod session;
 mod sign_in;
 mod states;
+mod summary;
 mod troubles;
 
 use core::cell::Cell;
 
 use maud::html;
-use serde_json::Value;
 
 use crate::config::{Config, Role};
 use crate::db::operate::once;
-use crate::http::message::{RawBody, Request, Response};
+use crate::http::message::{Request, Response};
 use crate::ports::{Clock as _, World};
 use fields::{Fields, url};
-use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect};
-use session::Session;
+use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect, text_response};
+use operation_page::OperationPage;
 
 const STYLE: &str = include_str!("style.css");
 const SCRIPT: &str = include_str!("live.js");
@@ -63,7 +67,6 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
     }
-    // `given` holds the request's query or form fields.
     let (given, is_posted) = (Fields::read(request), request.method == "POST");
     // The URL to come back to, for example after signing in. A POST cannot be repeated by a link, so it gets the
     // overview.
@@ -79,7 +82,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         Ok(session) => session,
         Err(page) => return page,
     };
-    if is_posted && !session.accepts_csrf_token(config, given.get(CSRF_FIELD), now) {
+    if is_posted && !session.accepts_csrf_token(given.get(CSRF_FIELD), now) {
         let text = "Nothing was changed. Open the page again, and send the form once more.";
         return notice(403, "This form is too old", text);
     }
@@ -89,27 +92,29 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         ["mail", id] => ("mail", given.with("id", id)),
         _ => return not_found(),
     };
-    // `reveals` is `Some` while personal data is shown, and holds the reason for the audit log. The reason is empty if
-    // a setting shows the data by default.
-    let shown_by_default = || config.operators.see_personal_data.then(String::new);
-    let may_read = session.operator.role >= Role::Support;
+    let (role, cookies) = (session.operator.role, request.cookie.unwrap_or_default());
+    let reveals = if role >= Role::Support {
+        // A setting can show personal data all the time. The note for the operator log is then empty.
+        session
+            .reveal_note(cookies, now)
+            .or_else(|| config.operators.see_personal_data.then(String::new))
+    } else {
+        None
+    };
     let mut visit = Visit {
         config,
         now,
         here,
-        session: &session,
-        csrf_token: session.csrf_token(config, now),
-        reveals: session
-            .reveals(config, request, now)
-            .or_else(shown_by_default)
-            .filter(|_| may_read),
-        cookies: request.cookie.unwrap_or_default(),
+        csrf_token: session.csrf_token(now),
+        session,
+        reveals,
+        cookies,
         has_omitted_buttons: Cell::default(),
         given,
         is_posted,
     };
     let required_role = menu::role_for(name, &visit.given);
-    if session.operator.role < required_role {
+    if role < required_role {
         let body = html! {
             p.lead { "This page needs the role " (required_role.as_str()) ". Ask an admin." }
             p { (parts::link("/dashboard", "Go to the overview")) }
@@ -121,54 +126,50 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
         visit.reveals = Some(visit.given.get("note").to_owned());
     }
-    route(
-        &PageContext {
-            world,
-            session: &session,
-            visit,
-        },
-        name,
-    )
-    .await
+    route(&PageContext { world, visit }, name).await
 }
 
 /// Chooses the page. `name` is the path's segment after `/dashboard`. Related operations share a page.
 async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
-    let PageContext { session, visit, .. } = context;
+    let visit = &context.visit;
     match name {
-        "sign-out" if session.uses_cloudflare_access() => redirect(access::SIGN_OUT),
-        "sign-out" if visit.is_posted => {
-            // Record the sign-out, so that a copy of the cookie stops working too.
-            match once::end(context.world.database(), &session.sign_out_id(), visit.now).await {
-                Ok(()) => redirect("/dashboard")
-                    .with_header("set-cookie", Session::clear_searches_cookie(visit.config))
-                    .with_header("set-cookie", Session::end(visit.config)),
-                Err(_) => notice(
-                    503,
-                    "You are not signed out yet",
-                    "The database did not respond. Send the form once more.",
-                ),
-            }
-        }
+        "sign-out" if visit.session.uses_cloudflare_access() => redirect(access::SIGN_OUT),
+        "sign-out" if visit.is_posted => sign_out(context).await,
         // These two switch the display of personal data on and off.
-        "show" if visit.is_posted => personal::show(session, visit),
+        "show" if visit.is_posted => personal::show(visit),
         "hide" if visit.is_posted => personal::hide(visit),
         "" | "alarms" | "causes" | "stats" => overview::show(context).await,
-        "attention" => attention::summary(context).await,
-        "search" | "recipient" | "reveal_mails" => search::handle_search_box(context).await,
+        "attention" => summary::show(context).await,
+        "search" | "recipient" | "reveal_mails" => search_box::submit(context).await,
         "find" => find::show(context).await,
         "file" => download::respond(context).await,
         // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.
-        "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,
+        "mails" if !visit.given.has_any(&["which", "cause"]) => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
-        _ => match (
-            lists::List::of(name, &visit.given),
-            actions::Action::of(name, &visit.given),
-        ) {
-            (Some(list), _) => lists::show(context, list).await,
-            (None, Some(action)) => forms::run(context, action).await,
-            (None, None) => not_found(),
-        },
+        _ => {
+            if let Some(list) = lists::find(name, &visit.given) {
+                lists::show(context, list).await
+            } else if let Some(action) = OperationPage::find(&actions::ACTIONS, name, &visit.given) {
+                forms::run(context, action).await
+            } else {
+                not_found()
+            }
+        }
+    }
+}
+
+/// Deletes the cookies, and records the sign-out so that a copy of the session cookie stops working too.
+async fn sign_out<W: World>(context: &PageContext<'_, W>) -> Response {
+    let visit = &context.visit;
+    match once::end(context.world.database(), &visit.session.sign_out_id(), visit.now).await {
+        Ok(()) => redirect("/dashboard")
+            .with_header("set-cookie", session::SEARCHES.clear(visit.config))
+            .with_header("set-cookie", session::SESSION.clear(visit.config)),
+        Err(_) => notice(
+            503,
+            "You are not signed out yet",
+            "The database did not respond. Send the form once more.",
+        ),
     }
 }
 
@@ -177,10 +178,5 @@ fn not_found() -> Response {
 }
 
 fn asset(content_type: &'static str, text: &'static str) -> Response {
-    Response {
-        content_type,
-        content: Some(RawBody::Text(text.to_owned()).into()),
-        ..Response::json(200, Value::Null)
-    }
-    .with_header("cache-control", "public, max-age=300")
+    text_response(200, content_type, text.to_owned()).with_header("cache-control", "public, max-age=300")
 }

@@ -32,7 +32,7 @@ pub(super) fn has_effect(response: &OperationResponse) -> bool {
         || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
         || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
         || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
-        || matches!(response, OperationResponse::RetryDead(done) if matches!(retried(done), [0, 0, _]))
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, ended: 0, .. }))
         || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
     !changes_nothing
 }
@@ -82,19 +82,24 @@ fn erased(removed: &Removed) -> Vec<String> {
     found.map(|(count, thing)| counted(count, thing)).collect()
 }
 
-/// Counts the dead letters as `[retried, ended, stay]`. A mail ends if it must not be sent any more, and stays if it is
-/// still unreadable.
-fn retried(response: &RetriedMails) -> [i64; 3] {
-    let mut counts = [0_i64; 3];
-    let [retried, ended, stay] = &mut counts;
+/// What became of the dead letters that an operator retried.
+#[derive(Default)]
+struct RetryCounts {
+    retried: i64,
+    /// These must not be sent any more.
+    ended: i64,
+    unreadable: i64,
+}
+
+fn count_retries(response: &RetriedMails) -> RetryCounts {
+    let mut counts = RetryCounts::default();
     for mail in &response.items {
-        let count = match mail.result {
-            "retried" => &mut *retried,
-            "still_unreadable" => &mut *stay,
-            "not_dead" | "not_found" => continue,
-            _ => &mut *ended,
-        };
-        *count = count.saturating_add(1);
+        match mail.result {
+            "retried" => counts.retried += 1,
+            "still_unreadable" => counts.unreadable += 1,
+            "not_dead" | "not_found" => {}
+            _ => counts.ended += 1,
+        }
     }
     counts
 }
@@ -168,10 +173,10 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 @if let Some(undo) = &done.undo { " To undo it, add your --env to: " code { (undo) } }
             }
             OperationResponse::RetryDead(done) => {
-                @let [retried, ended, stay] = retried(done);
+                @let RetryCounts { retried, ended, unreadable } = count_retries(done);
                 (count_sentence(retried, "mail", "retried"))
                 @if ended > 0 { " " (count_sentence(ended, "expired, suppressed or replaced mail", "closed")) }
-                @if stay > 0 { " This version still cannot send " (counted(stay, "mail")) "." }
+                @if unreadable > 0 { " This version still cannot send " (counted(unreadable, "mail")) "." }
             }
             OperationResponse::LookUp(found) => @match found.result {
                 "not_asked" => "Sealpost will look for this mail in the provider's list.",

@@ -5,12 +5,12 @@ use az::SaturatingAs;
 use futures_util::future::join4;
 use maud::{Markup, html};
 
-use super::chart::Chart;
+use super::chart::bar_chart;
 use super::fields::{Fields, url};
 use super::format::{counted, date, duration, grouped, moment};
 use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
-use super::{attention, rates, troubles};
+use super::{rates, summary, troubles};
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
 use crate::http::responses::Items;
@@ -63,16 +63,15 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             plain(&age(entry.pending_age_ms)),
         ]
     };
+    let reload = link("/dashboard", "Load the page again");
     let body = html! {
         // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
         p #stale .note.bad role="alert" hidden {
-            "These figures are old: the Worker does not respond, or your session is over. " a href="/dashboard" {
-                "Load the page again"
-            }
+            "These figures are old: the Worker does not respond, or your session is over. " (reload)
         }
         p #resting .note.warn hidden {
             "These figures may be out of date: with so many mails to count, this page refreshes seldom. "
-            a href="/dashboard" { "Load the page again" }
+            (reload)
         }
         div #live {
             p data-cost-ms=(cost_ms(&troubles, visit.config.policy.families().count())) {
@@ -83,7 +82,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             @if let Some(stats) = stats {
                 h2 { "Needs attention" }
                 // `None`: the overview does not read the mails that lack a delivery report.
-                (attention::tiles(Some(stats), None, events.ok()))
+                (summary::tiles(Some(stats), None, events.ok()))
                 h2 { "Under way" }
                 ul.tiles {
                     (stage("Waiting", stats.delayed, "for their time or a retry"))
@@ -111,8 +110,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
                     (table(&["Family", "Mails", "Longest wait"], &stats.families, "", &family))
                 }
             }
-            @if let Some(object) = context.world.database_object().filter(|_| stats.is_some()) {
-                p { small { (space(object.space())) } }
+            @if let Some(object) = context.world.database_object() {
+                @if stats.is_some() { p { small { (space(object.space())) } } }
             }
             @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {
                 p { small {
@@ -133,8 +132,7 @@ fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
         // Each item under "Needs attention" costs one row.
         let needing_attention =
             stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
-        // `troubles.mails` counts the mails that were read to find the causes for the list of problems.
-        unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
+        unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.mails_read) * ROWS_PER_CAUSE
     });
     (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows) * MS_PER_ROW
 }
@@ -167,11 +165,5 @@ fn chart(title: &str, now: Millis, samples: &[Sample], value: fn(&Sample) -> i64
         let sample = samples.iter().find(|sample| sample.at == at);
         (label, sample.map_or(0, value) as f64)
     };
-    let chart = Chart {
-        title,
-        bars: (0..=BARS).rev().map(bar).collect(),
-        format,
-        limit: None,
-    };
-    chart.draw()
+    bar_chart(title, &Vec::from_iter((0..=BARS).rev().map(bar)), format, None)
 }

@@ -5,8 +5,9 @@
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::format::short;
+use super::format::{refusal, short};
 use crate::config::Config;
+use crate::http::message::Response;
 use crate::mail::message::invisible::is_direction_control;
 use crate::operate::catalogue::Need;
 
@@ -38,6 +39,15 @@ pub(super) fn badge(text: &str, tone: Tone) -> Markup {
 
 pub(super) fn alert(text: &str) -> Markup {
     html! { p.note.bad role="alert" { (text) } }
+}
+
+pub(super) fn refusal_alert(refused: &Response) -> Markup {
+    alert(refusal(refused))
+}
+
+/// Renders why an operation was refused, and a link that leads away from the error.
+pub(super) fn refusal_with_link(refused: &Response, target_url: &str, text: &str) -> Markup {
+    html! { (refusal_alert(refused)) p { (link(target_url, text)) } }
 }
 
 pub(super) fn plain(text: &str) -> Markup {
@@ -86,9 +96,14 @@ pub(super) fn mail_link(id: &str) -> Markup {
     html! { @if !id.is_empty() { a.id href=(mail_url(id)) { (id) } } }
 }
 
+/// Returns the URL of the mails with this id, idempotency key or recipient's hash.
+pub(super) fn search_url(text: &str) -> String {
+    url("mails", &[("q", text)])
+}
+
 /// Links to the mails of the recipient with this hash.
 pub(super) fn recipient_link(hash: &str) -> Markup {
-    link(&url("mails", &[("q", hash)]), &format!("Recipient {}", short(hash)))
+    link(&search_url(hash), &format!("Recipient {}", short(hash)))
 }
 
 /// Renders a figure with its name and a hint, as an item of `ul.tiles`. The name links to `target_url`, unless that is empty.
@@ -120,15 +135,12 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
     if rows.is_empty() {
         return html! { p.empty { (empty) } };
     }
-    let is_filled = |index: &usize| {
+    let mut shown = Vec::from_iter(columns.iter().enumerate());
+    shown.retain(|(index, _)| {
         rows.iter()
-            .any(|row| row.get(*index).is_some_and(|cell| !cell.0.is_empty()))
-    };
-    let shown: Vec<(usize, &&str)> = columns
-        .iter()
-        .enumerate()
-        .filter(|(index, _)| is_filled(index))
-        .collect();
+            .filter_map(|row| row.get(*index))
+            .any(|cell| !cell.0.is_empty())
+    });
     html! {
         table {
             thead { tr {
@@ -151,13 +163,13 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
 
 /// Links to the next page of a list, and back to its first. The field `after` is the cursor; an empty value removes it.
 pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
-    let button = |url: &str, text| html! { a.button href=(url) { (text) } };
+    let button = |cursor, text| html! { a.button href=(given.with("after", cursor).url(page)) { (text) } };
     let mut links = Vec::new();
     if given.has("after") {
-        links.push(button(&given.with("after", "").url(page), "First page"));
+        links.push(button("", "First page"));
     }
     if let Some(next) = next {
-        links.push(button(&given.with("after", next).url(page), "Next page"));
+        links.push(button(next, "Next page"));
     }
     buttons(&links)
 }
@@ -217,4 +229,33 @@ pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec
 pub(super) fn family_filter(config: &Config, given: &Fields) -> Markup {
     let choices = families(config, &[("", "All families")]);
     select("Family", "family", &choices, given.get("family"), Need::Optional)
+}
+
+/// The filter by period: two date inputs with these names.
+pub(super) fn period_filter(given: &Fields, from: &str, until: &str) -> Markup {
+    // The first ten characters of a time are its date.
+    let date_input = |label, name| {
+        input(
+            label,
+            name,
+            "date",
+            given.get(name).get(..10).unwrap_or_default(),
+            Need::Optional,
+        )
+    };
+    html! { (date_input("From (UTC)", from)) (date_input("Until (UTC)", until)) }
+}
+
+/// Shows one trouble: its label and title, the mails that it concerns, the advice, and the actions.
+pub(super) fn trouble_card(label: &Markup, title: &str, mails: &Markup, advice: &str, actions: &[Markup]) -> Markup {
+    html! {
+        section.trouble {
+            div {
+                div role="alert" { h2 { (label) " " (title) } }
+                (mails)
+                p.advice { (advice) }
+            }
+            (buttons(actions))
+        }
+    }
 }

@@ -6,10 +6,9 @@
 use maud::{Markup, html};
 
 use super::fields::Fields;
-use super::format::refusal;
 use super::frame::{PageContext, Visit, redirect};
-use super::parts::{alert, hidden, link, plain};
-use super::session::{REVEAL_LIFETIME, Session};
+use super::parts::{hidden, plain, refusal_alert, refusal_with_link};
+use super::session::REVEAL;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::http::responses::Items;
@@ -28,7 +27,7 @@ pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup
     let content = html! {
         span {
             (what) " "
-            small { "Personal data stays visible for " (REVEAL_LIFETIME.as_secs() / 60) " minutes, and each view is logged." }
+            small { "Personal data stays visible for " (REVEAL.lifetime.as_secs() / 60) " minutes, and each view is logged." }
         }
         (hidden("back", &visit.here))
         input name="note" maxlength=(NOTE_CHARS_MAX) autocomplete="off" aria-label="Reason (optional)"
@@ -39,19 +38,19 @@ pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup
 }
 
 /// Handles that form: sets the cookie, and redirects back to the page.
-pub(super) fn show(session: &Session, visit: &Visit<'_>) -> Response {
+pub(super) fn show(visit: &Visit<'_>) -> Response {
     let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
     // Validate the reason. It must not contain an email address, because the log is kept for ever.
     if let Err(problem) = note(Some(reason.clone())) {
-        let body = html! { (alert(refusal(&problem))) p { (link(visit.given.back(), "Go back")) } };
+        let body = refusal_with_link(&problem, visit.given.back(), "Go back");
         return visit.page(422, "/mails", &plain("Show personal data"), &body);
     }
-    redirect(visit.given.back()).with_header("set-cookie", session.reveal(visit.config, &reason, visit.now))
+    redirect(visit.given.back()).with_header("set-cookie", visit.session.reveal(&reason, visit.now))
 }
 
 /// Hides personal data again.
 pub(super) fn hide(visit: &Visit<'_>) -> Response {
-    redirect(visit.given.back()).with_header("set-cookie", Session::hide(visit.config))
+    redirect(visit.given.back()).with_header("set-cookie", REVEAL.clear(visit.config))
 }
 
 /// The recipients and subjects of some mails; none while personal data is hidden.
@@ -66,13 +65,15 @@ impl Revealed {
     /// Reads the data through the operation `reveal_mails`, which logs the view.
     pub(super) async fn of<W: World>(context: &PageContext<'_, W>, ids: &[&str]) -> Self {
         let mut revealed = Self::default();
-        if let Some(note) = context.visit.reveals.as_ref().filter(|_| !ids.is_empty()) {
+        if let Some(note) = &context.visit.reveals
+            && !ids.is_empty()
+        {
             match context
                 .read(&Fields::of(&[("ids", &ids.join(" ")), ("note", note)]))
                 .await
             {
                 Ok(Items::<RevealedMail> { items }) => revealed.mails = items,
-                Err(refused) => revealed.alert = alert(refusal(&refused)),
+                Err(refused) => revealed.alert = refusal_alert(&refused),
             }
         }
         revealed

@@ -3,7 +3,7 @@
 
 use maud::{Markup, html};
 
-use super::chart::Chart;
+use super::chart::bar_chart;
 use super::fields::url;
 use super::format::{counted, date, day, duration, grouped, percent};
 use super::frame::Visit;
@@ -15,48 +15,18 @@ const NONE: &str = "–";
 /// Shown in place of the delivery rate if the provider reports no events.
 const NO_REPORTS: &str = "SMTP has no reports";
 
-/// Renders the page. `visit.given` holds its query parameters: the chosen `family` and number of `days`.
+/// Renders the page for the chosen `family` and number of `days`.
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
     let chart = |title, value: fn(&RateCounts) -> Option<f64>, format, limit| {
         let bar = |entry: &DayRates| (day(&entry.day), value(&entry.counts).unwrap_or_default());
-        let chart = Chart {
-            title,
-            bars: days.iter().map(bar).collect(),
-            format,
-            limit,
-        };
-        chart.draw()
-    };
-    let cells = |first: Markup, counts: &RateCounts| {
-        let cell = |rate: Rate| {
-            let is_high = matches!(rate.tone, Tone::Warn | Tone::Bad);
-            html! {
-                @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")"
-            }
-        };
-        let [bounces, complaints] = Rate::bounces_and_complaints(counts, limits).map(cell);
-        let [sent, delivered, time] =
-            [grouped(counts.sent), delivered(counts), mean_time(counts)].map(|text| plain(&text));
-        vec![first, sent, delivered, bounces, complaints, time]
+        bar_chart(title, &Vec::from_iter(days.iter().map(bar)), format, limit)
     };
     let by_family = |entry: &&FamilyRates| {
-        let mut row = cells(
-            link(&given.with("family", &entry.family).url("rates"), &entry.family),
-            &entry.period.counts,
-        );
-        if !entry.reports_delivery {
-            // Replace the columns "Delivered", "Bounced" and "Marked as spam" (2 to 4). Any bounces stay visible,
-            // because an SMTP server's immediate refusal counts as one and can raise the alarm.
-            let bounced = row.get(3).filter(|_| entry.period.counts.bounced > 0).cloned();
-            row.splice(
-                2..5,
-                [plain(NO_REPORTS), bounced.unwrap_or_else(|| plain(NONE)), plain(NONE)],
-            );
-        }
-        row
+        let name = link(&given.with("family", &entry.family).url("rates"), &entry.family);
+        row(name, &entry.period.counts, limits, entry.reports_delivery)
     };
-    let by_day = |entry: &DayRates| cells(plain(&date(&entry.day)), &entry.counts);
+    let by_day = |entry: &DayRates| row(plain(&date(&entry.day)), &entry.counts, limits, true);
     let mails = |state: &str| {
         let chosen = [
             ("state", state),
@@ -105,6 +75,23 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
         (table(&columns("Family"), &active_families, "No mail was sent in this period.", &by_family))
         details { summary { "By day, as a table" } (table(&columns("Day"), days, "", &by_day)) }
     }
+}
+
+/// Returns the table cells of one family or day.
+fn row(name: Markup, counts: &RateCounts, limits: &RateLimits, reports_delivery: bool) -> Vec<Markup> {
+    let [bounces, complaints] = Rate::bounces_and_complaints(counts, limits).map(|rate| {
+        let is_high = matches!(rate.tone, Tone::Warn | Tone::Bad);
+        html! {
+            @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")"
+        }
+    });
+    let (sent, time) = (plain(&grouped(counts.sent)), plain(&mean_time(counts)));
+    if reports_delivery {
+        return vec![name, sent, plain(&delivered(counts)), bounces, complaints, time];
+    }
+    // Any bounces stay visible, because an SMTP server's immediate refusal counts as one and can raise the alarm.
+    let bounces = if counts.bounced > 0 { bounces } else { plain(NONE) };
+    vec![name, sent, plain(NO_REPORTS), bounces, plain(NONE), time]
 }
 
 /// Renders the totals of the period. `url_of_state` returns the URL to which the tile of a given state links.

@@ -20,54 +20,77 @@ use crate::http::message::Request;
 use crate::mail::proof::confirmation::{ConfirmedRequest, confirmation, is_confirmed};
 use crate::mail::time::Millis;
 
-/// Name of the cookie.
-const COOKIE: &str = "sealpost_operator";
-/// A session lasts one working day.
-const SESSION_LIFETIME: Duration = Duration::from_secs(8 * 3_600);
-/// Name of the cookie that shows personal data.
-const REVEAL_COOKIE: &str = "sealpost_reveal";
-/// How long personal data is shown after one request for it: enough for one support case.
-pub(super) const REVEAL_LIFETIME: Duration = Duration::from_secs(15 * 60);
-/// Name of the cookie with the words of a search, and how long it keeps them.
-const WORDS_COOKIE: &str = "sealpost_words";
-const WORDS_LIFETIME: Duration = Duration::from_secs(3_600);
+/// The session cookie. It lasts one working day.
+pub(super) const SESSION: Cookie = Cookie {
+    name: "sealpost_operator",
+    purpose: "/dashboard",
+    lifetime: Duration::from_secs(8 * 3_600),
+};
+/// The cookie that shows personal data, for long enough to handle one support case.
+pub(super) const REVEAL: Cookie = Cookie {
+    name: "sealpost_reveal",
+    purpose: "/dashboard reveal",
+    lifetime: Duration::from_secs(15 * 60),
+};
+/// The cookie with the words of recent searches: a list of `base64.expiry.signature`, separated by `~`.
+pub(super) const SEARCHES: Cookie = Cookie {
+    name: "sealpost_words",
+    purpose: "/dashboard words",
+    lifetime: Duration::from_secs(3_600),
+};
 /// Earlier searches stay in that cookie as long as it is below this size, which fits about ten.
-const WORDS_BYTES_MAX: usize = 800;
-/// Each kind of signature covers a different one of these labels, so that a CSRF token, for example, is not valid as a
-/// cookie.
-const SESSION_PURPOSE: &str = "/dashboard";
+const SEARCHES_BYTES_MAX: usize = 800;
 const CSRF_PURPOSE: &str = "/dashboard form";
-const REVEAL_PURPOSE: &str = "/dashboard reveal";
-const WORDS_PURPOSE: &str = "/dashboard words";
+
+pub(super) struct Cookie {
+    name: &'static str,
+    /// A label that the signature covers, so that it is not valid as another cookie or as a CSRF token.
+    purpose: &'static str,
+    pub(super) lifetime: Duration,
+}
+
+impl Cookie {
+    /// Finds this cookie's value in a `Cookie` header.
+    fn value_in<'a>(&self, cookies: &'a str) -> Option<&'a str> {
+        let mut cookies = cookies.split(';').filter_map(|pair| pair.trim().split_once('='));
+        cookies.find(|(name, _)| *name == self.name).map(|(_, value)| value)
+    }
+
+    fn set(&self, config: &Config, value: &str) -> String {
+        cookie(config, self.name, value, self.lifetime.as_secs())
+    }
+
+    /// Returns the `Set-Cookie` value that deletes this cookie.
+    pub(super) fn clear(&self, config: &Config) -> String {
+        cookie(config, self.name, "", 0)
+    }
+}
 
 /// A signed-in operator.
-pub(super) struct Session {
+pub(super) struct Session<'a> {
+    config: &'a Config,
     /// The operator, as the operator log names them.
     pub(super) operator: Operator,
     /// The signature of the session cookie. Empty if Cloudflare Access signed the person in.
     proof: String,
 }
 
-impl Session {
+impl<'a> Session<'a> {
     /// Returns the cookie for the holder of a token. Forging it takes both the token's hash and the signing secret, and
     /// it is valid only while the token is configured.
     pub(super) fn begin(config: &Config, token: &Token, now: Millis) -> String {
         let proof = confirmation(
             &config.recipient_secret,
             &session(&token.name, &token.hash()),
-            now.plus(SESSION_LIFETIME),
+            now.plus(SESSION.lifetime),
         );
-        cookie(
-            config,
-            COOKIE,
-            &format!("{}.{proof}", token.name),
-            SESSION_LIFETIME.as_secs(),
-        )
+        SESSION.set(config, &format!("{}.{proof}", token.name))
     }
 
     /// The session of a person whom Cloudflare Access has signed in.
-    pub(super) const fn of_person(operator: Operator) -> Self {
+    pub(super) const fn of_person(config: &'a Config, operator: Operator) -> Self {
         Self {
+            config,
             operator,
             proof: String::new(),
         }
@@ -78,14 +101,9 @@ impl Session {
         self.proof.is_empty()
     }
 
-    /// Returns the cookie that signs out.
-    pub(super) fn end(config: &Config) -> String {
-        cookie(config, COOKIE, "", 0)
-    }
-
     /// Returns the session of a request that has a valid cookie.
-    pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
-        let (name, proof) = sent_cookie(request.cookie?, COOKIE)?.split_once('.')?;
+    pub(super) fn of(config: &'a Config, request: &Request<'_>, now: Millis) -> Option<Self> {
+        let (name, proof) = SESSION.value_in(request.cookie?)?.split_once('.')?;
         let matches_cookie = |token: &&Token| {
             token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
         };
@@ -93,6 +111,7 @@ impl Session {
         // A token without a role is an admin, so the misspelt rule `helpdsk: role=support` would leave the token
         // `helpdesk` with full access. Such a token is refused.
         (!config.operators.is_blocked_by_misspelt_rule(token)).then(|| Self {
+            config,
             operator: Operator::of(&config.operators, token),
             proof: proof.to_owned(),
         })
@@ -104,91 +123,68 @@ impl Session {
     }
 
     /// Returns the CSRF token for this session's forms.
-    pub(super) fn csrf_token(&self, config: &Config, now: Millis) -> String {
-        confirmation(
-            &config.recipient_secret,
-            &self.data_to_sign(CSRF_PURPOSE),
-            now.plus(SESSION_LIFETIME),
-        )
+    pub(super) fn csrf_token(&self, now: Millis) -> String {
+        self.sign(CSRF_PURPOSE, now.plus(SESSION.lifetime))
     }
 
     /// Whether a CSRF token belongs to this session and has not expired.
-    pub(super) fn accepts_csrf_token(&self, config: &Config, csrf_token: &str, now: Millis) -> bool {
-        is_confirmed(
-            &config.recipient_secret,
-            &self.data_to_sign(CSRF_PURPOSE),
-            csrf_token,
-            now,
-        )
+    pub(super) fn accepts_csrf_token(&self, csrf_token: &str, now: Millis) -> bool {
+        self.has_signed(CSRF_PURPOSE, csrf_token, now)
     }
 
     /// Returns the cookie that shows personal data in this session. `note` goes into the operator log with each view.
-    pub(super) fn reveal(&self, config: &Config, note: &str, now: Millis) -> String {
-        let proof = confirmation(
-            &config.recipient_secret,
-            &self.data_to_sign(REVEAL_PURPOSE),
-            now.plus(REVEAL_LIFETIME),
-        );
-        let value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(note));
-        cookie(config, REVEAL_COOKIE, &value, REVEAL_LIFETIME.as_secs())
-    }
-
-    /// Returns the cookie that hides personal data again.
-    pub(super) fn hide(config: &Config) -> String {
-        cookie(config, REVEAL_COOKIE, "", 0)
+    pub(super) fn reveal(&self, note: &str, now: Millis) -> String {
+        REVEAL.set(self.config, &self.encode(&REVEAL, note, now))
     }
 
     /// Returns the note, which may be empty, if this session shows personal data.
-    pub(super) fn reveals(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
-        self.verified_text(
-            config,
-            sent_cookie(request.cookie?, REVEAL_COOKIE)?,
-            REVEAL_PURPOSE,
-            now,
-        )
+    pub(super) fn reveal_note(&self, cookies: &str, now: Millis) -> Option<String> {
+        self.decode(&REVEAL, REVEAL.value_in(cookies)?, now)
     }
 
     /// Adds a search to the earlier ones in `cookies`. Returns the new cookie, and the number that identifies the
     /// search in a URL, which is its expiry time.
-    pub(super) fn remember_search(&self, config: &Config, cookies: &str, words: &str, now: Millis) -> (String, String) {
-        let ends = now.plus(WORDS_LIFETIME);
-        let proof = confirmation(&config.recipient_secret, &self.data_to_sign(WORDS_PURPOSE), ends);
-        let mut value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(words));
-        for earlier in sent_cookie(cookies, WORDS_COOKIE).unwrap_or_default().split('~') {
-            if self.verified_text(config, earlier, WORDS_PURPOSE, now).is_some()
-                && value.len().saturating_add(earlier.len()) < WORDS_BYTES_MAX
+    pub(super) fn remember_search(&self, cookies: &str, words: &str, now: Millis) -> (String, String) {
+        let mut value = self.encode(&SEARCHES, words, now);
+        for earlier in SEARCHES.value_in(cookies).unwrap_or_default().split('~') {
+            if self.decode(&SEARCHES, earlier, now).is_some()
+                && value.len().saturating_add(earlier.len()) < SEARCHES_BYTES_MAX
             {
                 value = format!("{value}~{earlier}");
             }
         }
         (
-            cookie(config, WORDS_COOKIE, &value, WORDS_LIFETIME.as_secs()),
-            ends.get().to_string(),
+            SEARCHES.set(self.config, &value),
+            now.plus(SEARCHES.lifetime).get().to_string(),
         )
-    }
-
-    /// Returns the cookie that clears the stored searches.
-    pub(super) fn clear_searches_cookie(config: &Config) -> String {
-        cookie(config, WORDS_COOKIE, "", 0)
     }
 
     /// Returns the words of this session's search with this number.
-    pub(super) fn words(&self, config: &Config, cookies: &str, number: &str, now: Millis) -> Option<String> {
-        // The cookie is a list of `base64.expiry.signature`, separated by `~`.
-        let mut searches = sent_cookie(cookies, WORDS_COOKIE)?.split('~');
-        self.verified_text(
-            config,
-            searches.find(|search| search.split('.').nth(1) == Some(number))?,
-            WORDS_PURPOSE,
-            now,
-        )
+    pub(super) fn words(&self, cookies: &str, number: &str, now: Millis) -> Option<String> {
+        let mut searches = SEARCHES.value_in(cookies)?.split('~');
+        let search = searches.find(|search| search.split('.').nth(1) == Some(number))?;
+        self.decode(&SEARCHES, search, now)
     }
 
-    /// Decodes a value of the form `base64.proof`. Returns its text if the proof is valid for this session.
-    fn verified_text(&self, config: &Config, cookie: &str, purpose: &'static str, now: Millis) -> Option<String> {
-        let (text, proof) = cookie.split_once('.')?;
+    /// Encodes a text for this cookie, as `base64.proof`.
+    fn encode(&self, cookie: &Cookie, text: &str, now: Millis) -> String {
+        let proof = self.sign(cookie.purpose, now.plus(cookie.lifetime));
+        format!("{}.{proof}", URL_SAFE_NO_PAD.encode(text))
+    }
+
+    /// Returns the text of an encoded value, if its proof is valid for this session.
+    fn decode(&self, cookie: &Cookie, value: &str, now: Millis) -> Option<String> {
+        let (text, proof) = value.split_once('.')?;
         let text = String::from_utf8(URL_SAFE_NO_PAD.decode(text).ok()?).ok()?;
-        is_confirmed(&config.recipient_secret, &self.data_to_sign(purpose), proof, now).then_some(text)
+        self.has_signed(cookie.purpose, proof, now).then_some(text)
+    }
+
+    fn sign(&self, purpose: &'static str, expiry: Millis) -> String {
+        confirmation(&self.config.recipient_secret, &self.data_to_sign(purpose), expiry)
+    }
+
+    fn has_signed(&self, purpose: &'static str, proof: &str, now: Millis) -> bool {
+        is_confirmed(&self.config.recipient_secret, &self.data_to_sign(purpose), proof, now)
     }
 
     /// Returns the data to sign for this purpose. It includes the session's own proof, which ties the signature to the
@@ -206,14 +202,9 @@ impl Session {
 fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     ConfirmedRequest {
         operator: name,
-        path: SESSION_PURPOSE,
+        path: SESSION.purpose,
         body: token_hash,
     }
-}
-
-fn sent_cookie<'a>(cookies: &'a str, name: &str) -> Option<&'a str> {
-    let mut cookies = cookies.split(';').filter_map(|pair| pair.trim().split_once('='));
-    cookies.find(|(other, _)| *other == name).map(|(_, value)| value)
 }
 
 /// Formats a cookie that scripts cannot read, and that needs HTTPS except on a local stack.

@@ -15,41 +15,30 @@ use crate::http::message::{Request, Response};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
+const NO_ROLE: &str = "Cloudflare Access has signed you in, but you have no role here. Ask an admin to add your address to OPERATOR_RULES.";
+const ACCESS_INVALID: &str = "Your sign-in at Cloudflare Access is not valid here. Sign in again. If that does not help, ask an admin to check ACCESS_TEAM_DOMAIN and ACCESS_AUDIENCE.";
+const ACCESS_WITHOUT_KEYS: &str = "Your sign-in could not be checked, because Cloudflare Access did not give its keys. Try again in a moment, or ask an admin to check ACCESS_TEAM_DOMAIN.";
+
 /// Returns the request's session, or else a sign-in or error page. `here` is the URL to return to after signing in.
-pub(super) async fn session<W: World>(
+pub(super) async fn session<'a, W: World>(
     world: &W,
-    config: &Config,
+    config: &'a Config,
     request: &Request<'_>,
     here: &str,
-) -> Result<Session, Response> {
+) -> Result<Session<'a>, Response> {
     // The status and error message of the sign-in page, in case there is no valid session cookie either.
-    let mut status_and_error = (401, None);
+    let (mut status, mut error) = (401, None);
     if let Some((application, token)) = config.operators.access.as_ref().zip(request.header(access::HEADER)) {
-        status_and_error = match access::person(world, application, token).await {
+        (status, error) = match access::person(world, application, token).await {
             Ok(name) => match config.operators.role_of_person(&name) {
-                Some(role) => return Ok(Session::of_person(Operator { name, role })),
-                None => (
-                    403,
-                    Some(
-                        "Cloudflare Access has signed you in, but you have no role here. Ask an admin to add your address to OPERATOR_RULES.",
-                    ),
-                ),
+                Some(role) => return Ok(Session::of_person(config, Operator { name, role })),
+                None => (403, Some(NO_ROLE)),
             },
-            Err(NotSignedIn::Invalid) => (
-                401,
-                Some(
-                    "Your sign-in at Cloudflare Access is not valid here. Sign in again. If that does not help, ask an admin to check ACCESS_TEAM_DOMAIN and ACCESS_AUDIENCE.",
-                ),
-            ),
-            Err(NotSignedIn::NoKeys) => (
-                503,
-                Some(
-                    "Your sign-in could not be checked, because Cloudflare Access did not give its keys. Try again in a moment, or ask an admin to check ACCESS_TEAM_DOMAIN.",
-                ),
-            ),
+            Err(NotSignedIn::Invalid) => (401, Some(ACCESS_INVALID)),
+            Err(NotSignedIn::NoKeys) => (503, Some(ACCESS_WITHOUT_KEYS)),
         };
     }
-    let sign_in_page = || page(status_and_error.0, here, status_and_error.1);
+    let sign_in_page = || page(status, here, error);
     let session = Session::of(config, request, world.clock().now()).ok_or_else(sign_in_page)?;
     // The cookie is valid, but the database may have recorded a sign-out of its session.
     match once::is_over(world.database(), &session.sign_out_id()).await {

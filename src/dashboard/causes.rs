@@ -1,0 +1,134 @@
+//! Renders the causes for which mails are held up, each as a card with links to its mails and its remedy.
+//!
+//! A cause (`Holdup`) has a `Class`, which says where the fault lies (`Ours` is for the operators to fix), and lists
+//! the actions that may help in `may`.
+
+use maud::{Markup, html};
+
+use super::fields::url;
+use super::format::{counted, or_empty, phrase};
+use super::frame::Visit;
+use super::parts::{Tone, badge, link, mail_url, trouble_card};
+use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
+use crate::mail::explain::May;
+use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::rates::is_rate_reason;
+use crate::mail::time::{Millis, whole_ms};
+use crate::operate::causes::{Class, Holdup};
+
+/// Up to this many refusals for an invalid address in an hour, on average, are treated as users' typos and not as a
+/// problem of the app.
+const TYPOS_PER_HOUR_MAX: i64 = 3;
+
+/// Whether this cause is a refusal of invalid addresses that is rare enough to be explained by typos.
+pub(super) fn is_typo(cause: &Holdup, now: Millis) -> bool {
+    let hours = (whole_ms(now.since(cause.since.0)) / 3_600_000).max(1);
+    cause.class == Class::Refused
+        && cause.cause.starts_with("address_")
+        && cause.mails <= hours.saturating_mul(TYPOS_PER_HOUR_MAX)
+}
+
+/// Shows a group of causes with the same title: a line for each, and the actions on all of them.
+pub(super) fn cause_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
+    let Some(first) = group.first() else { return html! {} };
+    let label = match first.class {
+        Class::Provider => badge("Provider", Tone::Bad),
+        Class::Paused => badge("Paused", Tone::Warn),
+        Class::Queue => badge("Queue", Tone::Warn),
+        Class::Ours => badge("To fix", Tone::Bad),
+        Class::Unknown => badge("Unknown", Tone::Bad),
+        Class::Refused if is_typo(first, visit.now) => badge("Refused", Tone::Plain),
+        Class::Refused => badge("Refused", Tone::Bad),
+        Class::App => badge("App", Tone::Bad),
+        Class::Recovering => badge("Provider", Tone::Good),
+        Class::OnPurpose => badge("On purpose", Tone::Plain),
+    };
+    let mails = html! { @for cause in group { p { (cause_line(visit, cause)) } } };
+    // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
+    // help.
+    let actionable_cause = group.iter().find(|cause| !cause.may.is_empty());
+    let may = actionable_cause.map(|cause| cause.may).unwrap_or_default();
+    let actions: Vec<Markup> = may.iter().filter_map(|may| action(visit, *may, group)).collect();
+    trouble_card(&label, first.title, &mails, first.text, &actions)
+}
+
+/// Shows one cause: how many mails, why, since when, and of which family.
+fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
+    let (mails, family) = (cause.mails, or_empty(&cause.family));
+    let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
+    let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
+    html! {
+        // `app` is set for refused requests, which left no mails to link to.
+        @if let Some(app) = &cause.app {
+            (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
+            (app)
+        } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PAUSE_PREFIX) {
+            "Provider " (provider)
+        } @else if mails == 0 {
+            "No waiting mails"
+        } @else {
+            (link(&mail_list_url(cause), &(counted(mails, "mail") + more)))
+        }
+        @if !family.is_empty() { " of the family " (family) }
+        " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
+        " · began " (visit.when(cause.since))
+        @if cause.last_at.is_some() { " · last " (visit.when(cause.last_at)) }
+        // A pause for too many bounces or complaints does not end by itself.
+        @if !is_rate_reason(why) && visit.is_future(cause.until) {
+            " · ends " (visit.when(cause.until))
+        }
+        // `cause.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
+        // because its host is that of `PUBLIC_URL`, where the operator may not be signed in.
+        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') {
+            " · " (link(&mail_url(id), "See the response"))
+        }
+        @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
+    }
+}
+
+/// Returns the URL of the list that holds a cause's mails.
+fn mail_list_url(cause: &Holdup) -> String {
+    // `dead_class` is set for dead letters, which are stuck until an operator acts. A pause's scope is `*` for all
+    // mail, a provider (with `PAUSE_PREFIX`), or a family (kind of mail).
+    let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
+    let family = if scope == "*" || scope.starts_with(PAUSE_PREFIX) {
+        ""
+    } else {
+        scope
+    };
+    match (cause.class, dead) {
+        (Class::Unknown, _) => url("unknown", &[]),
+        (Class::App, _) => url("undelivered_events", &[]),
+        (_, "") => url("mails", &[("cause", &cause.cause), ("family", family)]),
+        (_, dead) => url("dead_letters", &[("class", dead)]),
+    }
+}
+
+/// Returns the button for an operation on a group's mails; `None` if it could not help them.
+fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
+    let first = group.first()?;
+    let is_single_mail = group.len() == 1 && first.mails == 1;
+    // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
+    // is missing or broken. In the last two cases, the mails resume once a deployed version can render them.
+    let cannot_be_retried = |cause: &Holdup| {
+        let code = cause.cause.as_str();
+        cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
+    };
+    let (scope, class) = (or_empty(&first.paused_for), or_empty(&first.dead_class));
+    let (target_url, text) = match may {
+        May::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
+            (mail_url(or_empty(&first.example)), "Open and decide")
+        }
+        May::Resolve => (url("unknown", &[]), "See the mails"),
+        // The group covers several pauses, such as one for each family of a provider.
+        May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
+        May::LiftPause => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
+        May::RetryDead if !group.iter().all(cannot_be_retried) => {
+            (url("retry_dead", &[("class", class)]), "Retry the mails")
+        }
+        May::TryNow => (url("try_now", &[]), "Try the mails now"),
+        May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
+        May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
+    };
+    Some(visit.button(&target_url, text))
+}

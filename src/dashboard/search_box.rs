@@ -1,0 +1,113 @@
+//! Handles the dashboard's search box, by redirecting to the page that best shows the result.
+//!
+//! There are two searches. The *exact search* looks up a whole id, idempotency key or email address, and runs first.
+//! The *word search* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal data, so it
+//! is written to the operator log.
+
+use super::fields::{Fields, url};
+use super::format::or_empty;
+use super::frame::{PageContext, redirect};
+use super::parts::{mail_url, plain, refusal_with_link, search_url};
+use crate::http::message::Response;
+use crate::mail::search::query::bare;
+use crate::operate::find::FoundByParts;
+use crate::operate::search::FoundMails;
+use crate::operate::suppressions::Recipient;
+use crate::ports::World;
+
+/// Handles the search box. If its checkbox is ticked, this also sets the cookie that reveals personal data.
+pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
+    let visit = &context.visit;
+    let response = redirect_to_result(context).await;
+    // A search that succeeded responds with a redirect. The empty string is the optional note for the operator log.
+    if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
+        return response.with_header("set-cookie", visit.session.reveal("", visit.now));
+    }
+    response
+}
+
+/// Runs a search, and redirects to the page that best shows its result. An address is replaced by its hash, so that it
+/// never appears in a URL.
+pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -> Response {
+    let visit = &context.visit;
+    let names = ["q", "address", "recipientHash"];
+    let Some(text) = names
+        .iter()
+        .map(|name| visit.given.get(name))
+        .find(|text| !text.is_empty())
+    else {
+        return super::search::show_all(context).await;
+    };
+    let found = match exact_search(context, text).await {
+        Ok(found) => found,
+        Err(refused) => {
+            let body = refusal_with_link(&refused, "/dashboard/mails", "See all mails");
+            let status = if refused.status >= 500 { 503 } else { 200 };
+            return visit.page(status, "/mails", &plain("No mail found"), &body);
+        }
+    };
+    if needs_word_search(context, text, &found).await {
+        // The words are passed in a cookie, and the URL has only a number that refers to them.
+        let (cookie, number) = visit.session.remember_search(visit.cookies, text, visit.now);
+        return redirect(&url("find", &[("search", &number)])).with_header("set-cookie", cookie);
+    }
+    redirect(&match (or_empty(&found.recipient_hash), found.items.as_slice()) {
+        // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
+        ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
+        ("", _) => search_url(text),
+        (hash, _) => search_url(hash),
+    })
+}
+
+/// The result has a `recipient_hash` if the text was recognised as a recipient.
+pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &str) -> Result<FoundMails, Response> {
+    context.read(&Fields::one("q", text)).await
+}
+
+/// Whether to show the word search instead of what the exact search has `found`.
+async fn needs_word_search<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
+    let hash = or_empty(&found.recipient_hash);
+    if !hash.is_empty() {
+        // The text has other words besides the recipient's address.
+        if text.contains(' ') && word_search_finds_more(context, text, found).await {
+            return true;
+        }
+        return found.items.is_empty() && text.contains('@') && is_part_of_an_address(context, text, hash).await;
+    }
+    if found.items.is_empty() {
+        return true;
+    }
+    // An id or a key has matched. Avoid the logged access to personal data if the operator has not asked for any, and
+    // has entered only the key: `4711`, but not `Re: #4711`, which `bare` reduces to `4711`.
+    let wants_personal_data = context.visit.reveals.is_some() || context.visit.given.has("reveal");
+    (wants_personal_data || bare(text) != text) && word_search_finds_more(context, text, found).await
+}
+
+/// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in
+/// other mails' subjects.
+async fn word_search_finds_more<W: World>(
+    context: &PageContext<'_, W>,
+    text: &str,
+    exact_matches: &FoundMails,
+) -> bool {
+    // A mail's id is unambiguous, so there is nothing more to find.
+    if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
+        return false;
+    }
+    let found = context.read::<FoundByParts>(&Fields::one("q", text)).await;
+    let is_exact_match = |id: &str| exact_matches.items.iter().any(|mail| mail.id == id);
+    found.is_ok_and(|found| found.items.iter().any(|mail| !is_exact_match(&mail.id)))
+}
+
+/// Whether an address without mails seems to be incomplete, such as `ada@example.co`. That is so if it has no
+/// suppression (`entries`) or refused mail either, and the word search finds a mail.
+async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
+    let record = context.read::<Recipient>(&Fields::one("recipientHash", hash)).await;
+    if !record.is_ok_and(|record| record.entries.is_empty() && record.refused.is_empty()) {
+        return false;
+    }
+    let found = context
+        .read::<FoundByParts>(&Fields::of(&[("q", text), ("limit", "1")]))
+        .await;
+    found.is_ok_and(|found| !found.items.is_empty())
+}
