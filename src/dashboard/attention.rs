@@ -31,21 +31,21 @@ use crate::operate::unknown::UnknownMail;
 use crate::operate::webhook::UndeliveredEvent;
 
 /// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
-fn mails(listed: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
-    mail_list(listed.visit, rows, &listed.revealed, time, "There are no such mails.")
+fn mails(list: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
+    mail_list(list.visit, rows, &list.revealed, time, "There are no such mails.")
 }
 
 /// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
 /// list. An empty, unfiltered list has no toolbar.
-fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
-    let (config, given) = (listed.visit.config, &listed.visit.given);
-    let is_set = given.has_any(&["family", "settledFrom", "settledUntil"]);
+fn filters(list: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
+    let (config, params) = (list.visit.config, &list.visit.params);
+    let is_set = params.has_any(&["family", "settledFrom", "settledUntil"]);
     html! {
         @if is_set || !rows.is_empty() {
             div.tools {
                 form.filters action=(url(page, &[])) {
-                    @for name in ["which", "cause", "class"] { (hidden(name, given.get(name))) }
-                    (family_filter(config, given))
+                    @for name in ["which", "cause", "class"] { (hidden(name, params.get(name))) }
+                    (family_filter(config, params))
                     (more)
                     button.quiet { "Filter" }
                 }
@@ -56,10 +56,10 @@ fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Ma
 }
 
 /// Renders the mails that wait to be sent, with buttons to skip the delay after a failed attempt, and to cancel them.
-pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
-    let visit = listed.visit;
+pub(super) fn waiting(list: &ListContext<'_>, items: &[Mail]) -> Markup {
+    let visit = list.visit;
     let rows = Vec::from_iter(items.iter().map(MailRow::from));
-    let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
+    let (family, cause) = (visit.params.get("family"), visit.params.get("cause"));
     let has_failed =
         |mail: &Mail| visit.is_future(mail.waits_until) && mail.status == "retry" && can_be_tried_now(&mail.cause);
     let mut actions = Vec::new();
@@ -68,31 +68,31 @@ pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
-        actions.push(listed.button_if_effective("purge", Fields::one("family", family), "Cancel all these"));
+        actions.push(list.button_if_effective("purge", Fields::one("family", family), "Cancel all these"));
     }
     html! {
         @if !cause.is_empty() {
             p { "Only mails with this cause: " (badge(&phrase(cause), Tone::Warn)) " "
                 (link(&url("mails", &[("which", "waiting")]), "Show all waiting mails")) }
         }
-        (filters(listed, &rows, "mails", &html! {}, &actions))
-        (mails(listed, "Recorded", &rows))
+        (filters(list, &rows, "mails", &html! {}, &actions))
+        (mails(list, "Recorded", &rows))
     }
 }
 
 /// Renders the list of sent mails, or of mails that did not arrive.
-pub(super) fn ended(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
+pub(super) fn ended(list: &ListContext<'_>, items: &[Mail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         time: mail.settled_at,
         ..mail.into()
     });
     let rows: Vec<_> = rows.collect();
-    let period = period_filter(&listed.visit.given, "settledFrom", "settledUntil");
-    html! { (filters(listed, &rows, "mails", &period, &[])) (mails(listed, "When", &rows)) }
+    let period = period_filter(&list.visit.params, "settledFrom", "settledUntil");
+    html! { (filters(list, &rows, "mails", &period, &[])) (mails(list, "When", &rows)) }
 }
 
 /// Renders the mails that the provider may or may not have accepted, which an operator has to resolve.
-pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
+pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -100,9 +100,9 @@ pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup
         cause: &mail.cause,
         time: Some(mail.since),
         is_repeat: mail.resend_of.is_some(),
-        buttons: listed.visit.button(
+        buttons: list.visit.button(
             &mail_url(&mail.id),
-            if listed.visit.may_open("/dashboard/resolve") {
+            if list.visit.may_open("/dashboard/resolve") {
                 "Open and decide"
             } else {
                 "Open"
@@ -110,22 +110,22 @@ pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup
         ),
         ..MailRow::default()
     });
-    mails(listed, "Since", &rows.collect::<Vec<_>>())
+    mails(list, "Since", &rows.collect::<Vec<_>>())
 }
 
-pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Markup {
-    let visit = listed.visit;
+pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup {
+    let visit = list.visit;
     // A retry cannot help if the mail's family (its kind) is no longer configured, or if its data is invalid.
     let can_retry = |mail: &DeadMail| {
         visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
-    let selection = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
+    let selection = Fields::of(&["class", "family"].map(|name| (name, visit.params.get(name))));
     let mut actions = Vec::new();
     if items.iter().any(can_retry) {
         actions.push(visit.button(&selection.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
-        actions.push(listed.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
+        actions.push(list.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
     }
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
@@ -143,17 +143,17 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
     html! {
         (switch(
             "dead_letters",
-            &visit.given,
+            &visit.params,
             "class",
             &[("", "All"), ("pipeline", "Ours to fix"), ("recipient", "Declined by the provider")]
         ))
-        (filters(listed, &rows, "dead_letters", &html! {}, &actions))
-        (mails(listed, "Since", &rows))
+        (filters(list, &rows, "dead_letters", &html! {}, &actions))
+        (mails(list, "Since", &rows))
     }
 }
 
 /// Renders the sent mails for which the provider has reported neither a delivery nor a bounce.
-pub(super) fn undelivered(listed: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
+pub(super) fn undelivered(list: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -164,8 +164,8 @@ pub(super) fn undelivered(listed: &ListContext<'_>, items: &[UndeliveredMail]) -
     });
     let ages = [("24", "Older than a day"), ("1", "An hour"), ("72", "Three days")];
     html! {
-        (switch("undelivered", &listed.visit.given, "hours", &ages))
-        (mails(listed, "Sent", &rows.collect::<Vec<_>>()))
+        (switch("undelivered", &list.visit.params, "hours", &ages))
+        (mails(list, "Sent", &rows.collect::<Vec<_>>()))
     }
 }
 
@@ -186,20 +186,20 @@ fn source(entry: &Quarantined) -> &str {
 
 /// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
 /// the actions.
-fn quarantined_actions(listed: &ListContext<'_>, entry: &Quarantined) -> Markup {
+fn quarantined_actions(list: &ListContext<'_>, entry: &Quarantined) -> Markup {
     let hash = [("hash", entry.hash.as_str())];
     html! {
         @if entry.source == "outbox" {
-            (listed.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
+            (list.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
         } @else if entry.state == State::Quarantined {
-            (listed.button_if_effective("replay_parked", Fields::of(&hash), "Read again"))
-            (listed.visit.button(&url("discard_parked", &hash), "Discard"))
+            (list.button_if_effective("replay_parked", Fields::of(&hash), "Read again"))
+            (list.visit.button(&url("discard_parked", &hash), "Discard"))
         }
     }
 }
 
-pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Markup {
-    let visit = listed.visit;
+pub(super) fn quarantine(list: &ListContext<'_>, items: &[Quarantined]) -> Markup {
+    let visit = list.visit;
     let states = [
         ("parked", "Open"),
         ("replayed", "Processed"),
@@ -211,12 +211,12 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
             visit.when(entry.last_seen_at),
-            quarantined_actions(listed, entry),
+            quarantined_actions(list, entry),
         ]
     };
     html! {
         div.tools {
-            (switch("parking", &visit.given, "state", &states))
+            (switch("parking", &visit.params, "state", &states))
             @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Quarantined) {
                 (buttons(&[visit.button("/dashboard/discard_many", "Discard all of one kind")]))
             }
@@ -226,8 +226,8 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
 }
 
 /// Renders one quarantined input. `input` is `None` while personal data is hidden.
-pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
-    let visit = listed.visit;
+pub(super) fn quarantined(list: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
+    let visit = list.visit;
     html! {
         (personal::reveal_form(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
         @if let Some(QuarantinedWithBody { entry, body }) = input {
@@ -244,7 +244,7 @@ pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWi
                     pre { (body) }
                 }
             }
-            (buttons(&[quarantined_actions(listed, entry)]))
+            (buttons(&[quarantined_actions(list, entry)]))
         }
     }
 }

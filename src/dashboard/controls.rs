@@ -50,11 +50,11 @@ fn lift_button(visit: &Visit<'_>, entry: &Suppression) -> Markup {
     html! { @if entry.in_force { (visit.button(&url("lift_suppression", &selection), "Lift")) } }
 }
 
-pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> Markup {
-    let visit = listed.visit;
+pub(super) fn suppressions(list: &ListContext<'_>, items: &[Suppression]) -> Markup {
+    let visit = list.visit;
     let cells = |entry: &Suppression| {
         let (hash, mail) = (&entry.recipient_hash, or_empty(&entry.outbox_id));
-        let revealed = listed.revealed.mail(mail).map(core::slice::from_ref);
+        let revealed = list.revealed.mail(mail).map(core::slice::from_ref);
         vec![
             match address_of(visit, revealed.unwrap_or_default(), hash) {
                 Some(address) => html! { a href=(search_url(hash)) { (address) } },
@@ -77,7 +77,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
     let columns = ["Recipient", "Reason", "Applies to", "Since", "End", ""];
     html! {
         div.tools {
-            (switch("suppressions", &visit.given, "all", &[("", "In force"), ("true", "Also those that have ended")]))
+            (switch("suppressions", &visit.params, "all", &[("", "In force"), ("true", "Also those that have ended")]))
             (buttons(&[
                 visit.button("/dashboard/suppress", "Suppress an address"),
                 visit.button("/dashboard/import_suppressions", "Import a list"),

@@ -18,14 +18,14 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
     let (visit, mail_fields) = (&context.visit, Fields::one("id", &copy.resend_of));
     let mut original_recipients = match context.run("timeline", &mail_fields).await {
-        Ok(OperationResponse::Timeline(history)) if history.recipients.len() > 1 && !visit.given.has("to") => {
+        Ok(OperationResponse::Timeline(history)) if history.recipients.len() > 1 && !visit.params.has("to") => {
             history.recipients
         }
         _ => return html! {},
     };
     // Only the operation `message` returns the addresses. It is used if the operator has chosen to see personal data
     // and records that access with the operator's `note`.
-    if let Some(note) = &visit.reveals
+    if let Some(note) = &visit.reveal_note
         && let Ok(OperationResponse::Message(message)) = context.run("message", &mail_fields.with("note", note)).await
     {
         original_recipients = message.history.recipients;

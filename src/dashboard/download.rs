@@ -10,8 +10,8 @@ use crate::ports::World;
 
 /// Responds with the attachment at `position`. While personal data is hidden, it redirects to the mail's page instead.
 pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response {
-    let (visit, id) = (&context.visit, context.visit.given.get("id"));
-    if visit.reveals.is_none() || visit.is_posted || !visit.given.has("position") {
+    let (visit, id) = (&context.visit, context.visit.params.get("id"));
+    if visit.reveal_note.is_none() || visit.is_posted || !visit.params.has("position") {
         return redirect(&if is_outbox_id(id) {
             mail_url(id)
         } else {
@@ -19,7 +19,7 @@ pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response 
         });
     }
     // This runs the operation `file`, which checks access and logs the download.
-    match context.read(&visit.given.with("note", visit.note())).await {
+    match context.read(&visit.params.with("note", visit.note())).await {
         Ok(file) => download(file),
         Err(refused) => visit.page(
             refused.status,

@@ -20,14 +20,14 @@ use crate::ports::World;
 /// Shows a page of matching mails. If the search words have expired, it redirects to the list of all mails.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     // Remove `q` from the request's fields, so that no link on this page contains search words.
-    let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
-    let words = visit.session.words(visit.cookies, given.get("search"), visit.now);
+    let (visit, params) = (&context.visit, &context.visit.params.with("q", ""));
+    let words = visit.session.words(visit.cookies, params.get("search"), visit.now);
     let Some(words) = &words else {
         return redirect("/dashboard/mails");
     };
     let title = html! { "Mails with “" (untrusted(words)) "”" };
     // The search is logged.
-    let arguments = given.with("q", words).with("note", visit.note());
+    let arguments = params.with("q", words).with("note", visit.note());
     let found: FoundByParts = match context.read(&arguments).await {
         Ok(found) => found,
         Err(refused) => return visit.page(refused.status, "/mails", &title, &refusal_alert(&refused)),
@@ -39,10 +39,10 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let next_page_button = found
         .next
         .as_ref()
-        .map(|next| visit.button(&given.with("after", next).url("find"), "Look further back"));
+        .map(|next| visit.button(&params.with("after", next).url("find"), "Look further back"));
     let body = html! {
         (refused_mails(visit, &found.refused))
-        @if needs_filters(given, rows.len()) { (filters(visit, "find")) }
+        @if needs_filters(params, rows.len()) { (filters(visit, "find")) }
         (mail_list(visit, &rows, &revealed, "Recorded", empty))
         p { small {
             @match found.looked_back_to {

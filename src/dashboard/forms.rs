@@ -43,7 +43,7 @@ struct Form<'a> {
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
 pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &OperationPage) -> Response {
-    let (visit, given) = (&context.visit, &context.visit.given);
+    let (visit, params) = (&context.visit, &context.visit.params);
     let Some(operation) = Operation::named(action.name) else {
         return super::not_found();
     };
@@ -62,11 +62,11 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         return form.page(refusal_status, &form.input_step(problem));
     }
 
-    let is_confirmed = visit.is_posted && given.has(CONFIRM);
+    let is_confirmed = visit.is_posted && params.has(CONFIRM);
     let note_error = if is_confirmed { form.note_error() } else { None };
     // Without the token, `step` only does a dry run. So an invalid note leads to the preview again.
-    let token = (is_confirmed && note_error.is_none()).then_some(given.get(CONFIRM));
-    let note = form.note_need().is_some().then_some(given.get(NOTE));
+    let token = (is_confirmed && note_error.is_none()).then_some(params.get(CONFIRM));
+    let note = form.note_need().is_some().then_some(params.get(NOTE));
     let (operator, arguments) = (&visit.session.operator, form.operation_fields().arguments(operation));
     let outcome = step(
         context.world,
@@ -92,7 +92,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
         // runs at most once.
         Step::Refused(failed) if failed.status == 503 && token.is_some() => {
-            let body = html! { (refusal_alert(&failed)) (form.confirmation(given.get(CONFIRM))) };
+            let body = html! { (refusal_alert(&failed)) (form.confirmation(params.get(CONFIRM))) };
             form.page(503, &body)
         }
         Step::Refused(failed) => {
@@ -127,13 +127,13 @@ impl Form<'_> {
         self.action
             .fields
             .iter()
-            .any(|field| field.need == Need::Required && !self.visit.given.has(field.name))
+            .any(|field| field.need == Need::Required && !self.visit.params.has(field.name))
     }
 
     /// Returns the fields that become the operation's arguments. The operator's note is passed separately.
     fn operation_fields(&self) -> Fields {
         let needs_note = self.note_need() == Some(Need::Required);
-        let fields = self.visit.given.with(NOTE, if needs_note { DRY_RUN_NOTE } else { "" });
+        let fields = self.visit.params.with(NOTE, if needs_note { DRY_RUN_NOTE } else { "" });
         // Apply a default limit, unless the request has one or selects mails by id or sequence number.
         if self.action.name == "retry_dead" && !fields.has_any(&["ids", "seq", "limit"]) {
             return fields.with("limit", RETRIES_MAX);
@@ -153,7 +153,7 @@ impl Form<'_> {
             target = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
         }
         if let Some(hash) = self.recipient_to_erase()
-            && visit.reveals.is_some()
+            && visit.reveal_note.is_some()
         {
             let found = exact_search(context, hash).await.unwrap_or_default();
             let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
@@ -164,7 +164,7 @@ impl Form<'_> {
 
     /// The hash of the recipient whose data the action erases.
     fn recipient_to_erase(&self) -> Option<&str> {
-        let hash = self.visit.given.get("recipientHash");
+        let hash = self.visit.params.get("recipientHash");
         (self.action.name == "forget" && !hash.is_empty()).then_some(hash)
     }
 
@@ -182,7 +182,7 @@ impl Form<'_> {
 
     /// Returns the problem with the note that was given, if there is one.
     fn note_error(&self) -> Option<Response> {
-        let text = Some(self.visit.given.get(NOTE).to_owned());
+        let text = Some(self.visit.params.get(NOTE).to_owned());
         match self.note_need()? {
             Need::Required => required_note(text).err(),
             Need::Optional | Need::Default(_) => note(text).err(),
@@ -190,7 +190,7 @@ impl Form<'_> {
     }
 
     fn mail_id(&self) -> Option<&str> {
-        let mut ids = ["id", "ids"].into_iter().map(|name| self.visit.given.get(name));
+        let mut ids = ["id", "ids"].into_iter().map(|name| self.visit.params.get(name));
         ids.find(|id| is_outbox_id(id))
     }
 
@@ -206,7 +206,7 @@ impl Form<'_> {
     /// The fields that the operator fills in: all but the ids (`Input::Reference`) that the link to this page supplied.
     fn visible_fields(&self) -> Vec<&Field> {
         let is_supplied_by_link =
-            |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
+            |field: &Field| matches!(field.input, Input::Reference) && self.visit.params.has(field.name);
         self.action
             .fields
             .iter()
@@ -225,7 +225,7 @@ impl Form<'_> {
             .chain(["elsewhere"])
             .chain(mail)
             .filter(|name| !shown.contains(name));
-        html! { @for name in names { (hidden(name, self.visit.given.get(name))) } }
+        html! { @for name in names { (hidden(name, self.visit.params.get(name))) } }
     }
 
     /// The form that leads to a dry run.
@@ -252,7 +252,7 @@ impl Form<'_> {
     fn preview_step(&self, response: &OperationResponse, token: &str, warning: Option<&str>) -> Markup {
         html! {
             @if let Some(warning) = warning { (alert(warning)) }
-            p.outcome { (describe(&self.visit.given, response, Tense::Future)) }
+            p.outcome { (describe(&self.visit.params, response, Tense::Future)) }
             (self.recipients)
             @if has_effect(response) {
                 @if has_more(response) {
@@ -276,7 +276,7 @@ impl Form<'_> {
                 "true",
                 "Keep the pledges",
             )
-        } else if self.visit.given.has(KEEP_PLEDGES) {
+        } else if self.visit.params.has(KEEP_PLEDGES) {
             ("Their pledges stay.", "", "Erase them too")
         } else {
             return html! {};
@@ -297,7 +297,7 @@ impl Form<'_> {
                 @let label = if need == Need::Required {
                     "Reason, for the operator log"
                 } else { "Reason, for the operator log (optional)" };
-                (input(label, NOTE, "text", self.visit.given.get(NOTE), need))
+                (input(label, NOTE, "text", self.visit.params.get(NOTE), need))
             }
             p.buttons { button { (self.action.title) } (link(&self.back(), "Go back without a change")) }
         };
@@ -307,7 +307,7 @@ impl Form<'_> {
     fn result_step(&self, response: &OperationResponse) -> Markup {
         let tone = if has_warning(response) { "warn" } else { "good" };
         html! {
-            p.note.(tone) role="status" { (describe(&self.visit.given, response, Tense::Past)) }
+            p.note.(tone) role="status" { (describe(&self.visit.params, response, Tense::Past)) }
             (self.next_links(response))
         }
     }
@@ -316,7 +316,7 @@ impl Form<'_> {
     fn next_links(&self, response: &OperationResponse) -> Markup {
         let mut next = Fields::default();
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
-            next = next.with(argument.name, self.visit.given.get(argument.name));
+            next = next.with(argument.name, self.visit.params.get(argument.name));
         }
         // Only this operation continues from a cursor.
         if let OperationResponse::RetryDead(retried) = response

@@ -37,14 +37,14 @@ pub(super) struct Visit<'a> {
     pub(super) now: Millis,
     pub(super) session: Session<'a>,
     /// The fields of the query, or of the posted form.
-    pub(super) given: Fields,
+    pub(super) params: Fields,
     pub(super) is_posted: bool,
     /// The URL that shows this page again.
-    pub(super) here: String,
+    pub(super) current_url: String,
     /// The CSRF token of every form on the page.
     pub(super) csrf_token: String,
     /// Set while personal data is shown: the note for the operator log, which may be empty.
-    pub(super) reveals: Option<String>,
+    pub(super) reveal_note: Option<String>,
     /// The request's `Cookie` header, from which the words of recent searches are read.
     pub(super) cookies: &'a str,
     /// Whether a button was omitted because the operator's role is too low. The page then ends with a notice.
@@ -94,7 +94,7 @@ impl<W: World> PageContext<'_, W> {
 impl Visit<'_> {
     /// The operator's reason for viewing personal data, for the operator log. It may be empty.
     pub(super) fn note(&self) -> &str {
-        self.reveals.as_deref().unwrap_or_default()
+        self.reveal_note.as_deref().unwrap_or_default()
     }
 
     /// Renders a time, if there is one, as in "5 min ago".
@@ -199,7 +199,7 @@ impl Visit<'_> {
                         aria-label="Search mails"
                         placeholder="Address, name, subject, id or key";
                     button { "Search" }
-                    @if self.reveals.is_none() {
+                    @if self.reveal_note.is_none() {
                         label {
                             input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)"
                         }
@@ -208,9 +208,9 @@ impl Visit<'_> {
                 // This setting shows personal data all the time, so there is no button to hide it.
                 @if self.config.operators.see_personal_data {
                     small { "Each view of personal data is logged." }
-                } @else if self.reveals.is_some() {
+                } @else if self.reveal_note.is_some() {
                     (self.form("hide", "visible warn", &html! {
-                        (hidden("back", &self.here))
+                        (hidden("back", &self.current_url))
                         span { "Personal data is visible; views are logged." }
                         button.quiet { "Hide" }
                     }))

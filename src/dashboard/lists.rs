@@ -93,68 +93,68 @@ const LISTS: [OperationPage; 20] = [
         "These are the totals of one replay."),
 ];
 
-pub(super) fn find(name: &str, given: &Fields) -> Option<&'static OperationPage> {
+pub(super) fn find(name: &str, params: &Fields) -> Option<&'static OperationPage> {
     // A page about one entry shows the whole list if the URL names none.
     let name = match name {
-        "parked" if !given.has("hash") => "parking",
-        "differences" if !given.has("day") => "reconciliation",
-        "replay" if !given.has("batch") => "replays",
+        "parked" if !params.has("hash") => "parking",
+        "differences" if !params.has("day") => "reconciliation",
+        "replay" if !params.has("batch") => "replays",
         other => other,
     };
-    OperationPage::find(&LISTS, name, given)
+    OperationPage::find(&LISTS, name, params)
 }
 
 /// Shows a list.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &OperationPage) -> Response {
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &OperationPage) -> Response {
     let visit = &context.visit;
-    let response = match list.name {
+    let response = match page.name {
         // `parked` shows the body of one unreadable input, so it is not run while personal data is hidden.
-        "parked" if visit.reveals.is_none() => Ok(None),
-        name => context.run(name, &visit.given).await.map(Some),
+        "parked" if visit.reveal_note.is_none() => Ok(None),
+        name => context.run(name, &visit.params).await.map(Some),
     };
     let response = match response {
         Ok(response) => response,
         Err(refused) => {
-            let problem = refusal_with_link(&refused, &format!("/dashboard{}", list.tab), "Show the whole list");
-            let body = html! { p.lead { (list.about) } (problem) };
-            return visit.page(refused.status, list.tab, &plain(list.title), &body);
+            let problem = refusal_with_link(&refused, &format!("/dashboard{}", page.tab), "Show the whole list");
+            let body = html! { p.lead { (page.about) } (problem) };
+            return visit.page(refused.status, page.tab, &plain(page.title), &body);
         }
     };
-    let mut listed = ListContext {
+    let mut list = ListContext {
         visit,
         revealed: Revealed::of(context, &mail_ids(response.as_ref())).await,
         candidate_buttons: RefCell::default(),
         effective_urls: Vec::new(),
     };
-    let mut rendered = render(&listed, response.as_ref());
-    for (name, fields) in listed.candidate_buttons.take().into_iter().take(DRY_RUNS_MAX) {
+    let mut rendered = render(&list, response.as_ref());
+    for (name, fields) in list.candidate_buttons.take().into_iter().take(DRY_RUNS_MAX) {
         // `purge` cancels mails in bulk. Limit its dry run to one mail; otherwise it would cancel up to a thousand,
         // only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
-            listed.effective_urls.push(fields.url(name));
+            list.effective_urls.push(fields.url(name));
         }
     }
-    if !listed.effective_urls.is_empty() {
-        rendered = render(&listed, response.as_ref());
+    if !list.effective_urls.is_empty() {
+        rendered = render(&list, response.as_ref());
     }
     let (content, next) = rendered;
     // An operator whose role cannot search gets a switch between waiting and sent mails instead. Its links drop the
     // filters by cause and time: an empty value removes a field.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
-    let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
+    let has_switch = page.tab == "/mails" && !visit.may_open("/dashboard/search");
     let body = html! {
-        p.lead { (list.about) }
+        p.lead { (page.about) }
         @if has_switch {
             (switch(
                 "mails",
-                &visit.given.with("cause", "").with("settledFrom", "").with("settledUntil", ""),
+                &visit.params.with("cause", "").with("settledFrom", "").with("settledUntil", ""),
                 "which",
                 &kinds
             ))
-        } (content) (paging(list.name, &visit.given, next.as_deref()))
+        } (content) (paging(page.name, &visit.params, next.as_deref()))
     };
-    visit.page(200, list.tab, &plain(list.title), &body)
+    visit.page(200, page.tab, &plain(page.title), &body)
 }
 
 /// Returns the ids of the mails whose recipients a list can show.
@@ -173,28 +173,28 @@ fn mail_ids(response: Option<&OperationResponse>) -> Vec<&str> {
 
 /// Returns the content of a list, and the cursor of its next page. `response` is `None` for a quarantined input while
 /// personal data is hidden.
-fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
+fn render<'a>(list: &ListContext<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
     let Some(response) = response else {
-        return (attention::quarantined(listed, None), &None);
+        return (attention::quarantined(list, None), &None);
     };
-    let visit = listed.visit;
-    let has_ended = matches!(visit.given.get("which"), "sent" | "unreached");
+    let visit = list.visit;
+    let has_ended = matches!(visit.params.get("which"), "sent" | "unreached");
     match response {
-        OperationResponse::Mails(page) if has_ended => (attention::ended(listed, &page.items), &page.next),
-        OperationResponse::Mails(page) => (attention::waiting(listed, &page.items), &page.next),
-        OperationResponse::Unknown(page) => (attention::unknown(listed, &page.items), &page.next),
-        OperationResponse::DeadLetters(page) => (attention::dead_letters(listed, &page.items), &page.next),
-        OperationResponse::Undelivered(page) => (attention::undelivered(listed, &page.items), &page.next),
-        OperationResponse::Quarantine(page) => (attention::quarantine(listed, &page.items), &page.next),
-        OperationResponse::Quarantined(input) => (attention::quarantined(listed, Some(input)), &None),
+        OperationResponse::Mails(page) if has_ended => (attention::ended(list, &page.items), &page.next),
+        OperationResponse::Mails(page) => (attention::waiting(list, &page.items), &page.next),
+        OperationResponse::Unknown(page) => (attention::unknown(list, &page.items), &page.next),
+        OperationResponse::DeadLetters(page) => (attention::dead_letters(list, &page.items), &page.next),
+        OperationResponse::Undelivered(page) => (attention::undelivered(list, &page.items), &page.next),
+        OperationResponse::Quarantine(page) => (attention::quarantine(list, &page.items), &page.next),
+        OperationResponse::Quarantined(input) => (attention::quarantined(list, Some(input)), &None),
         OperationResponse::UndeliveredEvents(page) => (attention::events(visit, &page.items), &page.next),
         OperationResponse::Rates(rates) => (rates::render(visit, rates), &None),
-        OperationResponse::Suppressions(page) => (controls::suppressions(listed, &page.items), &page.next),
+        OperationResponse::Suppressions(page) => (controls::suppressions(list, &page.items), &page.next),
         OperationResponse::Pauses(pauses) => (controls::pauses(visit, &pauses.items), &None),
         OperationResponse::Queues(queues) => (controls::families(&queues.items), &None),
         OperationResponse::Audit(page) => (logs::audit(visit, &page.items), &page.next),
         OperationResponse::Reconciliation(days) => (logs::days(visit, &days.items), &None),
-        OperationResponse::Differences(day) => (logs::differences(listed, day), &None),
+        OperationResponse::Differences(day) => (logs::differences(list, day), &None),
         OperationResponse::Replays(all) => {
             let entries: Vec<_> = all.items.iter().map(|item| (&item.batch, &item.totals)).collect();
             (logs::replays(visit, &entries), &None)

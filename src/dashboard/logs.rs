@@ -29,8 +29,8 @@ pub(super) fn audit(visit: &Visit<'_>, items: &[LogEntry]) -> Markup {
     let columns = ["Action", "About", "Reason", "Operator", "When"];
     html! {
         div.tools {
-            (switch("audit", &visit.given, "which", &[("all", "Everything"), ("changes", "Only changes")]))
-            (switch("audit", &visit.given, "first", &[("newest", "Newest first"), ("oldest", "Oldest first")]))
+            (switch("audit", &visit.params, "which", &[("all", "Everything"), ("changes", "Only changes")]))
+            (switch("audit", &visit.params, "first", &[("newest", "Newest first"), ("oldest", "Oldest first")]))
         }
         (table(&columns, items, "No operator has changed anything yet.", &cells))
     }
@@ -134,8 +134,8 @@ pub(super) fn days(visit: &Visit<'_>, items: &[ReconciledDay]) -> Markup {
 }
 
 /// Renders the findings of one daily check in detail.
-pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup {
-    let visit = listed.visit;
+pub(super) fn differences(list: &ListContext<'_>, day: &Differences) -> Markup {
+    let visit = list.visit;
     let event_cells = |event: &StrayEvent| {
         vec![
             plain(&phrase(&event.event_type)),
@@ -161,7 +161,7 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
                 }
                 "."
             }
-            (buttons(&[listed.button_if_effective(
+            (buttons(&[list.button_if_effective(
                 "accept_missing",
                 Fields::one("day", &day.day),
                 "Accept the loss"
@@ -172,7 +172,7 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
             (&day.not_heard_of, "Mails without a report from the provider")
         ] {
             @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
-            @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &listed.revealed, "Recorded", "")) }
+            @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &list.revealed, "Recorded", "")) }
         }
         @if !day.events_without_mail.is_empty() {
             h2 { "Reports that belong to no mail" }

@@ -44,7 +44,7 @@ pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &
 /// Shows one mail.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
-    let id = visit.given.get("id");
+    let id = visit.params.get("id");
     // An invalid id may be somebody's email address. Redirecting keeps it out of the address bar and the browser's
     // history.
     if !is_outbox_id(id) {
@@ -52,7 +52,11 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     }
     let fields = Fields::of(&[("id", id), ("note", visit.note())]);
     // Both operations return the timeline. `message` adds the content, and logs the view.
-    let operation = if visit.reveals.is_some() { "message" } else { "timeline" };
+    let operation = if visit.reveal_note.is_some() {
+        "message"
+    } else {
+        "timeline"
+    };
     let responses = join3(
         context.read::<Explained>(&fields),
         context.read::<Story>(&fields),

@@ -51,10 +51,10 @@ pub(super) const SET_UP: Pages = &[
 ];
 
 /// Returns the lowest role that may open a page, which is the role required by the operation behind it.
-pub(super) fn role_for(page: &str, given: &Fields) -> Role {
+pub(super) fn role_for(page: &str, params: &Fields) -> Role {
     let operation = match page {
         // `q` is the text to search for.
-        "mails" if given.has("q") => "search",
+        "mails" if params.has("q") => "search",
         // These two pages switch the display of personal data on and off.
         "show" | "hide" => "reveal_mails",
         other => other,

@@ -67,33 +67,33 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
     }
-    let (given, is_posted) = (Fields::read(request), request.method == "POST");
+    let (params, is_posted) = (Fields::read(request), request.method == "POST");
     // The URL to come back to, for example after signing in. A POST cannot be repeated by a link, so it gets the
     // overview.
-    let here = if is_posted {
+    let current_url = if is_posted {
         url("", &[])
     } else {
-        given.url(&rest.join("/"))
+        params.url(&rest.join("/"))
     };
     if is_posted && rest == ["sign-in"] {
-        return sign_in::with_token(config, &given, now);
+        return sign_in::with_token(config, &params, now);
     }
-    let session = match sign_in::session(world, config, request, &here).await {
+    let session = match sign_in::session(world, config, request, &current_url).await {
         Ok(session) => session,
         Err(page) => return page,
     };
-    if is_posted && !session.accepts_csrf_token(given.get(CSRF_FIELD), now) {
+    if is_posted && !session.accepts_csrf_token(params.get(CSRF_FIELD), now) {
         let text = "Nothing was changed. Open the page again, and send the form once more.";
         return notice(403, "This form is too old", text);
     }
-    let (name, given) = match rest {
-        [] => ("", given),
-        [name] => (*name, given),
-        ["mail", id] => ("mail", given.with("id", id)),
+    let (name, params) = match rest {
+        [] => ("", params),
+        [name] => (*name, params),
+        ["mail", id] => ("mail", params.with("id", id)),
         _ => return not_found(),
     };
     let (role, cookies) = (session.operator.role, request.cookie.unwrap_or_default());
-    let reveals = if role >= Role::Support {
+    let reveal_note = if role >= Role::Support {
         // A setting can show personal data all the time. The note for the operator log is then empty.
         session
             .reveal_note(cookies, now)
@@ -104,16 +104,16 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     let mut visit = Visit {
         config,
         now,
-        here,
+        current_url,
         csrf_token: session.csrf_token(now),
         session,
-        reveals,
+        reveal_note,
         cookies,
         has_omitted_buttons: Cell::default(),
-        given,
+        params,
         is_posted,
     };
-    let required_role = menu::role_for(name, &visit.given);
+    let required_role = menu::role_for(name, &visit.params);
     if role < required_role {
         let body = html! {
             p.lead { "This page needs the role " (required_role.as_str()) ". Ask an admin." }
@@ -124,7 +124,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     // These forms ask for a mail's recipients (`reveal`), its content (`message`), or quarantined input (`parked`).
     // That is an explicit request for personal data, so it is shown in this one response.
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
-        visit.reveals = Some(visit.given.get("note").to_owned());
+        visit.reveal_note = Some(visit.params.get("note").to_owned());
     }
     route(&PageContext { world, visit }, name).await
 }
@@ -144,12 +144,12 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "find" => find::show(context).await,
         "file" => download::respond(context).await,
         // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.
-        "mails" if !visit.given.has_any(&["which", "cause"]) => search::show(context).await,
+        "mails" if !visit.params.has_any(&["which", "cause"]) => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
         _ => {
-            if let Some(list) = lists::find(name, &visit.given) {
+            if let Some(list) = lists::find(name, &visit.params) {
                 lists::show(context, list).await
-            } else if let Some(action) = OperationPage::find(&actions::ACTIONS, name, &visit.given) {
+            } else if let Some(action) = OperationPage::find(&actions::ACTIONS, name, &visit.params) {
                 forms::run(context, action).await
             } else {
                 not_found()

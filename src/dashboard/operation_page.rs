@@ -52,8 +52,8 @@ impl OperationPage {
     }
 
     /// Returns the first page of the operation `name` that matches the request.
-    pub(super) fn find(pages: &'static [Self], name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_selected = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));
+    pub(super) fn find(pages: &'static [Self], name: &str, params: &Fields) -> Option<&'static Self> {
+        let is_selected = |(field, value)| params.get(field) == value || (value == "*" && params.has(field));
         pages
             .iter()
             .find(|page| page.name == name && page.selector.is_none_or(is_selected))
@@ -97,7 +97,7 @@ impl Field {
     /// Renders one input. In a drop-down list, `first` is what precedes the generated choices.
     pub(super) fn render(&self, visit: &Visit<'_>) -> Markup {
         let Field { name, label, need, .. } = *self;
-        let value = visit.given.get(name);
+        let value = visit.params.get(name);
         match self.input {
             Input::Reference => input(label, name, "text", value, need),
             // A `datetime-local` input only holds the 16 characters of `2026-01-31T09:00`. It would discard a value

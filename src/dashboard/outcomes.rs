@@ -104,8 +104,8 @@ fn count_retries(response: &RetriedMails) -> RetryCounts {
     counts
 }
 
-/// Describes the response of an operation, or of its dry run. `given` has the form fields that the operator submitted.
-pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
+/// Describes the response of an operation, or of its dry run. `params` has the form fields that the operator submitted.
+pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
     let be = |count: i64| match (tense, count) {
         (Tense::Future, _) => "will be",
         (Tense::Past, 1) => "was",
@@ -123,7 +123,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
     };
     let recipient = |hash: &str| {
-        html! { @if given.has("address") { b { (untrusted(given.get("address"))) } } @else { (recipient_link(hash)) } }
+        html! { @if params.has("address") { b { (untrusted(params.get("address"))) } } @else { (recipient_link(hash)) } }
     };
     let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
     // The sentences below have a singular subject, so from here on `be` is "will be" or "was".
@@ -135,8 +135,8 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 @let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
                 @let reached = copy_recipients.iter().filter(|addressee| !addressee.left_out).count();
                 @match copy_recipients.len() {
-                    _ if given.has("to") => b { (untrusted(given.get("to"))) },
-                    _ if given.has("recipientHash") => "one recipient",
+                    _ if params.has("to") => b { (untrusted(params.get("to"))) },
+                    _ if params.has("recipientHash") => "one recipient",
                     0 | 1 => "the same recipient",
                     all => b { (reached) " of its " (all) " recipients" },
                 }
@@ -188,7 +188,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out."
                 (new_mail(&mail.id))
             }
-            OperationResponse::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
+            OperationResponse::Resolve(_) if params.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
             OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
             OperationResponse::Suppress(entry) => {
                 (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (scope_text(&entry.family))
@@ -198,7 +198,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 (count_sentence(done.suppressed, "new recipient", "suppressed"))
                 " This applies to " (done.families.iter().map(|name| scope_text(name)).collect::<Vec<_>>().join(", ")) "."
                 // A complaint does not block the mail that a person asks for, such as a sign-in code.
-                @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
+                @if params.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for index in &done.invalid { " Entry " (index.saturating_add(1)) " is not an address." }
                 // An import skips an address whose suppression was lifted (ended) in Sealpost before.
                 @for index in &done.lifted { " The suppression of entry " (index.saturating_add(1)) " stays lifted." }
@@ -213,7 +213,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                     (count_sentence(done.canceled.saturating_as(), "waiting mail", "canceled")) " "
                 }
                 "Of the data about "
-                @match given.get("address") {
+                @match params.get("address") {
                     "" => "this person",
                     address => b { (untrusted(address)) },
                 }

@@ -1,6 +1,6 @@
 //! The HTML components of the dashboard's pages: tables, badges, tiles, buttons and form fields.
 //!
-//! The parameter `given` always holds the fields of the current request, such as its filters.
+//! The parameter `params` always holds the fields of the current request, such as its filters.
 
 use maud::{Markup, html};
 
@@ -162,10 +162,10 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
 }
 
 /// Links to the next page of a list, and back to its first. The field `after` is the cursor; an empty value removes it.
-pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
-    let button = |cursor, text| html! { a.button href=(given.with("after", cursor).url(page)) { (text) } };
+pub(super) fn paging(page: &str, params: &Fields, next: Option<&str>) -> Markup {
+    let button = |cursor, text| html! { a.button href=(params.with("after", cursor).url(page)) { (text) } };
     let mut links = Vec::new();
-    if given.has("after") {
+    if params.has("after") {
         links.push(button("", "First page"));
     }
     if let Some(next) = next {
@@ -175,13 +175,13 @@ pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
 }
 
 /// Links that set one field of the page's query. The first choice is the default.
-pub(super) fn switch(page: &str, given: &Fields, name: &str, choices: &[(&str, &str)]) -> Markup {
+pub(super) fn switch(page: &str, params: &Fields, name: &str, choices: &[(&str, &str)]) -> Markup {
     let first = choices.first().map_or("", |(value, _)| value);
-    let chosen = if given.has(name) { given.get(name) } else { first };
+    let chosen = if params.has(name) { params.get(name) } else { first };
     html! {
         p.switch {
             @for (value, text) in choices {
-                a href=(given.with("after", "").with(name, value).url(page))
+                a href=(params.with("after", "").with(name, value).url(page))
                     aria-current=[(*value == chosen).then_some("true")] {
                     (text)
                 }
@@ -226,20 +226,20 @@ pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec
 }
 
 /// The filter by family.
-pub(super) fn family_filter(config: &Config, given: &Fields) -> Markup {
+pub(super) fn family_filter(config: &Config, params: &Fields) -> Markup {
     let choices = families(config, &[("", "All families")]);
-    select("Family", "family", &choices, given.get("family"), Need::Optional)
+    select("Family", "family", &choices, params.get("family"), Need::Optional)
 }
 
 /// The filter by period: two date inputs with these names.
-pub(super) fn period_filter(given: &Fields, from: &str, until: &str) -> Markup {
+pub(super) fn period_filter(params: &Fields, from: &str, until: &str) -> Markup {
     // The first ten characters of a time are its date.
     let date_input = |label, name| {
         input(
             label,
             name,
             "date",
-            given.get(name).get(..10).unwrap_or_default(),
+            params.get(name).get(..10).unwrap_or_default(),
             Need::Optional,
         )
     };

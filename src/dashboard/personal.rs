@@ -1,7 +1,7 @@
 //! Shows and hides personal data in the dashboard. By default, recipients and content are hidden until the operator
 //! presses a button, which sets a short-lived cookie. Each view is then written to the operator log.
 //!
-//! While the data is shown, `visit.reveals` is set, and holds the reason (`note`) that the operator gave.
+//! While the data is shown, `visit.reveal_note` is set, and holds the reason (`note`) that the operator gave.
 
 use maud::{Markup, html};
 
@@ -21,7 +21,7 @@ const NOTE_CHARS_MAX: usize = 200;
 /// Renders the form that reveals personal data, unless the data is already visible or the role is too low. `what`
 /// describes the hidden data.
 pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
-    if visit.reveals.is_some() || !visit.may_open("/dashboard/show") {
+    if visit.reveal_note.is_some() || !visit.may_open("/dashboard/show") {
         return html! {};
     }
     let content = html! {
@@ -29,7 +29,7 @@ pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup
             (what) " "
             small { "Personal data stays visible for " (REVEAL.lifetime.as_secs() / 60) " minutes, and each view is logged." }
         }
-        (hidden("back", &visit.here))
+        (hidden("back", &visit.current_url))
         input name="note" maxlength=(NOTE_CHARS_MAX) autocomplete="off" aria-label="Reason (optional)"
             placeholder="Reason (optional)";
         button { (button) }
@@ -39,18 +39,18 @@ pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup
 
 /// Handles that form: sets the cookie, and redirects back to the page.
 pub(super) fn show(visit: &Visit<'_>) -> Response {
-    let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
+    let reason: String = visit.params.get("note").chars().take(NOTE_CHARS_MAX).collect();
     // Validate the reason. It must not contain an email address, because the log is kept for ever.
     if let Err(problem) = note(Some(reason.clone())) {
-        let body = refusal_with_link(&problem, visit.given.back(), "Go back");
+        let body = refusal_with_link(&problem, visit.params.back(), "Go back");
         return visit.page(422, "/mails", &plain("Show personal data"), &body);
     }
-    redirect(visit.given.back()).with_header("set-cookie", visit.session.reveal(&reason, visit.now))
+    redirect(visit.params.back()).with_header("set-cookie", visit.session.reveal(&reason, visit.now))
 }
 
 /// Hides personal data again.
 pub(super) fn hide(visit: &Visit<'_>) -> Response {
-    redirect(visit.given.back()).with_header("set-cookie", REVEAL.clear(visit.config))
+    redirect(visit.params.back()).with_header("set-cookie", REVEAL.clear(visit.config))
 }
 
 /// The recipients and subjects of some mails; none while personal data is hidden.
@@ -65,7 +65,7 @@ impl Revealed {
     /// Reads the data through the operation `reveal_mails`, which logs the view.
     pub(super) async fn of<W: World>(context: &PageContext<'_, W>, ids: &[&str]) -> Self {
         let mut revealed = Self::default();
-        if let Some(note) = &context.visit.reveals
+        if let Some(note) = &context.visit.reveal_note
             && !ids.is_empty()
         {
             match context

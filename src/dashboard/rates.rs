@@ -17,20 +17,20 @@ const NO_REPORTS: &str = "SMTP has no reports";
 
 /// Renders the page for the chosen `family` and number of `days`.
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
-    let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
+    let (params, days, limits) = (&visit.params, &rates.total.days, &rates.limits);
     let chart = |title, value: fn(&RateCounts) -> Option<f64>, format, limit| {
         let bar = |entry: &DayRates| (day(&entry.day), value(&entry.counts).unwrap_or_default());
         bar_chart(title, &Vec::from_iter(days.iter().map(bar)), format, limit)
     };
     let by_family = |entry: &&FamilyRates| {
-        let name = link(&given.with("family", &entry.family).url("rates"), &entry.family);
+        let name = link(&params.with("family", &entry.family).url("rates"), &entry.family);
         row(name, &entry.period.counts, limits, entry.reports_delivery)
     };
     let by_day = |entry: &DayRates| row(plain(&date(&entry.day)), &entry.counts, limits, true);
     let mails = |state: &str| {
         let chosen = [
             ("state", state),
-            ("family", given.get("family")),
+            ("family", params.get("family")),
             ("recordedFrom", &rates.from),
         ];
         url("mails", &chosen)
@@ -54,13 +54,13 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
         div.tools {
             (switch(
                 "rates",
-                given,
+                params,
                 "days",
                 &[("7", "7 days"), ("30", "30 days"), ("90", "90 days"), ("365", "A year")]
             ))
             form.filters action="/dashboard/rates" {
-                (hidden("days", given.get("days")))
-                (family_filter(visit.config, given))
+                (hidden("days", params.get("days")))
+                (family_filter(visit.config, params))
                 button.quiet { "Filter" }
             }
         }

@@ -38,11 +38,11 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     if !context.visit.may_open("/dashboard/search") {
         return redirect(&url(
             "mails",
-            &[("which", "sent"), ("family", context.visit.given.get("family"))],
+            &[("which", "sent"), ("family", context.visit.params.get("family"))],
         ));
     }
     // The URL contains an address. Redirect to one with its hash.
-    if context.visit.given.get("q").contains('@') {
+    if context.visit.params.get("q").contains('@') {
         return super::search_box::redirect_to_result(context).await;
     }
     show_all(context).await
@@ -51,8 +51,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 /// Renders the mails that match the query and filters. If the query is a recipient, the page also shows their
 /// suppressions and refused mails.
 pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
-    let (visit, given) = (&context.visit, &context.visit.given);
-    let (found, refused) = match context.read::<FoundMails>(given).await {
+    let (visit, params) = (&context.visit, &context.visit.params);
+    let (found, refused) = match context.read::<FoundMails>(params).await {
         Ok(found) => (found, None),
         Err(refused) => (FoundMails::default(), Some(refused)),
     };
@@ -75,14 +75,14 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
     let is_stored = may_erase && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
     let hash_to_erase = if is_stored { hash } else { "" };
     let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {
-        ("", _) if given.has("q") => plain("Search results"),
+        ("", _) if params.has("q") => plain("Search results"),
         ("", _) => plain("Mails"),
         (_, Some(address)) => html! { "Mails to " (address) },
         (_, None) => html! { "Mails to recipient " (short(hash)) },
     };
     let empty = if !or_empty(&found.next).is_empty() {
         "None of the mails that were looked through matches. The next page looks further back."
-    } else if given.has_any(&FILTERS) {
+    } else if params.has_any(&FILTERS) {
         "No mail matches these filters."
     } else if record.is_some_and(|record| !record.refused.is_empty()) {
         "No mail to this address was recorded."
@@ -94,18 +94,18 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
     let body = html! {
         @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
         @if let Some(record) = record { (troubles::refused_mails(visit, &record.refused)) }
-        @if !given.has("q") || needs_filters(given, rows.len()) { (filters(visit, "mails")) }
+        @if !params.has("q") || needs_filters(params, rows.len()) { (filters(visit, "mails")) }
         @if let Some(refused) = &refused {
             (refusal_alert(refused))
         } @else {
             (mail_list(visit, &rows, &revealed, "Recorded", empty))
-            (paging("mails", given, found.next.as_deref()))
+            (paging("mails", params, found.next.as_deref()))
         }
         @if recipient.is_some() {
             (controls::recipient(visit, record, hash_to_erase))
-        } @else if given.get("state") == "waiting" && !rows.is_empty() {
+        } @else if params.get("state") == "waiting" && !rows.is_empty() {
             (buttons(&[visit.button(
-                &url("mails", &[("which", "waiting"), ("family", given.get("family"))]),
+                &url("mails", &[("which", "waiting"), ("family", params.get("family"))]),
                 "See what they wait for"
             )]))
         }
@@ -132,13 +132,13 @@ async fn offer_send_again<W: World>(
 }
 
 /// Whether a search with this many results is shown with the filter form.
-pub(super) fn needs_filters(given: &Fields, results: usize) -> bool {
-    results > UNFILTERED_ROWS_MAX || given.has_any(&FILTERS)
+pub(super) fn needs_filters(params: &Fields, results: usize) -> bool {
+    results > UNFILTERED_ROWS_MAX || params.has_any(&FILTERS)
 }
 
 /// Renders the filter form.
 pub(super) fn filters(visit: &Visit<'_>, page: &str) -> Markup {
-    let given = &visit.given;
+    let params = &visit.params;
     let mut states = vec![("", "All states")];
     states.extend(STATES.iter().map(|(state, name, _)| (*state, *name)));
     let names: BTreeSet<&str> = visit.config.producers.names().gather();
@@ -146,14 +146,14 @@ pub(super) fn filters(visit: &Visit<'_>, page: &str) -> Markup {
     apps.extend(names.iter().map(|name| (*name, *name)));
     html! {
         form.filters action=(url(page, &[])) {
-            @for name in ["q", "search"] { (hidden(name, given.get(name))) }
-            (select("State", "state", &states, given.get("state"), Need::Optional))
-            (family_filter(visit.config, given))
-            @if names.len() > 1 || given.has("app") { (select("App", "app", &apps, given.get("app"), Need::Optional)) }
-            (period_filter(given, "recordedFrom", "recordedUntil"))
+            @for name in ["q", "search"] { (hidden(name, params.get(name))) }
+            (select("State", "state", &states, params.get("state"), Need::Optional))
+            (family_filter(visit.config, params))
+            @if names.len() > 1 || params.has("app") { (select("App", "app", &apps, params.get("app"), Need::Optional)) }
+            (period_filter(params, "recordedFrom", "recordedUntil"))
             button.quiet { "Filter" }
-            @if given.has_any(&FILTERS) {
-                (link(&url(page, &["q", "search"].map(|name| (name, given.get(name)))), "Clear the filters"))
+            @if params.has_any(&FILTERS) {
+                (link(&url(page, &["q", "search"].map(|name| (name, params.get(name)))), "Clear the filters"))
             }
         }
     }

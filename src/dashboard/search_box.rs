@@ -20,7 +20,7 @@ pub(super) async fn submit<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
     let response = redirect_to_result(context).await;
     // A search that succeeded responds with a redirect. The empty string is the optional note for the operator log.
-    if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
+    if response.status == 303 && visit.is_posted && visit.params.has("reveal") {
         return response.with_header("set-cookie", visit.session.reveal("", visit.now));
     }
     response
@@ -33,7 +33,7 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
     let names = ["q", "address", "recipientHash"];
     let Some(text) = names
         .iter()
-        .map(|name| visit.given.get(name))
+        .map(|name| visit.params.get(name))
         .find(|text| !text.is_empty())
     else {
         return super::search::show_all(context).await;
@@ -79,7 +79,7 @@ async fn needs_word_search<W: World>(context: &PageContext<'_, W>, text: &str, f
     }
     // An id or a key has matched. Avoid the logged access to personal data if the operator has not asked for any, and
     // has entered only the key: `4711`, but not `Re: #4711`, which `bare` reduces to `4711`.
-    let wants_personal_data = context.visit.reveals.is_some() || context.visit.given.has("reveal");
+    let wants_personal_data = context.visit.reveal_note.is_some() || context.visit.params.has("reveal");
     (wants_personal_data || bare(text) != text) && word_search_finds_more(context, text, found).await
 }
 

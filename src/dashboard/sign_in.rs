@@ -19,12 +19,12 @@ const NO_ROLE: &str = "Cloudflare Access has signed you in, but you have no role
 const ACCESS_INVALID: &str = "Your sign-in at Cloudflare Access is not valid here. Sign in again. If that does not help, ask an admin to check ACCESS_TEAM_DOMAIN and ACCESS_AUDIENCE.";
 const ACCESS_WITHOUT_KEYS: &str = "Your sign-in could not be checked, because Cloudflare Access did not give its keys. Try again in a moment, or ask an admin to check ACCESS_TEAM_DOMAIN.";
 
-/// Returns the request's session, or else a sign-in or error page. `here` is the URL to return to after signing in.
+/// Returns the request's session, or else a sign-in or error page. `current_url` is the URL to return to after signing in.
 pub(super) async fn session<'a, W: World>(
     world: &W,
     config: &'a Config,
     request: &Request<'_>,
-    here: &str,
+    current_url: &str,
 ) -> Result<Session<'a>, Response> {
     // The status and error message of the sign-in page, in case there is no valid session cookie either.
     let (mut status, mut error) = (401, None);
@@ -38,7 +38,7 @@ pub(super) async fn session<'a, W: World>(
             Err(NotSignedIn::NoKeys) => (503, Some(ACCESS_WITHOUT_KEYS)),
         };
     }
-    let sign_in_page = || page(status, here, error);
+    let sign_in_page = || page(status, current_url, error);
     let session = Session::of(config, request, world.clock().now()).ok_or_else(sign_in_page)?;
     // The cookie is valid, but the database may have recorded a sign-out of its session.
     match once::is_over(world.database(), &session.sign_out_id()).await {
@@ -53,14 +53,16 @@ pub(super) async fn session<'a, W: World>(
 }
 
 /// Handles the submitted sign-in form, and starts a session if the token is valid.
-pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Response {
-    match config.operators.tokens.find(given.get("token")) {
+pub(super) fn with_token(config: &Config, params: &Fields, now: Millis) -> Response {
+    match config.operators.tokens.find(params.get("token")) {
         // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
-        Some(token) if config.operators.is_blocked_by_misspelt_rule(token) => page(503, given.back(), Some(STRAY_RULE)),
-        Some(token) => redirect(given.back()).with_header("set-cookie", Session::begin(config, token, now)),
+        Some(token) if config.operators.is_blocked_by_misspelt_rule(token) => {
+            page(503, params.back(), Some(STRAY_RULE))
+        }
+        Some(token) => redirect(params.back()).with_header("set-cookie", Session::begin(config, token, now)),
         None => page(
             401,
-            given.back(),
+            params.back(),
             Some("This is not an operator token. An app's token does not open the dashboard."),
         ),
     }

@@ -37,6 +37,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 const RELAY: &str = "relay_";
 /// Missed ticks after which the dashboard shows the relay as stopped. `/health` waits for more, because it pages people.
 const TICKS_MISSED_MAX: u32 = 2;
+
 /// The rendered problems, and the data read for them, which the pages reuse.
 pub(super) struct Troubles {
     /// The list of problems, or a note that there are none.
