@@ -1,26 +1,30 @@
--- Expression: the id under which the calling app has already invited a person to :programme_id, or NULL. It prevents a
--- second invitation when the id, which is a hash, has changed: for example, after the app `shop` was renamed to
--- `store`.
+-- Expression: the id under which the calling app has already invited the person `j` to :programme_id, or NULL.
 --
--- `j.value` describes the person to invite. `existing` is the mail of the earlier invitation.
+-- Example: the app `shop` invites Ann, is renamed to `store`, and invites her again. An invitation's id is a hash that
+-- the renaming can change. Finding the old id keeps Ann from getting a second invitation.
+--
+-- Another app's invitation must not match, so both searches check who owns the invitation's mail, `existing`:
+--
+-- - {belongs_to_caller} is true if the calling app does.
+-- - {has_unknown_app} is true if the owner cannot be determined.
 coalesce(
-  -- A stored `programme_id` may begin with an app's name and a slash, which are ignored. If the mail's app is
-  -- uncertain, the programme's name must match too.
+  -- First search: by address and programme.
   (
     SELECT i.id
     FROM invitations i
     CROSS JOIN outbox existing ON existing.id = i.outbox_id
     WHERE i.email = j.value ->> 'email'
+      -- Ignore an app's name before a slash: 'shop/beta' matches 'beta'.
       AND substr(i.programme_id, instr(i.programme_id, '/') + 1) = :programme_id
-      -- {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
-      -- {has_unknown_app} is true if it is unknown which app that mail belongs to.
+      -- If the owner is unknown, the programme's name must match as well as its id.
       AND ({belongs_to_caller} OR ({has_unknown_app} AND i.programme = :programme))
     ORDER BY i.seq
     LIMIT 1
   ),
-  -- If the person's data was erased, the invitation is gone, but its mail can still be found.
+  -- Second search: if the person's data was erased, the invitation is gone, but its mail is still there.
   (
-    -- `former` lists the ids that the invitation may have had, each with its mail's deduplication `keys`.
+    -- Each `f` is an id that the invitation may have had, with the deduplication keys `k` that its mail would then
+    -- have. `intent_keys` maps such keys to mails.
     SELECT f.value ->> 'id'
     FROM json_each(j.value, '$.former') f, json_each(f.value, '$.keys') k
     CROSS JOIN intent_keys known ON known.key = k.value

@@ -1,21 +1,24 @@
--- Condition: the mail `o` has an up-to-date `search_text`, the normalised text that an operator's search is matched
--- against. The result never depends on the search words.
+-- Condition: the cached `search_text` of the mail `o`, against which an operator's search is matched, is still valid.
 --
--- :readable lists the families (kinds of mail) whose content operators may search. A text starts with a marker, which
--- unicode() reads: code point 31 if it was built for such a family, and 30 otherwise. If the setting has changed since,
--- the text is out of date.
+-- What the text may contain depends on a setting: :readable lists the families (kinds of mail) whose content operators
+-- may search. So the text's first character, which unicode() reads, marks how it was built:
 --
--- {has_secret} is true if the content has a one-time code or link.
+-- - Code point 30: the family was not readable.
+-- - Code point 31: the family was readable.
+-- - 32 or above: there is no marker, because release 0.4.0 wrote the text.
 CASE
   WHEN o.search_text IS NULL THEN 0
+  -- The family is not readable now, and the marker must agree.
   WHEN o.family NOT IN (SELECT value FROM json_each(:readable)) THEN unicode(o.search_text) = 30
+  -- The family is readable now, and a marker must agree.
   WHEN unicode(o.search_text) < 32 THEN unicode(o.search_text) = 31
-  -- Release 0.4.0 wrote no marker. Its text is out of date if it is not ASCII (more bytes than characters) and has
-  -- letters or dashes that this release normalises differently. The two patterns match those.
+  -- Only texts from 0.4.0 remain. One is invalid if it has non-ASCII characters (more bytes than characters) that are
+  -- now normalised differently. The two patterns match those letters and dashes.
   WHEN length(o.search_text) < length(CAST(o.search_text AS BLOB))
     AND (o.search_text GLOB :unfolded_letters OR o.search_text GLOB :unfolded_marks)
     THEN 0
-  -- Its text for a mail with a template is also unusable if it may reveal a secret.
+  -- It is also invalid if the mail has both a template and a one-time code or link ({has_secret}), which the text might
+  -- reveal.
   WHEN o.template IS NULL THEN 1
   ELSE NOT {has_secret}
 END

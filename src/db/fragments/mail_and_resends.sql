@@ -1,8 +1,9 @@
--- Defines the table `mail`, the mails that a cancellation of :id applies to: that mail (`o`), and normally any mails
--- that operators sent in its place (`related`). :cause shows who cancels.
+-- Defines the table `mail`: the mails that a cancellation of :id applies to.
 --
--- The exception: an operator sends a copy of a dead letter (an unsent mail that waits for an operator), and then
--- cancels the original to tidy up, as release 0.3.0 required. The copy must still go out.
+-- Example: an operator has sent mail B (`related`) in place of mail A (`o`). Canceling A normally cancels B too.
+--
+-- The exception is when A was a dead letter (an unsent mail that waits for an operator), and it is an operator who
+-- cancels it. They are only tidying up, as release 0.3.0 required, so B must still go out.
 mail (id) AS (
   SELECT :id
   UNION
@@ -12,13 +13,15 @@ mail (id) AS (
   CROSS JOIN outbox related ON {belongs_to_id}
   WHERE o.id = :id
     AND (
-      -- A cancellation by the app covers all the mails.
+      -- The app (the "producer") is canceling, which always covers B.
       :cause = 'canceled_by_producer'
-      -- An operator's cancellation spares the copy if the original was closed by being copied, is still a dead letter,
-      -- or was already canceled by an operator after the copy was made.
+      -- An operator is canceling, which covers B except in these cases:
       OR NOT (
+        -- A was a dead letter, and making B closed it.
         o.cause = 'replaced_by_copy'
+        -- A still is a dead letter.
         OR o.status = 'dead_letter'
+        -- An operator has already canceled A since B was made, so this is a repetition.
         OR (o.cause = :cause AND o.settled_at > related.created_at)
       )
     )

@@ -1,8 +1,9 @@
 -- The FROM and WHERE that find the mails `o` whose secret (a one-time code or link) the requested mail `j` must repeat.
--- They have the same deduplication key, and the same recipient has got or may still get them.
 --
--- `facts` lists hashes of the key that are the same for an original and all its corrections. `letter_secrets` maps
--- those hashes to mails, and `letters` holds each mail's content.
+-- Example: an app sends Ann the code 1234 under the deduplication key `signup-7`, and then submits a correction `j`
+-- under that key. If Ann has got or may still get the first mail, the correction must have the same code.
+--
+-- `facts` lists the hashes of the key, `letter_secrets` maps them to mails, and `letters` holds each mail's content.
 FROM json_each(j.value, '$.facts') h
 JOIN letter_secrets secret_link ON secret_link.fact = h.value
 JOIN letters l ON l.outbox_id = secret_link.outbox_id

@@ -1,19 +1,22 @@
--- Condition: the provider event `r` is certainly about the recipient that it names. For example, if a mail to Ann with
--- Bob in `cc` bounces for Bob, some providers still name Ann, because they just repeat the mail's `to`.
+-- Condition: the provider event `r`, such as a bounce, is certainly about the recipient that it names.
 --
--- `left_out` lists the positions of the recipients who are excluded from the mail.
+-- Some providers just repeat the mail's `to` in an event, whoever was affected. For a bounce that names Ann:
+--
+-- - The mail went to Ann alone: certain.
+-- - It went to Ann, with Bob in `cc`: uncertain, because a bounce for Bob would name Ann too.
+-- - It had Ann and Bob in `to`: certain, because repeating `to` would have named both.
 (
-  -- The provider always names the affected recipient.
+  -- This provider always names the affected recipient.
   r.is_exact
-  -- The mail has a single recipient.
+  -- The mail has a single recipient: only mails with several have rows in this table.
   OR NOT EXISTS (SELECT 1 FROM outbox_recipients recipient WHERE recipient.outbox_id = r.outbox_id)
-  -- The named person got the mail, and either nobody else did, or `to` has another address, so the event does not
-  -- merely repeat `to`.
+  -- Otherwise it depends on the recipients to whom the mail went (`included`).
   OR (
-    -- `included` ranges over the recipients to whom the mail was sent. max() of a condition means "for any of them".
     SELECT coalesce(
+      -- The named person is among them. max() of a condition means "for any of them".
       max(included.recipient_hash = r.recipient_hash)
       AND (
+        -- And either nobody else is, or somebody else is in `to`.
         count(DISTINCT included.recipient_hash) = 1
         OR max(included.is_to AND included.recipient_hash <> r.recipient_hash)
       ),
@@ -21,6 +24,7 @@
     )
     FROM outbox sent
     CROSS JOIN outbox_recipients included ON included.outbox_id = sent.id
+    -- `left_out` lists the positions of the recipients who were excluded from the mail.
     WHERE sent.id = r.outbox_id AND included.position NOT IN (SELECT value FROM json_each(sent.left_out))
   )
 )

@@ -1,17 +1,20 @@
--- Expression: the id of the mail that the requested mail `j` resulted in, which is a new mail or the one that `j`
--- duplicates. It is used after the request's mails (the JSON list :intents) have been inserted.
+-- Expression: the id of the stored mail that stands for the requested mail `j`, after the request's mails (the JSON
+-- list :intents) have been inserted.
+--
+-- Not every item gets a mail of its own. It may repeat a deduplication key, such as `order-7`. Or it may be merged into
+-- another mail to which the app gave the same label (`send_id`), such as "digest".
 coalesce(
-  -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+  -- `j` is new or repeats a key: {mail_by_key} is the mail with its key.
   {mail_by_key},
-  -- {mail_by_send_id} is the oldest unfinished mail with the same `send_id` as `j`, a label that merges requests.
+  -- `j` was merged: {mail_by_send_id} is the oldest unfinished mail with its label.
   {mail_by_send_id},
   (
-    -- Otherwise, take a mail of this request that has the label and has already ended. Prefer one that was stored as
-    -- waiting (with a `relay_at`), and then the first in the list.
+    -- `j` was merged into another item of this request, whose mail has already ended, for example as expired.
     SELECT inserted.id
     FROM json_each(:intents) item
     JOIN outbox inserted ON inserted.id = item.value ->> 'id'
     WHERE inserted.send_id = j.value ->> 'send_id'
+    -- Prefer an item that was to be sent (it has a queueing time, `relay_at`), and then the first in the list.
     ORDER BY item.value ->> 'relay_at' IS NULL, item.key
     LIMIT 1
   )

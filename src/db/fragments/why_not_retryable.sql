@@ -1,8 +1,12 @@
--- Expression: a code for why an operator cannot retry the mail `o`, or NULL if they can. A dead letter (an unsent mail
--- that waits for an operator) can always be retried. A mail that failed, or that an operator canceled in bulk
--- ('purged'), can be retried unless it might arrive twice or is obsolete.
+-- Expression: a code for why an operator cannot retry the mail `o`, or NULL if they can.
 --
--- A unary plus keeps SQLite from using an index on that column.
+-- - A dead letter (an unsent mail that waits for an operator) can always be retried.
+-- - A mail that failed, or that an operator canceled in bulk ('purged'), can be retried unless it is obsolete or might
+--   arrive twice. Most of the cases below check that.
+-- - No other mail can be retried ('not_dead').
+--
+-- `send_id` is the hash of an optional label, such as "digest", with which an app marks mails as interchangeable. A
+-- unary plus keeps SQLite from using an index on that column.
 CASE
   WHEN o.status = 'dead_letter' THEN NULL
   WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
@@ -13,11 +17,11 @@ CASE
   -- The provider may have accepted it after all: it failed only by an operator's judgement, or it is part of a batch
   -- request that may have been accepted (NOT {may_end_alone}).
   WHEN o.cause = 'verdict_not_sent' OR NOT {may_end_alone} THEN 'was_unknown'
-  -- Another mail has taken its place: an operator's copy (unless an operator has canceled that copy),
+  -- Another mail has taken its place. Either an operator made a copy, and no operator has canceled that.
   WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND +cause <> 'canceled_by_operator')
-    -- or an unfinished mail (`relay_at` is set) to which the app gave the same `id` (hashed in `send_id`),
+    -- Or a mail with the same label is waiting or being sent (`relay_at` is set).
     OR EXISTS (SELECT 1 FROM outbox WHERE send_id = o.send_id AND relay_at IS NOT NULL)
-    -- or a newer, sent or unfinished mail to this person that stems from the same original (`first_id`).
+    -- Or this person has another mail from the same original (`first_id`), which is newer, sent or unfinished.
     OR EXISTS (
       SELECT 1
       FROM outbox other
@@ -26,8 +30,7 @@ CASE
         AND (other.seq > o.seq OR other.status = 'sent' OR coalesce(other.settled_at, other.resolved_at) IS NULL)
     )
     THEN 'already_sent_again'
-  -- One of the next 100 mails to the recipient may replace it: one with the same `send_id`, or one of the same kind
-  -- with a higher `revision`. The stored hashes do not show whether that revision corrects this very mail.
+  -- The app may have replaced it with one of its next 100 mails to this person.
   WHEN EXISTS (
     SELECT 1
     FROM outbox later
@@ -40,11 +43,14 @@ CASE
         LIMIT 100
       )
       AND (
+        -- The later mail has the same label.
         +later.send_id = o.send_id
+        -- Or it is a correction (a higher `revision`) of the same kind of mail. The stored hashes do not show which
+        -- mail it corrects, so it may be this one.
         OR (
           +later.family = o.family
           AND later.revision > o.revision
-          -- A revision from before the bulk cancellation does not count, because both mails would have been sent.
+          -- A correction from before the purge left this mail waiting, so it did not replace it.
           AND (o.status = 'failed' OR +later.created_at >= o.settled_at)
         )
       )

@@ -1,23 +1,17 @@
 -- Reads the columns from which Rust decides whether to send, postpone or end a mail. It covers the mails :ids, and
 -- those that the calling Worker has claimed (locked for sending) with :token, the most urgent first.
 --
--- A *copy* is a separate mail that an operator sends in place of an original. Its `copy_of` is the original's id.
---
--- - `first_copy_provider` is not about those: it is set if this same mail is deliberately sent a second time.
--- - `resolved_at` is when an operator dealt with a mail whose outcome is unknown, by sending it again.
--- - The `request_` columns identify the stored provider request, which every retry repeats.
--- - `window_anchor_at` is when the provider may first have seen that request.
--- - `provider_scope` is the provider account, and `refusals` lists how often each provider has refused the mail.
--- - `batch_of` is the id of the first mail of the batch in which the app submitted this one.
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
--- - A unary plus keeps SQLite from using an index on that column.
+-- The last two columns keep a person from getting a mail twice after an operator has sent a new mail in its place.
 SELECT
   o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.idempotency_key, o.status, o.cause,
   o.delivery,
   -- Only another Worker's claim is reported.
   iif(o.claim_token IS :token, NULL, o.claim_expires_at) AS claim_expires_at,
-  -- `called_off_at` is when a cancellation was requested. `goes_alone` keeps the mail out of batch calls.
-  o.next_attempt_at, o.not_before, o.not_after, o.called_off_at, o.resolved_at, o.bulk, o.goes_alone,
+  o.next_attempt_at, o.not_before, o.not_after,
+  -- When a cancellation was requested, and when an operator resent the mail because its outcome was unknown.
+  o.called_off_at, o.resolved_at,
+  -- Whether it is part of a mass mailing, and whether it must stay out of batch calls.
+  o.bulk, o.goes_alone,
   -- A mail suspected of crashing Workers is run in isolation (`lone_claim`), and `lone_deaths` counts its crashes
   -- there. An isolated run that another Worker has left unfinished counts as one more.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
@@ -25,9 +19,20 @@ SELECT
   -- Earlier claims that ended without a counted attempt, which lengthen the backoff. `claims_before` is the number of
   -- claims to ignore, and the 1 is the current claim.
   max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
+  o.claim_count, o.last_error,
   -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
-  o.claim_count, o.last_error, {ambiguous_attempts} AS doubts, o.first_copy_provider, o.refusals, o.window_anchor_at,
-  o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope, o.batch_of, o.left_out,
+  {ambiguous_attempts} AS doubts,
+  -- Set if the mail is deliberately sent a second time after such an attempt.
+  o.first_copy_provider,
+  -- How often each provider has refused the mail.
+  o.refusals,
+  -- The stored request that every retry repeats: when the provider may first have seen it, which request it is, and
+  -- the provider and account that it is for.
+  o.window_anchor_at, o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope,
+  -- The first mail of the batch in which the app submitted this one.
+  o.batch_of,
+  -- The positions of the recipients who are excluded from the mail.
+  o.left_out,
   (
     -- All recipients in order, or NULL for a mail that has only one.
     SELECT nullif(
@@ -40,18 +45,20 @@ SELECT
     )
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r
   ) AS recipients,
-  -- Whether an operator sent this mail in place of a mail `earlier` with an unknown outcome, which has since turned out
-  -- to be sent. An original and its replacements share a `first_id`.
+  -- Whether this mail has become needless: an operator sent it because the outcome of `earlier` was unknown, and
+  -- `earlier` has since proved to be sent. An original and its replacements share a `first_id`.
   EXISTS (
     SELECT 1
     FROM outbox earlier
     WHERE earlier.first_id = o.first_id
+      -- A unary plus keeps SQLite from using an index on that column.
       AND +earlier.recipient_hash = o.recipient_hash
       AND +earlier.seq < o.seq
       AND +earlier.resolved_at IS NOT NULL
       AND +earlier.status = 'sent'
   ) AS earlier_was_sent,
-  -- How many of the recipients have got, or may still get, an operator's copy of this mail.
+  -- How many of this mail's recipients are already served by a copy that an operator made. For example, 1 if the mail
+  -- is for Ann and Bob, and a copy went to Ann. `live` lists the recipients of such copies.
   (
     -- A sole recipient has no row in `outbox_recipients`, and counts as position 0.
     SELECT count(DISTINCT coalesce(recipient.position, 0))
@@ -60,9 +67,7 @@ SELECT
       -- {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
       FROM ({live_copies})
       UNION ALL
-      -- If this mail is itself a copy, add the other copies (`sibling`) of its original (`original`): earlier releases
-      -- could make several for one person. They count only once sent to all recipients, because until then they may
-      -- fail.
+      -- If this mail is itself a copy, an earlier release may have made a second one (`sibling`) for the same person.
       SELECT coalesce(sibling_recipient.recipient_hash, sibling.recipient_hash)
       FROM outbox original
       CROSS JOIN outbox sibling ON sibling.copy_of = original.id
@@ -72,6 +77,7 @@ SELECT
         AND sibling.first_id = o.first_id
         -- The original was closed by being copied, or had not ended when the other copy was made.
         AND (original.cause = 'replaced_by_copy' OR coalesce(original.settled_at > sibling.created_at, 1))
+        -- The other copy counts only once it has gone to all its recipients, because until then it may fail.
         AND sibling.status = 'sent'
         AND sibling.left_out IS NULL
     ) AS live

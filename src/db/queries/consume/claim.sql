@@ -1,22 +1,22 @@
 -- Claims mails for a Worker that has received their :ids from the queue. A claim is a lock, identified by :token, that
--- keeps other Workers from sending the mails until :expires_at. Due mails are claimed, the most urgent first, up to
--- :calls_max provider calls, :mails_max mails and :bytes_max bytes.
+-- keeps other Workers from sending the mails until :expires_at. Three rules decide which due mails are claimed:
 --
--- A mail whose last claim ended without a result may have crashed its Worker (`is_poison`). Such mails are claimed only
--- when :alone is true, and then no others are, so that another crash harms no other mail.
+-- - Budget: mails are taken, the most urgent first, up to :calls_max provider calls, :mails_max mails and :bytes_max
+--   bytes. For example, 3 calls are enough for 3 single mails, or for 2 and a batch of 100.
+-- - Batches: mails that share a stored provider request form a `unit`, which is claimed whole or not at all. Any other
+--   mail is a unit by itself.
+-- - Isolation: a mail that may have crashed its last Worker (`is_poison`) must not take others down with it. With
+--   :alone, only such mails are claimed, and without it only the others.
 --
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
--- - A unary plus keeps SQLite from using an index on that column.
+-- `relay_at` is when to queue a mail again, so `relay_at IS NOT NULL` means that the mail is unfinished.
 WITH mails AS MATERIALIZED (
-  -- Step 1: collect the candidates.
+  -- Step 1: list the mails :ids and the rest of their batches, with what each costs of the budget.
   SELECT
     o.id, o.priority, o.seq,
-    -- A rendered mail has a stored provider request, which several mails share if it is a batch.
     coalesce(o.request_id, o.id) AS unit,
     -- Before rendering, the size is that of content and attachments (`letter_bytes`).
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
-    -- The part of the size that is in the file store, as base64.
+    -- `stored`: how many of those bytes are attachments in the file store. Base64 makes them 4/3 as large.
     (
       SELECT total((a.body ->> '$.stored.bytes') * 4 / 3)
       FROM attachments a
@@ -47,10 +47,11 @@ WITH mails AS MATERIALIZED (
       WHERE requested.relay_at IS NOT NULL AND requested.request_id IS NOT NULL
     )
     UNION
-    -- The other mails that the app submitted in the same batch.
+    -- The unrendered mails that the app submitted in the same batch (`batch_of`).
     SELECT id
     FROM outbox
     WHERE relay_at IS NOT NULL
+      -- The unary plus keeps SQLite from using an index on this column.
       AND +request_id IS NULL
       AND goes_alone = 0
       AND batch_of IN (
@@ -64,7 +65,7 @@ WITH mails AS MATERIALIZED (
   WHERE o.relay_at IS NOT NULL
 ),
 units AS (
-  -- Step 2: group them into units. The mails of one stored request are claimed together or not at all.
+  -- Step 2: add up the costs of each unit.
   SELECT
     unit,
     min(priority) AS priority,
@@ -82,7 +83,8 @@ ranked AS (
   -- Step 3: keep urgent or large mails from starving the others.
   SELECT
     *,
-    -- Urgent units (priority 0) go first until they fill half of :calls_max. The rest (`is_surplus`) go last.
+    -- Urgent units (priority 0) go first until they fill half of :calls_max, at 50 hundredths for each call. Further
+    -- urgent units (`is_surplus`) go last.
     priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS is_surplus,
     -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits.
     stored = 0 OR sum(stored) OVER (ORDER BY priority, seq) <= max(stored, :bytes_max) AS files_fit
@@ -100,16 +102,16 @@ running_totals AS (
   WHERE files_fit
   WINDOW claim_order AS (ORDER BY is_surplus, priority, seq)
 )
+-- Step 5: lock the mails of the units that fit the budget.
 UPDATE outbox
 SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,
-  -- `lone_claim` marks an isolated run, and `lone_deaths` counts those that crashed.
+  -- `lone_claim` marks an isolated run. If the previous one never finished, count a crash in `lone_deaths`.
   lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
-  -- A bulk mail waits for its turn on purpose, so monitoring counts its delay only from `kept_until`, the time when it
-  -- was queued. If its queue message arrives before that time is stored, store it here. The delay is not reset if the
-  -- provider may have accepted an earlier attempt (`doubts` > 0).
+  -- Monitoring measures a bulk mail's delay from `kept_until`, when it was queued. Set that here if the queueing has
+  -- not been recorded yet, unless the provider may have accepted an earlier attempt (`doubts`).
   kept_until = iif(bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry'), :now, kept_until)
 WHERE
   id IN (
@@ -122,7 +124,7 @@ WHERE
       OR (
         running_totals.bytes <= :bytes_max
         AND running_totals.mails <= :mails_max
-        -- :calls_beside_poison leaves capacity for the isolated run of a possible poison mail.
+        -- If a poison mail is due, a lower limit leaves the Worker capacity to run it separately.
         AND running_totals.hundredths <= 100 * iif(
           (SELECT max(is_poison AND is_due) FROM mails), :calls_beside_poison, :calls_max
         )
@@ -130,19 +132,18 @@ WHERE
   )
   -- If this statement is repeated after a lost response, it claims nothing more.
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)
-  -- :slot_by is set if the Worker wants the mails only if it can call the provider by that time. Two things must hold:
-  -- - Each rate limit in :lanes allows a call by then (`pace.next_free_at`). The shares reserved for urgent mail
-  --   ('urgent:…') are ignored.
-  -- - Fewer than :claimed_max mails are claimed already, because those will use up the next calls.
+  -- With :slot_by, the Worker wants the mails only if it can call the provider by that time.
   AND (
     :slot_by IS NULL
     OR (
+      -- Each rate limit named in :lanes must allow a call by then, apart from those reserved for urgent mail.
       NOT EXISTS (
         SELECT 1
         FROM json_each(:lanes) lane
         CROSS JOIN pace p ON p.name = lane.value
         WHERE p.next_free_at > :slot_by AND p.name NOT LIKE 'urgent:%'
       )
+      -- Few mails may be claimed already, since they use up the next calls. `> ''` finds all claims through an index.
       AND (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE claim_token > '' LIMIT :claimed_max)) < :claimed_max
     )
   )

@@ -1,10 +1,12 @@
 -- Records an attempt for each mail before a Worker calls the provider, so that a crash during the call leaves evidence.
--- A mail that gets no attempt here must not be sent. :token identifies the Worker's claim (its lock on the mails).
+-- It is also the last check before sending: a mail that the WHERE rejects gets no attempt, and must not be sent.
 --
--- Each item `m` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time at
--- which the rate limits allow the call (`planned_at`). `urgent_lane` is whether it uses the rate limit for urgent mail.
+-- Each item `m` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time
+-- for which the Worker has planned the call (`planned_at`).
 --
--- `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- That plan may be out of date. For example, it uses a rate limit from 12:00:00, but another Worker has since taken
+-- that limit until 12:00:02. The calls then move by a `delay` of 2 seconds. Calls under the rate limit for urgent mail
+-- (`urgent_lane`) have a delay of their own.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 SELECT
   m.value ->> 'attempt', o.id, :token, :now,
@@ -12,15 +14,14 @@ SELECT
   o.request_id, o.provider,
   -- An SMTP attempt (`has_dialogue`) starts as "certainly not accepted", until hand_over.sql clears this column.
   iif(m.value ->> 'has_dialogue', :now, NULL)
--- Other Workers may have used the rate limits since the calls were planned. :takes has each limit (`bucket`) with the
--- time from which the plan uses it (`begins_at`), and `pace` has the time at which it is really free. `delay` is the
--- largest difference in ms, by which all urgent or all ordinary calls are delayed.
 FROM
   (
     SELECT
+      -- The longest delay for each of the two groups of calls, and at least 0.
       max(0, coalesce(max(iif(urgent_lane, ms, 0)), 0)) AS urgent,
       max(0, coalesce(max(iif(urgent_lane, 0, ms)), 0)) AS ordinary
     FROM (
+      -- For each rate limit `t` that the plan uses: when it is really free (in `pace`), minus when the plan needs it.
       SELECT t.value ->> 'urgent_lane' AS urgent_lane, p.next_free_at - (t.value ->> 'begins_at') AS ms
       FROM json_each(:takes) t
       JOIN pace p ON p.name = t.value ->> 'bucket'
@@ -31,13 +32,14 @@ FROM
 CROSS JOIN outbox o ON o.id = m.value ->> 'id'
 -- The stored request, whose bytes never change (`frozen`), must exist.
 CROSS JOIN provider_requests frozen ON frozen.id = o.request_id
+-- The Worker must still have its claim (lock) on the mail.
 WHERE o.claim_token = :token
   -- The mail's stored request must be the one that the Worker is about to send, by id and by hash.
   AND o.request_id = m.value ->> 'request'
   AND o.request_sha256 = m.value ->> 'sha256'
   -- Even with the delay, the call must start by the deadline :latest.
   AND (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary) <= :latest
-  -- The claim must hold every unfinished mail of the request.
+  -- The claim must also hold every other unfinished mail (`relay_at` is set) of a batch request.
   AND o.request_id NOT IN (
     SELECT batch_mail.request_id
     FROM outbox batch_mail

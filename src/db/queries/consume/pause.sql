@@ -1,18 +1,19 @@
--- Pauses sending after a provider fault, or extends an existing pause, like a circuit breaker. Each of :scopes is a
--- kind of mail, a provider, or '*' for all mail. When a pause expires, one Worker (`probe_token`) makes a test call,
--- the probe. If that fails, this statement runs again.
+-- Pauses sending after a provider fault, like a circuit breaker. Each of :scopes is a kind of mail, a provider, or '*'
+-- for all mail.
 --
--- - `strikes` counts consecutive failures, and is 0 after an operator has lifted the pause.
--- - :waits lists the pause's length in ms for the first failure, the second, and so on. Its last item repeats.
--- - :mail is the mail that hit the fault, or NULL for a health check.
--- - From :mail_probes_at on, the probe is a real mail instead of a health check.
--- - :is_full is false if the new pause is partial: it stops only bulk mail and retries.
--- - {is_partial_pause} is true if the existing pause is partial.
+-- Example, if :waits is [1000, 5000]: the first failure pauses sending for 1 second. Then one Worker makes a test call,
+-- the probe. If that fails, this statement runs again and pauses for 5 seconds, as it does after each further failure.
+-- `strikes` counts these failures.
 --
--- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- A full pause stops all mail of its scope, and a partial one only bulk mail and retries. :is_full describes the new
+-- pause, and {is_partial_pause} the existing one.
+--
+-- :mail is the mail that hit the fault, or NULL if a health check did. From :mail_probes_at on, the probe is a real
+-- mail instead of a health check.
 INSERT INTO pauses (scope, reason, until, strikes, created_at, outbox_id, mail_probes_at, mail_failed_at)
 SELECT value, :reason, :now + (:waits ->> 0), 1, :now, :mail, :mail_probes_at, :now
 FROM json_each(:scopes)
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
 ON CONFLICT (scope) DO UPDATE
 SET
@@ -20,25 +21,32 @@ SET
   mail_failed_at = iif(:mail IS NULL, mail_failed_at, :now),
   outbox_id = coalesce(:mail, outbox_id),
   mail_probes_at = :mail_probes_at,
+  -- If the failure `continues` the existing pause, take the next wait, or the last ('$[#-1]'). Otherwise start afresh.
   (strikes, until, created_at) = (
     SELECT
       iif(continues, strikes + 1, 1),
       :now + coalesce(:waits ->> iif(continues, strikes, 0), :waits ->> '$[#-1]'),
       iif(continues, created_at, :now)
-    -- The existing pause continues if it was automatic and is like the new one: both full or both partial,
-    -- and both transient (a reason in :passing) or both lasting. Otherwise the count restarts.
     FROM (
+      -- It continues a pause that was automatic, provided that:
       SELECT set_by = 'system'
+        -- Both are full, or both are partial.
         AND {is_partial_pause} <> :is_full
+        -- Both faults are transient (listed in :passing), or neither is.
         AND (reason IN (SELECT value FROM json_each(:passing))) = (
           :reason IN (SELECT value FROM json_each(:passing))
         ) AS continues
     )
   )
 WHERE
-  -- A failed probe always renews the pause.
+  -- If this Worker (:token) made the probe, its failure always renews the pause.
   probe_token = :token
-  -- Any other failure counts only once the pause has expired, so that simultaneous failures are one strike. But:
-  -- - A full pause replaces a partial one at once, and a partial pause never replaces a full one.
-  -- - A full pause that an operator has lifted is not renewed, because the failed call began before the lift.
-  OR iif({is_partial_pause}, :is_full OR until <= :now, :is_full AND until <= :now AND strikes > 0)
+  -- Other failures generally count only once the pause has expired, so that simultaneous ones are one strike.
+  OR iif(
+    {is_partial_pause},
+    -- A partial pause also gives way to a full one at once.
+    :is_full OR until <= :now,
+    -- A full pause is renewed only by a full one, and not if an operator has lifted it (`strikes` is 0), because the
+    -- failed call began before the lift.
+    :is_full AND until <= :now AND strikes > 0
+  )

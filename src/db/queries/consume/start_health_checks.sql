@@ -1,14 +1,18 @@
--- Chooses the paused providers (among :scopes) that the relay (the job that runs every minute) will now test with a
--- health check, to see whether they have recovered. Each pause is reserved for this run (:token) and extended to
--- :probe_ends, so that nobody else tests it meanwhile.
+-- Runs every minute, and chooses the paused providers (among :scopes) to test with a health check. Each pause is
+-- reserved for this run (:token) and extended to :probe_ends, so that nobody else tests it meanwhile.
+--
+-- A health check sends no mail, so it cannot detect every fault. `mail_probes_at` says what the check is worth:
+--
+-- - NULL: it can detect this fault, so passing it ends the pause (`is_proof`).
+-- - In the future: it may miss the fault. It runs, but passing it proves nothing.
+-- - In the past: checks stop, and a real mail is the test. The exception is the fallback provider (:standby), which
+--   gets no mail while the others work. Its checks go on, and now count as proof.
 UPDATE pauses
 SET probe_token = :token, until = :probe_ends
 WHERE scope IN (SELECT value FROM json_each(:scopes))
   -- `strikes` is 0 if an operator has already lifted the pause.
   AND strikes > 0
-  -- A health check sends no mail, so it can miss some faults. For those, `mail_probes_at` is the time at which checks
-  -- stop and a real mail becomes the test. The fallback provider (:standby) gets no mail while the others work, so its
-  -- checks continue after that time.
+  -- Checks have not stopped for this provider.
   AND (coalesce(mail_probes_at > :now, 1) OR scope = :standby)
   -- Either this statement is being repeated, or the pause has expired and no mail is waiting to be the test.
   AND (
@@ -23,6 +27,4 @@ WHERE scope IN (SELECT value FROM json_each(:scopes))
       )
     )
   )
--- `is_proof` is whether a passing check ends the pause. That is so if a check can detect the fault (`mail_probes_at` is
--- NULL), or if the fallback provider is past that time, since no mail will come to test it.
 RETURNING scope, coalesce(mail_probes_at <= :now, 1) AS is_proof

@@ -1,24 +1,22 @@
--- Makes mails that wait for their app's daily quota due again, as far as the quota allows. It runs every minute. For
--- example, if an app may use 100, has used 70, and has 10 released but not yet sent, mails for 20 more recipients are
--- released.
+-- Runs every minute, and releases mails that wait for their app's daily quota, as far as the quota allows. For example,
+-- an app may mail 100 recipients, has `used` 70, and has 10 `reserved` for mails that were released but are not sent
+-- yet. Mails for 20 more recipients are then released.
 --
--- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. The view `outbox_over_limit`
--- lists the waiting mails by app (`owner`).
+-- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. For a mail `o`:
 --
--- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- - {quota_of_mail} is the index of its quota, or NULL if it has none.
+-- - {daily_weight} is its cost: its number of recipients, or 0 if it has already been charged today.
+-- - {daily_ceiling} is the usage at which it has to wait: the quota minus a share kept for more urgent mail.
 WITH owners AS MATERIALIZED (
-  -- Step 1: each app with waiting mails, its usage, and the recipients that were released earlier but are not yet
-  -- counted in that usage (`reserved`). Outside the subquery for `reserved`, `o` is the app's first waiting mail.
+  -- Step 1: a row for each app with waiting mails. `o` is the first mail in its line.
   SELECT
-    -- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
     -- {used_today} is how much of the quota `rule` the app has used today.
     waiting.name, rule.key AS position, {daily_ceiling} AS first_ceiling, {used_today} AS used,
     (
-      -- {daily_weight} is the mail's number of recipients, or 0 if it has already been counted today.
+      -- The cost of the app's mails that earlier runs released. Within this subquery, `o` is such a mail.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox_daily_counts reservation
       CROSS JOIN outbox o ON o.id = reservation.name
-      -- {quota_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
       WHERE reservation.kind = 'released' AND {quota_of_mail} = rule.key
     ) AS reserved,
     -- Whether one of the API tokens that the app had for this mail is still valid (in :tokens).
@@ -33,7 +31,8 @@ WITH owners AS MATERIALIZED (
   LEFT JOIN json_each(:limits) rule ON rule.key = {quota_of_mail}
 ),
 candidates AS (
-  -- Step 2: the apps' next mails, each with the free quota and the recipients `ahead` of it.
+  -- Step 2: each app's next waiting mails (from the view `outbox_over_limit`), with the quota that is free for each,
+  -- and the total cost of the mails `ahead` of it in the line.
   SELECT
     o.seq,
     -- :rows_max caps the recipients that one run releases for an app, with or without a quota.
@@ -56,9 +55,10 @@ candidates AS (
   -- then have been removed because its token leaked, so its mails are released only if the token is still valid.
   WHERE coalesce(first_ceiling > used + reserved, has_token)
 )
+-- Step 3: release each mail for which those ahead of it leave some quota.
 UPDATE outbox
 -- {make_due} makes a mail due now, so that the next periodic check queues it.
 SET cause = 'released', {make_due}
--- The first condition skips all the work in the usual case that no mail waits.
+-- This index lookup (`> ''` matches every app) skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   AND seq IN (SELECT seq FROM candidates WHERE coalesce(ahead, 0) < free_quota)

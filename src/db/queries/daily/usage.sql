@@ -1,13 +1,12 @@
--- Reads how much of its app's daily quota is used, for each of the mails that a Worker has claimed (locked for sending)
--- with :token. `rule` is an app's quota in the JSON list :limits, and `position` is its index there. :day is today
--- (UTC), in days since 1970.
+-- Reads the figures from which a Worker decides whether its mails fit their apps' daily quotas. There is a row for each
+-- mail that it has claimed (locked for sending) with :token, and whose app has a quota.
 --
--- `used` includes the mails that other Workers have claimed and may be about to send. Of two Workers, the later always
--- sees the earlier one's mails, so together they cannot exceed the quota.
+-- Example: 70 recipients have been charged to an app today (`counted`), and other Workers are about to send to 10 more
+-- (`claimed`). `used` is then 80. Of two Workers, the later always sees the earlier one's mails, so together they
+-- cannot exceed the quota.
 --
--- - `place` is how much of the quota was used before this mail, if the mail has been charged already.
--- - `doubts` counts the attempts that the provider may have accepted. A mail with any was charged before.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. :day is today (UTC), in days
+-- since 1970.
 WITH claimed_mails AS MATERIALIZED (
   -- {quota_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
   -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
@@ -24,6 +23,8 @@ app_usage AS MATERIALIZED (
       -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox o INDEXED BY outbox_claimed
+      -- Other Workers' mails; `> ''` finds all claims through the index. A mail with an attempt that may have been
+      -- accepted (`doubts`) has been charged before.
       WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {quota_of_mail} = rule.key
     ) AS claimed
   FROM json_each(:limits) rule

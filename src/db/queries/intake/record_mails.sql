@@ -34,22 +34,24 @@ WHERE
   AND NOT j.value ->> 'again'
   AND (
     j.value ->> 'send_id' IS NULL
-    -- For each `send_id`, insert only the first item `h` with a new key, and none if an unfinished mail has it.
+    -- Skip the second kind of duplicate: for each label, insert only the first item `h` that passes three checks.
     OR j.key IN (
       SELECT min(h.key)
       FROM intents h
       WHERE h.value ->> 'send_id' IS NOT NULL
+        -- 1. Its deduplication key is new.
         AND NOT EXISTS (
           SELECT 1
           FROM json_each(h.value, '$.keys') k
           JOIN intent_keys known ON known.key = k.value ->> 'key'
         )
+        -- 2. No unfinished mail has its label.
         AND NOT EXISTS (
           SELECT 1
           FROM outbox unfinished
           WHERE unfinished.send_id = h.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
         )
-        -- Nor insert one if an earlier run of this transaction, whose response was lost, has already done so.
+        -- 3. No earlier run of this transaction, whose response was lost, has inserted a mail with its label.
         AND h.value ->> 'send_id' NOT IN (
           SELECT inserted.send_id
           FROM intents item

@@ -2,22 +2,19 @@
 -- mails have been paused since 09:00, and here is the id of one".
 --
 -- `affected` collects a row for each affected mail, reading at most :rows_max from each source, and the final SELECT
--- groups them. `scope` is what is paused or switched off: a family (kind of mail), a provider, or '*' for all mail.
--- Only pauses have `reason` and `until`.
+-- groups them. Its columns are NULL where they do not apply:
 --
--- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `window_anchor_at` is when the provider may first have seen the request.
--- - `owed_since` is when a mail became due. The mail is late if that was at or before :late_since.
--- - `cause` is the code that explains a mail's current state, and `last_error` that of its latest failure.
---
--- These are views of `outbox`, the table of mails: `open_mails` has the unfinished mails, `owed_mails` those of them
--- that are not held back on purpose, and `paused_mails` those that a pause holds.
+-- - `category`, `cause`: the kind of problem, and its exact code.
+-- - `scope`: what is paused or switched off: a family (kind of mail), a provider, or '*' for all mail.
+-- - `reason`, `until`: why a pause began, and when it ends.
+-- - `family`, `id`: the mail.
+-- - `since`, `failed_at`: when the problem began, and when the mail last failed.
 WITH affected (category, cause, scope, reason, until, family, id, since, failed_at) AS (
-  -- Due mails. A mail that hit a provider error counts under that error, whatever it is waiting for. Any other counts
-  -- once it is late, or at once if a provider's sandbox refused it ('testing_recipient').
+  -- Mails that are failing with a provider error, or are late. The view `owed_mails` has the unsent mails that are not
+  -- held back on purpose, and `owed_since` is when each is due.
   SELECT
     iif(is_failing, 'failing', 'late'), iif(is_failing, last_error, cause), NULL, NULL, NULL, family, id,
+    -- A failing mail counts from when the provider may first have seen it (`window_anchor_at`).
     iif(is_failing, coalesce(window_anchor_at, owed_since), owed_since),
     -- `failed_at` is known only if the error was the mail's latest change.
     iif(cause = last_error, updated_at, NULL)
@@ -25,6 +22,7 @@ WITH affected (category, cause, scope, reason, until, family, id, since, failed_
     SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS is_failing
     FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max)
   )
+  -- A mail that a provider's sandbox refused ('testing_recipient') counts as late at once.
   WHERE is_failing OR cause = 'testing_recipient' OR owed_since <= :late_since
   UNION ALL
   -- Pauses, with the mails that they hold.
@@ -34,10 +32,10 @@ WITH affected (category, cause, scope, reason, until, family, id, since, failed_
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
     -- While all mail is paused, a mail counts under that pause only.
     ON p.scope = '*' OR (p.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
-  -- An expired pause is still shown if it holds mails or concerns a provider.
+  -- Skip a lifted pause (`strikes` is 0). An expired one is still shown if it holds mails or concerns a provider.
   WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL OR p.scope LIKE 'provider:%')
   UNION ALL
-  -- Unfinished mails of families whose sending is switched off.
+  -- Mails of families whose sending is switched off, among the unfinished mails that are next in line.
   SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'
@@ -64,6 +62,7 @@ WITH affected (category, cause, scope, reason, until, family, id, since, failed_
     SELECT 'limited', 'app_limit', NULL, NULL, NULL, family, id, created_at, NULL
     FROM (SELECT * FROM outbox_over_limit WHERE owner > '' LIMIT :rows_max)
     UNION ALL
+    -- Mails whose events could not be posted to their app.
     SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
     -- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
     FROM ({failing_deliveries} LIMIT :rows_max) AS failing

@@ -1,17 +1,16 @@
 -- Runs every minute, and pauses a family (kind of mail) whose bounce or complaint rate is too high. :families lists
--- those with the setting `pause_on_bounces`. For example, a rule with `per_10000` = 500 pauses a newsletter once 5% of
--- its mails bounce. After an operator lifts the pause, only later mails count.
+-- those with the setting `pause_on_bounces`. After an operator lifts the pause, only later mails count.
 --
--- Each of :rules covers the period from `since`. It is broken if at least `sent_min` mails were sent, at least
--- `per_10000` in 10000 were affected, and they concern at least `mails_min` different people, so that one person cannot
--- pause a family.
+-- Each of :rules covers the mails sent from `since` on. For example, a rule with the `code` 'bounces_high' might pause
+-- a newsletter once all of these hold:
 --
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
--- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `window_anchor_at` is when the provider may first have seen the request.
+-- - At least 100 mails were sent (`sent_min` = 100).
+-- - At least 5% of them bounced (`per_10000` = 500).
+-- - They bounced for at least 3 different people (`mails_min` = 3), so that one person cannot pause a family.
+--
+-- Counting that exactly (step 4) is expensive, so steps 1 to 3 narrow down where to count.
 WITH affected_families (family, lifted_at) AS MATERIALIZED (
-  -- Step 1: the families with a bounce or complaint since the last run that are not paused for their rates yet, each
-  -- with the time when such a pause was last lifted.
+  -- Step 1: the families to check, each with the time when an operator last lifted such a pause, or 0.
   SELECT
     f.value,
     coalesce(
@@ -26,7 +25,9 @@ WITH affected_families (family, lifted_at) AS MATERIALIZED (
       0
     )
   FROM json_each(:families) f
+  -- The family is not paused for its rates already. A lifted pause has a `strikes` of 0.
   WHERE f.value NOT IN (SELECT scope FROM pauses WHERE reason IN {rate_reasons} AND strikes > 0)
+    -- A provider has reported a bounce or complaint for it since the last run. `receipts` holds those reports.
     AND f.value IN (
       SELECT o.family
       FROM receipts e INDEXED BY receipts_old
@@ -47,12 +48,12 @@ periods AS MATERIALIZED (
   CROSS JOIN json_each(:rules) rule
 ),
 candidate_periods AS MATERIALIZED (
-  -- Step 3: cheaply drop the periods that cannot break their rule. `outbox_rates` has whole days and includes soft
-  -- bounces, so it cannot make the final decision.
+  -- Step 3: drop the periods with too few affected mails in the daily statistics, `outbox_rates`. Those can only
+  -- overestimate the rate: they include transient bounces, and a partial first day adds bounces but no sent mails.
   SELECT *
   FROM periods p
   WHERE (
-    -- The partial first day adds its bounces but not its sent mails, so the rate can only be overestimated.
+    -- This is `affected >= max(mails_min, sent * rate)`, with both sides multiplied by 10000.
     SELECT sum(iif(p.code = 'bounces_high', r.bounced, r.complained)) * 10000 >= max(
       -- 86400000 is a day in ms.
       p.mails_min * 10000, sum(iif(r.day * 86400000 >= p.since, r.sent, 0)) * p.per_10000
@@ -66,8 +67,8 @@ INSERT INTO pauses (scope, reason, until, created_at)
 -- pause lasts until an operator lifts it.
 SELECT family, min(code), :until, :now
 FROM candidate_periods p
--- Step 4: count exactly, among the period's newest :mails_max mails that were first attempted after the lift. `person`
--- is the recipient who bounced or complained, and NULL for an unaffected mail.
+-- Step 4: apply the rule to the period's newest :mails_max mails. `recent` has a row for each, in which `person` is the
+-- recipient who bounced or complained, or NULL if nobody did.
 WHERE (
   SELECT count(*) >= p.sent_min
     AND count(person) * 10000 >= count(*) * p.per_10000
@@ -89,6 +90,7 @@ WHERE (
     WHERE o.status = 'sent'
       AND o.settled_at >= p.since
       AND o.family = p.family
+      -- The mail's first attempt (`window_anchor_at`) came after the lift.
       AND coalesce(o.window_anchor_at, o.settled_at) > p.lifted_at
     ORDER BY o.settled_at DESC
     LIMIT :mails_max

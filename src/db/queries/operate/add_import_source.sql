@@ -1,23 +1,22 @@
--- Makes the import of a suppression list (blocked addresses) undoable for recipients who are already suppressed. It
--- runs just before suppress.sql applies the import to the recipients :hashes and the kinds of mail :families.
+-- Lets an operator undo the import of a list of addresses to block, where an address already has a block `s`. It runs
+-- just before suppress.sql applies the import to the recipients :hashes and the kinds of mail :families.
 --
--- Example: an address is blocked until Friday, and an import blocks it for good. `grounds` then records both sources,
--- so that undoing the import brings back "until Friday".
+-- Example: an address is blocked until Friday, and an import blocks it for good. The JSON object `grounds` then gets
+-- two entries: 'before' with the old block, and :ground for the import. Undoing the import brings back "until Friday".
 --
--- `grounds` is a JSON object that maps each source to [reason, until, spares_from], and :ground is such an object with
--- only this import. `spares_from` is the time from which mail that the person asks for, such as a password reset, is
--- exempt. {import_stops_more} is true if the import blocks for longer than `s` does, or removes that exemption.
+-- {import_stops_more} is true if the import is stricter than `s`: it lasts longer, or it ends an exemption
+-- (`spares_from`) for mail such as password resets.
 UPDATE suppressions AS s
 SET grounds = CASE
-  -- Add the import to the existing sources.
+  -- Earlier imports have left entries, and one more fits.
   WHEN grounds IS NOT NULL AND (SELECT count(*) FROM json_each(grounds)) < :grounds_max
     THEN json_patch(grounds, :ground)
-  -- For the first import, or beyond :grounds_max, the current state is saved as 'before'. Earlier imports then cannot
-  -- be undone any more.
+  -- There are no entries, or too many. Start afresh from the current block, which makes earlier imports final.
   WHEN {import_stops_more} THEN json_patch(json_object('before', json_array(reason, until, spares_from)), :ground)
+  -- Otherwise there are too many entries, and the import is no stricter. `grounds` becomes NULL: the block is final.
 END
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND family IN (SELECT value FROM json_each(:families))
   AND lifted_at IS NULL
-  -- A row with sources changes if this one is new. A row without any (NULL) changes only if the import blocks more.
+  -- If there are entries, this import must be new among them. If `grounds` is NULL, the import must be stricter.
   AND coalesce(json_patch(grounds, :ground) <> grounds, {import_stops_more})

@@ -5,16 +5,18 @@
 -- :known_templates lists the deployed templates `k`. :class filters by where the fault lay: 'pipeline' or 'recipient'.
 SELECT
   id, seq,
-  -- A mail without a stored provider request has to be rendered. That needs its template and its content (`letters`).
+  -- A mail is unsendable if it has yet to be rendered (it has no `request_sha256`), and rendering cannot succeed.
   request_sha256 IS NULL
   AND NOT EXISTS (
     SELECT 1
     FROM json_each(:known_templates) k
+    -- Rendering needs three things. First, the template is deployed.
     WHERE k.value ->> 'family' = dead.family
       AND k.value ->> 'template' IS dead.template
+      -- Second, the mail's content is still stored.
       AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = dead.id)
       AND (
-        -- :lasting_causes are rendering errors that recur until the template's version changes.
+        -- Third, the last error is not one that always recurs (:lasting_causes), or the template has changed since.
         dead.cause NOT IN (SELECT value FROM json_each(:lasting_causes))
         OR (dead.template IS NOT NULL AND dead.template_version IS NOT k.value ->> 'version')
       )

@@ -1,7 +1,7 @@
 -- Lists a page of the mails that a provider accepted between :from and :until, the newest first. `place` and `seq` are
 -- the cursor for the next page.
 --
--- All lists of mails have the same columns, so `waits_until` is present but unused. `place` is for paging.
+-- All lists of mails have the same columns, so `waits_until` is present but unused.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
 FROM outbox
 WHERE status = 'sent'

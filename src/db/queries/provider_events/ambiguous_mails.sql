@@ -4,14 +4,14 @@
 -- to the same recipient. This statement returns such mails, and the caller compares their time and subject with the
 -- event. The provider account is ignored, because two deployments may name it differently.
 --
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `window_anchor_at` is when the provider may first have seen the request.
+-- After such a timeout, the setting `at_least_once` sends the mail a second time, and sets `first_copy_provider`. That
+-- mail can have two message ids, but its row stores only one. The other may be in `attempts`, in the stored provider
+-- events (`receipts`), or still unknown.
 SELECT
   -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
   -- copy's request is then gone.
   {sent_twice}, o.status,
+  -- When the provider may first have seen the mail. `window_anchor_at` covers only the current copy.
   iif(
     o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)
   ) AS first_call_at,
@@ -21,7 +21,7 @@ SELECT
     FROM provider_requests r
     WHERE r.id = o.request_id AND o.provider = :provider
   ) AS body_start,
-  -- A mail that was sent twice has only one id in its row. The other may be in its attempts or events.
+  -- Whether :message_id is already known as the other id of a mail that was sent twice.
   o.first_copy_provider IS NOT NULL
   AND (
     EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = :message_id)
@@ -32,9 +32,11 @@ FROM outbox o
 WHERE o.id IN {mails_to_recipient}
   AND iif(
     o.first_copy_provider IS NULL,
-    -- The usual case: the mail has no message id, but may have been accepted, even if an operator decided otherwise.
+    -- Sent once: the mail has no message id, but an attempt may have been accepted. `doubts` counts such attempts,
+    -- unless an operator has declared the mail not sent.
     o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
-    -- A mail that was sent twice is a candidate until events have supplied another id for each ambiguous attempt.
+    -- Sent twice: an attempt must be left that could have produced this id. With one timeout, that holds (1 > 0) until
+    -- an event supplies a different id for it (1 > 1).
     (
       -- The attempts at this provider that have no clear result, or that returned this very id.
       SELECT count(*)

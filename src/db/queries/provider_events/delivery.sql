@@ -1,15 +1,17 @@
--- Recomputes the delivery state of sent mails from all their provider events, so that the order of arrival does not
--- matter. For example, 'delivered' and 'complained' give 'complained' in either order. src/mail/recipient_results.rs
--- applies the same rules to a single recipient.
+-- Recomputes the delivery state of sent mails from all the events that their provider has reported, so that the order
+-- of arrival does not matter. The worst failure wins, and without a failure the latest event does. But a bounce that is
+-- not permanent is ignored if other events show that the mail arrived. For example:
 --
--- :ranks maps each event type to its delivery state (`word`), a `rank` that breaks ties, and `worse`, which equals the
--- rank for a bad event, such as a bounce, and is 0 for any other.
+-- - 'delivered' and 'complained' give 'complained'.
+-- - 'delayed' and a later 'delivered' give 'delivered'.
+-- - A transient bounce and 'opened' give 'delivered'.
 --
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
--- - `detail` is the kind of a bounce. `is_refusal` marks a bounce that is certainly not an out-of-office reply.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
+-- src/mail/recipient_results.rs applies the same rules to a single recipient.
+--
+-- `receipts` holds the events. `news` is an event's type, `detail` the kind of bounce, and `is_refusal` marks a bounce
+-- that is certainly not an out-of-office reply.
 WITH touched (id) AS MATERIALIZED (
-  -- Step 1: the mails to recompute: those with new events, those of the events :event_ids, and the mail :id.
+  -- Step 1: the mails to recompute: those with unprocessed events, those of the events :event_ids, and the mail :id.
   SELECT outbox_id
   FROM receipts
   WHERE outbox_id IS NOT NULL AND processed_at IS NULL
@@ -37,14 +39,15 @@ report (id, person, news, at, detail, is_refusal) AS (
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
-  -- The stored state stands in for its event once that has been deleted. The 1 (`is_refusal`) keeps a stored bounce
-  -- from being taken for an out-of-office reply below.
+  -- Old events are deleted. If the one behind the mail's current state is gone, rebuild it from that state. The 1
+  -- (`is_refusal`) keeps such a bounce from being taken for an out-of-office reply below.
   SELECT id, NULL, delivery, delivery_at, delivery_detail, 1
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
       SELECT 1
       FROM receipts stored
+      -- :ranks maps each event type to the delivery state (`word`) that it stands for.
       WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'word' = delivery
     )
     AND delivery IS NOT NULL
@@ -53,6 +56,7 @@ ranked AS (
   -- Step 3: mark the bounces that other events disprove (`is_disproved`). An event without a person counts for
   -- everybody.
   SELECT
+    -- `rank` orders the types from 'scheduled' up to 'complained'. `worse` is the rank of a failure, and otherwise 0.
     report.id, report.at, report.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
     k.value ->> 'worse' AS worse,
     CASE

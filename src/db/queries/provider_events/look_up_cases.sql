@@ -1,8 +1,11 @@
--- Prepares a look-up: a search of the provider's list of sent mails for the mails :ids, whose outcome is unknown, for
--- example after a timeout. It reads each mail's stored request, to compare with, and the period from `first_at` to
--- `last_at` in which it may have been accepted. With :due_only, mails whose next look-up is not due are skipped.
+-- Reads what is needed to search the provider's list of sent mails for the mails :ids, whose outcome is unknown, for
+-- example after a timeout. That search is called a look-up. For each mail it needs:
 --
--- `possible_attempts` are the attempts that the provider accepted or may have accepted.
+-- - What to look for: the stored request, and any `message_ids` that attempts returned.
+-- - When the mail may have been accepted: from `first_at` to `last_at`.
+-- - Where to start: the list is read backwards in time, so `cursor` is the message id of a slightly later mail.
+--
+-- The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
 WITH mail AS MATERIALIZED (
   SELECT
     -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
@@ -34,9 +37,7 @@ SELECT
     FROM provider_requests r
     WHERE r.id = mail.request_id
   ) AS request_position,
-  -- The cursor from which the provider's list is read backwards: a mail of the same account that was first attempted
-  -- more than :call_ms after this mail's last attempt. A later `settled_at` is not enough, because a repeated request
-  -- returns the id of an old mail. Ids that operators entered may be mistyped, so they are skipped.
+  -- The cursor: a mail of the same provider account (`provider_scope`) that was certainly accepted after this one.
   (
     SELECT candidate.provider_message_id
     FROM (
@@ -48,9 +49,11 @@ SELECT
       LIMIT :cursor_rows_max
     ) candidate
     WHERE candidate.status = 'sent'
+      -- Skip a message id that an operator entered, which may be mistyped.
       AND candidate.cause <> 'verdict_sent'
       AND candidate.provider = mail.provider
       AND candidate.provider_scope = mail.provider_scope
+      -- Even its first attempt must be later, because a retry can return the id of a mail accepted long before.
       AND (SELECT min(attempt.opened_at) FROM attempts attempt WHERE attempt.outbox_id = candidate.id)
         > :call_ms + mail.last_at
     ORDER BY candidate.settled_at

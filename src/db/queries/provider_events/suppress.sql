@@ -1,16 +1,13 @@
--- Runs when provider events arrive, and blocks (suppresses) the recipients of complaints and permanent bounces. The
--- suppression has no end, and covers every family ('*').
+-- Runs when provider events arrive, and blocks (suppresses) the recipients of spam complaints and permanent bounces.
+-- The block has no end, and covers every family (kind of mail).
 --
--- A bounce blocks everything. A complaint about a newsletter, say, still allows mail that the person asks for, such as
--- password resets. `spares_from` is when that exemption begins (0 for at once, NULL for never), and `complained_about`
--- lists the families that stay blocked anyway.
+-- - If Ann's address bounces, she gets no more mail at all.
+-- - If Bob complains about the newsletter, mail that he asks for, such as a password reset, is exempt. `spares_from` is
+--   when the exemption begins (0 for at once, NULL for never). `complained_about` lists the families that stay blocked
+--   even so: here, the newsletter.
 --
--- `receipts` holds the provider events, and `news` is their type. `report` lists those that call for a suppression.
---
--- `fact_at` is when the cause of a suppression occurred, and `news_at` is the time of the latest provider event applied
--- to it. They are equal here, but an operator's suppression sets only `fact_at`.
---
--- A family is a kind of mail, such as a password reset.
+-- The subquery `report` picks the events from `receipts`, where `news` is their type. The SELECT makes one block of
+-- each recipient's events, and ON CONFLICT merges that into an existing block.
 INSERT INTO suppressions (
   recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id, spares_from, complained_about
 )
@@ -18,7 +15,10 @@ SELECT
   report.recipient_hash, '*',
   -- Over a recipient's events, max() means "any is a complaint", and min() "all are".
   iif(max(report.complained), 'complained', 'bounced'),
-  NULL, :now, max(report.at), max(report.at), min(report.outbox_id),
+  NULL, :now,
+  -- `fact_at` (when the cause occurred) and `news_at` (the latest event applied) both get the newest event's time.
+  max(report.at), max(report.at),
+  min(report.outbox_id),
   -- The exemption applies only if there is no bounce.
   iif(min(report.complained), 0, NULL),
   iif(min(report.complained), group_concat(DISTINCT report.family), NULL)
@@ -36,27 +36,27 @@ FROM (
     AND {recipient_is_certain}
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
   UNION ALL
-  -- Events that have just arrived and match no stored mail. A complaint counts if it carries a Sealpost mail id
-  -- (`tagged_id`) or reliably names its recipient (`is_exact`). A permanent bounce needs both: it might be about
-  -- somebody in `cc`, and would block even sign-in codes.
+  -- Events that have just arrived and match no stored mail. They count only if they pass two tests, which are written
+  -- as iif(first, second, 0).
   SELECT recipient_hash, news = 'complained', at, tagged_id, ''
   FROM receipts
   WHERE outbox_id IS NULL
     AND received_at = :now
     AND iif(
+      -- First, the event is credible. A complaint must carry a Sealpost mail id (`tagged_id`) or reliably name its
+      -- recipient (`is_exact`). A bounce needs both: it might be about somebody in `cc`, and blocks even sign-in codes.
       iif(
         news = 'complained',
         tagged_id IS NOT NULL OR is_exact,
         tagged_id IS NOT NULL AND is_exact AND detail = 'permanent'
       ),
-      -- Such an event can concern one of our mails only if that mail is gone. So old mails must have been deleted, or a
-      -- possibly outdated backup restored (result 'paused'). The range matches the backup ids ('bkp_...') in the
-      -- operator log, which outlasts later moves and restores.
+      -- Second, its mail may once have been here: old mails have been deleted, or an outdated backup was restored.
       (
         (SELECT deleted FROM outbox_deletion WHERE id = 1)
         OR EXISTS (
           SELECT 1
           FROM operator_log
+          -- The range matches backup ids ('bkp_...'). A restore logs 'paused' if its backup may be outdated.
           WHERE subject > 'bkp_' AND subject < 'bkq' AND action = 'restored' AND result = 'paused'
         )
       ),
@@ -65,9 +65,8 @@ FROM (
 ) AS report
 WHERE report.recipient_hash IS NOT NULL
 GROUP BY report.recipient_hash
--- If the recipient has a suppression already, `excluded.news_at > coalesce(news_at, 0)` means that this event is newer
--- than all those applied. Only then is a suppression renewed that was lifted or given an end, so a repeated or older
--- event cannot undo an operator's change.
+-- The recipient already has a block. The recurring test `excluded.news_at > coalesce(news_at, 0)` means "this event is
+-- newer than all those applied to it".
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
   -- A complaint outranks other reasons while the suppression is not lifted. Otherwise the newer event decides.
@@ -77,6 +76,8 @@ SET
       THEN excluded.reason
     ELSE reason
   END,
+  -- These five columns change only for a newer event, which renews a block that was lifted or given an end. So a
+  -- repeated or older event cannot undo an operator's change.
   created_at = iif(
     excluded.news_at > coalesce(news_at, 0) AND (lifted_at IS NOT NULL OR until IS NOT NULL), :now, created_at
   ),
