@@ -1,6 +1,12 @@
-// `sealpost backup`: copies a running deployment's database into a SQLite file. It reads every table through the
-// Worker, and then the rows that have changed meanwhile until none is left, which gives a consistent snapshot. With
-// `--close`, the database stops accepting mail near the end, so that the file lacks nothing.
+// `sealpost backup`: copies a deployment's database into a SQLite file, while the deployment goes on sending mail.
+//
+// 1. The Worker begins to note which rows change.
+// 2. All tables are read through the Worker, page by page.
+// 3. The rows that changed meanwhile are read again until none is left. The file is then a consistent snapshot.
+// 4. With `--close`, the database is closed, so that it accepts no more mail, and step 3 is repeated. The file then
+//    lacks nothing, as is needed for a move of the mails to another database.
+//
+// `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
 import { closedAdvice, counted, upgradeFirst } from './advice.ts';
@@ -51,17 +57,17 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
-  // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
-  // `move` names the database that has replaced this one, or is null. A Worker before 0.5.0 omits it.
-  if (state.move === undefined && shouldClose) throw new Refusal(upgradeFirst(worker.commands));
-  const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
-  // A database that waits for a restore lacks mails, so its backup would too. It may wait for the backup of a move
-  // (`awaits`), be partly restored (`isLoading`), or have been lost, so that it `expects` any backup.
-  const awaitsRestore = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
-  if (awaitsRestore || (state.move && shouldClose)) throw new Refusal(`No backup was taken. ${advice}`);
+  const { move: replacementDatabase, awaits: awaitedBackup, isLoading: isPartlyRestored } = state;
+  // A Worker before 0.5.0 cannot record a move. Later ones send null if there is none.
+  if (replacementDatabase === undefined && shouldClose) throw new Refusal(upgradeFirst(worker.commands));
+  const adviceIfClosed = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
+  const wasLost = state.expects?.startsWith(ANY_BACKUP);
+  const lacksMails = awaitedBackup || isPartlyRestored || wasLost;
+  if (lacksMails || (replacementDatabase && shouldClose)) throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
+
   worker.backup = newId();
-  // The copy is built in a temporary file. Git must ignore both the result and its name while it is being saved.
+  // The copy is built in a temporary file, and saved by way of a `.part` file. Git is told to ignore both names.
   const scratch = new Scratch(path);
   ignore(path);
   ignore(scratch.part, '*.bkp_*.part');
@@ -91,16 +97,17 @@ export async function backup(options: Record<string, string>): Promise<void> {
     // If this fails, the Worker's scheduled job ends the backup after an hour.
     await worker.step('end', { isSaved }).catch(() => {});
   }
+
   const summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
   const missingFiles = file.missingFiles().length;
   sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
   if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
-  // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
-  if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
+  // Failing keeps a nightly job from storing this as the newest backup.
+  if (replacementDatabase) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
   // Warn if the database was closed already. With `--close`, that matters only if it cannot simply be reopened.
-  if (advice && (!shouldClose || state.mayReopen === false)) sayPart('warning', advice);
+  if (adviceIfClosed && (!shouldClose || state.mayReopen === false)) sayPart('warning', adviceIfClosed);
   else if (shouldClose)
     say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${deploy()}.
 To stay, run ${command('restore --reopen')}.`);
@@ -158,7 +165,7 @@ async function copyChanges(
 ): Promise<Changes> {
   for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
     const changes = await worker.step<Changes>('changes', { after });
-    // The last of `migrations` has the index of the version with which the backup began.
+    // `migrations` is indexed by schema version, and was read when the backup began.
     if (changes.schemaVersion && changes.schemaVersion !== state.migrations.length - 1)
       throw new Failure('The database was migrated during the backup. Run the command again.');
     for (const [table, key] of state.tables) {

@@ -5,7 +5,7 @@ import type { SecretHashes } from './state.ts';
 import type { Cell, Rows } from './worker.ts';
 
 /** The metadata in the table `backup_info`. `SecretHashes` adds the hashes of the secrets that a restore needs. */
-export interface Info extends SecretHashes {
+interface Info extends SecretHashes {
   id: string;
   takenAt: string;
   /** Whether the database was closed to new mail for this backup (`--close`), so that no later change is missing. */

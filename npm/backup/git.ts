@@ -1,7 +1,9 @@
 // Keeps a backup file, which holds personal data, from being committed to the Git repository that it is written into.
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
+import { appendFileSync, mkdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { textOf } from '../init/text.ts';
+import { firstIn, foldersAbove } from '../lib/folders.mjs';
 import { WrongArguments } from '../lib/say.mjs';
 import { writing } from './scratch.ts';
 
@@ -32,23 +34,17 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
       `/${escapePattern(revParse('--show-prefix'))}${pattern}`,
     );
   // If Git cannot be asked, a rule is needed only inside a project, which may be committed later.
-  if (isIgnored() ?? !isInProject(folder)) return;
+  const isInProject = foldersAbove(folder).some((each) => firstIn(each, ['.git', 'wrangler.toml', 'package.json']));
+  if (isIgnored() ?? !isInProject) return;
   // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
   appendRule(join(folder, '.gitignore'), `/${pattern}`);
   if (isIgnored() === false) throw refusal;
 }
 
-function isInProject(folder: string): boolean {
-  return (
-    ['.git', 'wrangler.toml', 'package.json'].some((name) => existsSync(join(folder, name))) ||
-    (dirname(folder) !== folder && isInProject(dirname(folder)))
-  );
-}
-
 /** Appends a line unless the file has it. `writing` turns a file error into a message for the user. */
 function appendRule(ignoreFile: string, line: string): void {
   writing(ignoreFile, () => {
-    const lines = existsSync(ignoreFile) ? readFileSync(ignoreFile, 'utf8').split(/\r?\n/) : [];
+    const lines = textOf(ignoreFile).split(/\r?\n/);
     mkdirSync(dirname(ignoreFile), { recursive: true });
     if (!lines.includes(line)) appendFileSync(ignoreFile, `${lines.at(-1) ? '\n' : ''}${line}\n`);
   });

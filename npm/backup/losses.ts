@@ -1,8 +1,13 @@
-// Describes what restoring a backup would lose, by comparing the file with the present database. `sealpost restore`
-// prints this for a dry run, and before it replaces existing mails.
+// Describes what restoring a backup would lose. `sealpost restore` prints this before it replaces existing mails. If
+// Monday's backup is restored on Tuesday, there are three kinds of loss:
 //
-// `worker.step` queries the present database. The first row of each result holds the column names, and is skipped.
-
+// - Mails that were accepted since Monday are dropped.
+// - Mails that were waiting on Monday may have been sent since. They get the status `unknown`, and an operator must
+//   give a verdict on each: sent or not.
+// - Cancellations and erasures of personal data since Monday are undone.
+//
+// `file` is the backup. `state` describes the present database, and `worker.step` queries it. The first row of each
+// result holds the column names, and is skipped.
 import { counted } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';
@@ -11,10 +16,8 @@ import type { Cell, Rows, Worker } from './worker.ts';
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
     return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
-  // A restore gives the status `unknown` to mails that may have been sent since the backup, and an operator must then
-  // give a verdict on each (sent or not). These are dead letters, which an operator may have retried, and waiting mails
-  // (those with `relay_at`) that are due, or came through the `/emails` API, which can reschedule them.
-  // src/db/queries/backup/doubt_mails.sql has the same rule.
+  // As in src/db/queries/backup/doubt_mails.sql, these may have been sent since: dead letters, which an operator can
+  // retry, and waiting mails (`relay_at`) that are due, or that the `/emails` API can reschedule (`via_emails`).
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
   const unknownNotice = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;

@@ -1,5 +1,13 @@
-// `sealpost restore`: validates a backup file, and replaces the deployment's database with it through the Worker. The
-// database is closed meanwhile, which means that it accepts no mail, so an interrupted restore can simply be run again.
+// `sealpost restore`: replaces a deployment's database with a backup file.
+//
+// 1. The file is checked: it must be intact, and fit the Worker's schema and secrets.
+// 2. If the database is in use, or with `--dry-run`, the command only prints what would be lost. The user must first
+//    close such a database with `backup --close`. A closed database accepts no mail.
+// 3. The tables are emptied and filled. The database stays closed, so an interrupted restore can be run again.
+// 4. The Worker opens the database. Unless the backup is up to date, it pauses sending, because mails that are waiting
+//    in the backup may have gone out since.
+//
+// `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries. `State` is the Worker's report on its database.
 import { statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +33,7 @@ These commands help with some of those steps:
   ${command('resolve --restored --verdict send_again --note restored --dry-run')} counts them. That verdict repeats any that went out.
   ${command("lift-pause '*'")} is the last step.`;
 
-const undoInstead = ({
+const alternativesToRestore = ({
   command,
 }: Commands): string => `A restore is for a lost database. These commands undo a mistake, and lose nothing:
   ${command('retry-dead --scope purged --family FAMILY --dry-run')} for a purge; see "Undo a purge" in node_modules/sealpost/docs/runbook.md.
@@ -36,24 +44,22 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '', reopen, 'dry-run': dryRun } = options;
   const worker = new Worker(options);
   const { url, commands } = worker;
-  // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
-  // A database that the deployment has left for another must not be restored. `move` names that other database, or is
-  // null. A Worker of 0.4.0 does not report `move`, so it must be upgraded first if its database looks left behind:
-  // closed, with data, and not waiting for a backup (`awaits`).
-  if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
+  const { isClosed, holdsData, mayReopen: isIntact, move: replacementDatabase, isInUse: hasOwnMails } = state;
+
+  // If the mails have moved to another database, opening this one too would send some of them twice. A Worker of 0.4.0
+  // cannot report a move, so any closed database with data is suspect, unless it `awaits` a backup.
+  if (replacementDatabase === undefined && isClosed && holdsData && !state.awaits)
     throw new Refusal(upgradeFirst(commands));
-  const unchangedNotice = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
-  // Refuse in three cases:
-  // - The deployment has moved to another database.
-  // - The Worker waits for a backup, but its database is open and has data that would be overwritten (`isInUse`).
-  // - `--reopen` was given, but the database lacks mails that only a backup can supply.
-  if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false)))
-    throw new Refusal(unchangedNotice);
+  const unchangedNotice = `Nothing was changed.${isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
+  const wouldReopenWithoutMails = reopen === 'true' && isIntact === false;
+  // `hasOwnMails`: the Worker refuses mail because it waits for a backup, but that would overwrite live data.
+  if (isClosed && (replacementDatabase || hasOwnMails || wouldReopenWithoutMails)) throw new Refusal(unchangedNotice);
   if (reopen === 'true') {
     await worker.step('reopen');
     return sayPart('database', `of ${url} is open again`);
   }
+
   let file: BackupFile;
   try {
     file = openBackup(path, state);
@@ -63,15 +69,15 @@ export async function restore(options: Record<string, string>): Promise<void> {
   }
   const info = file.info();
   const summary = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
-  // An open database with data must be closed before a restore. That stops all mail, so the user is asked to do it only
-  // here, after the file has passed every check.
+
+  // Closing stops all mail, so the user is asked to do it only after the file has passed every check.
   const mustClose = phaseOf(state) === 'in_use';
   if (dryRun === 'true' || mustClose) {
     sayPart('restore', `${path} has ${summary}, and fits ${url}`);
     say(await losses(worker, state, file));
-    // If an intact database would be replaced by an older backup, the user probably only wants to undo a mistake. A
-    // closed database is intact if it `mayReopen`, and `expects` is the id of its up-to-date backup.
-    if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
+    // Whoever replaces an intact database by an outdated backup probably only wants to undo a mistake.
+    const isBackupOutdated = state.expects !== info?.id;
+    if (mustClose || (holdsData && isIntact && isBackupOutdated)) say(alternativesToRestore(commands));
     const closeAdvice = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
     const conclusion = mustClose ? `${closeAdvice} ${unchangedNotice}` : unchangedNotice;
     if (dryRun !== 'true') throw new Refusal(conclusion);
@@ -107,28 +113,28 @@ function openBackup(path: string, { migrations }: State): BackupFile {
   const refusal = (why: string): Failure => new Failure(`${path} ${why}.`);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw refusal('is no file');
   let file: BackupFile;
-  let applied: Cell[][];
+  let appliedMigrations: Cell[][];
   try {
     file = new BackupFile(path);
-    applied = file.all('SELECT version, sha256 FROM schema_migrations ORDER BY version');
+    appliedMigrations = file.all('SELECT version, sha256 FROM schema_migrations ORDER BY version');
     if (
       String(file.column('PRAGMA quick_check')) !== 'ok' ||
       file.all('PRAGMA foreign_key_check').length > 0 ||
-      applied.length === 0
+      appliedMigrations.length === 0
     )
       throw new Error();
   } catch {
     throw refusal('is damaged, or no database of Sealpost');
   }
-  // `migrations[N]` is the script for version N, and contains its own checksum. Index 0 is no version, hence the
-  // offsets of 1 below.
-  if (!applied.every(([version, sha256]) => migrations[Number(version)]?.includes(`'${sha256}'`)))
+  // `migrations[N]` is the Worker's script for schema version N, and contains its checksum. Versions count from 1.
+  if (!appliedMigrations.every(([version, sha256]) => migrations[Number(version)]?.includes(`'${sha256}'`)))
     throw refusal('is of a newer release than the Worker: deploy that release first');
-  if (applied.length === migrations.length - 1) return file;
-  // An export may have rows in its write-ahead log.
+  if (appliedMigrations.length === migrations.length - 1) return file;
+
+  // Only the main file is copied, but an export from Turso may have rows in its write-ahead log.
   file.all('PRAGMA wal_checkpoint');
   const copy = new Scratch(join(tmpdir(), 'sealpost-restore'), path).file;
-  for (const script of migrations.slice(applied.length + 1)) copy.run(script);
+  for (const script of migrations.slice(appliedMigrations.length + 1)) copy.run(script);
   return copy;
 }
 
@@ -205,17 +211,17 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
 
 /** Groups rows into batches that fit into one request. */
 function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
-  let request: Cell[][] = [];
+  let batch: Cell[][] = [];
   let chars = 0;
   for (const row of rows) {
     const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
-    if (request.length >= worker.rowsMax || (request.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
-      yield request;
-      request = [];
+    if (batch.length >= worker.rowsMax || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
+      yield batch;
+      batch = [];
       chars = 0;
     }
-    request.push(row);
+    batch.push(row);
     chars += rowChars;
   }
-  yield request;
+  yield batch;
 }

@@ -1,4 +1,9 @@
 // Calls Cloudflare's REST API with wrangler's login, for the facts that `deploy` needs and no wrangler command prints.
+//
+// A failed request must never be mistaken for "it does not exist", or `deploy` could take an existing deployment for a
+// new one. So a request has three results: the value, null for "does not exist", and undefined for "could not be read".
+//
+// Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
 import { exchange } from '../lib/http.mjs';
 import { Failure } from '../lib/say.mjs';
 
@@ -6,7 +11,7 @@ import { Failure } from '../lib/say.mjs';
 const TIMEOUT_MS = 15_000;
 
 /** The output of `wrangler auth token --json`. */
-export interface Login {
+interface Login {
   token?: string;
   key?: string;
   email?: string;
@@ -138,15 +143,14 @@ export class Api {
   /** Returns null if there is no such Worker, and undefined if the version could not be read. */
   async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
     const path = `workers/scripts/${worker}`;
-    // `/settings` describes the newest version, which after a rollback is not the deployed one.
     const newest = await this.#accountRequest<Version>(`${path}/settings`);
-    if (newest === null) return null;
-    // The next request resets the last failure, which must be put back if `newest` is the result.
-    const settingsFailure = this.#lastFailure;
-    const id = which === 'deployed' && (await this.#deployedVersion(worker));
+    if (newest === null || which === 'newest') return newest;
+    const failureOfNewest = this.#lastFailure;
+    const id = await this.#deployedVersionId(worker);
     if (id)
       return (await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined;
-    this.#lastFailure = settingsFailure;
+    // No version is deployed, so the result is that of the first request, including any failure.
+    this.#lastFailure = failureOfNewest;
     return newest;
   }
 
@@ -155,13 +159,13 @@ export class Api {
    * newest version's secrets. False after a rollback, or if the versions cannot be listed.
    */
   async runsNewest(worker: string): Promise<boolean> {
-    const id = await this.#deployedVersion(worker);
+    const id = await this.#deployedVersionId(worker);
     const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
     return !id || id === listed?.items?.[0]?.id;
   }
 
   /** Returns the id of the version that gets the most traffic in the latest deployment. */
-  async #deployedVersion(worker: string): Promise<string | undefined> {
+  async #deployedVersionId(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
     const listed =
       (await this.#accountRequest<Listed>(`workers/scripts/${worker}/deployments`)) ??

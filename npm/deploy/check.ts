@@ -1,7 +1,14 @@
-// `sealpost check`: sends one mail through a deployment and follows it until it is delivered, printing each stage.
+// `sealpost check`: sends one real mail through a deployment, and prints each stage that it passes. At the first stage
+// that fails, the command stops with advice.
 //
-// It needs two tokens: an app's ("producer") to send the mail, and an operator's to read its status. The API calls a
-// mail an intent, and the problems in `/health` troubles.
+//   worker, database                   `checkWorker`: `/health` reports no fatal problem (in `troubles`).
+//   recorded                           `submitMail`: the Worker accepts the mail, which the API calls an intent.
+//   queued, consumed, sent, delivered  `followMail`: the mail's status advances.
+//   app                                `followEvents`: the user's app accepts the events about the mail.
+//   relay                              The Worker's cron job, which queues the mails that are due, is running.
+//
+// It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
+// `deploy` saved on this machine, or from an environment variable.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
@@ -31,10 +38,10 @@ import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from
 const POLL_MS = 500;
 
 /** How often a slow step prints its progress. */
-const HEARTBEAT_MS = 15_000;
+const PROGRESS_MS = 15_000;
 
 /** How long to wait for an event of Cloudflare Email Service before looking up whether one can come at all. */
-const EVENT_DUE_MS = 10_000;
+const CLOUDFLARE_EVENT_DUE_MS = 10_000;
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
@@ -58,7 +65,7 @@ interface Family {
 }
 
 /** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
-const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
+const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
   { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
   { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
   {
@@ -95,7 +102,7 @@ async function checkStages(
   const deployedFile = readDeployedFile(environment);
   // Both sources are tried, because a colleague may have revoked the token in this machine's file.
   const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
-  // The token decides which app's handler gets the mail's events, so the one that the user passed goes first.
+  // A mail's events go to the app that sent it. With event handlers, the user's token goes first, to select one.
   if (environment.handlers.length > 0) appTokens.reverse();
   const operatorTokens = adminTokens(deployedFile);
   const missingToken = (kind: TokenKind): Failure =>
@@ -103,6 +110,7 @@ async function checkStages(
       `${deployedFilePath(environment)} lacks a token. Run \`${environment.deployCommand}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToAddToken(environment, kind)}`,
     );
   if (operatorTokens.length === 0) throw missingToken('operator');
+
   const settings = readSettings(environment);
   const url = settings.publicUrl ?? deployedFile.workerUrl;
   if (!url) throw new Failure(`Set PUBLIC_URL ${environment.underVars}: the check needs the Worker's address.`);
@@ -147,7 +155,6 @@ async function checkStages(
     );
   }
 
-  // The relay is the Worker's cron job, which queues the mails that are due.
   if (troubles.includes('relay_stopped'))
     throw new StageFailure(
       'relay',
@@ -198,7 +205,7 @@ async function checkWorker(
   // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
   const remedy = obstacleOf(health) ? '' : ` Fix that, and run \`${environment.deployCommand}\`.`;
   if (fault) throw new StageFailure('worker', `${fault}.${remedy}`);
-  // Only a valid operator token gets `schemaVersion`.
+  // `/health` omits `schemaVersion` if it does not accept the token. The next token is tried then.
   if (schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
     if (troubles.includes(trouble))
@@ -244,35 +251,37 @@ async function submitMail(
   );
 }
 
-/** Polls the mail through `STEPS`. Fails with advice once the time is up, or waiting longer cannot help (`isFinal`). */
+/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help (`isFinal`). */
 async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
-  let heartbeat = started;
+  let lastProgressAt = started;
   let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
   let missingEvent: MissingEvent | undefined;
-  for (const step of STEPS) {
-    while (!step.isPassed(mail)) {
-      const isOver = Date.now() - started > waitMs || (await isFinal(deployment, mail));
-      if (lacksCloudflareEvent(deployment, mail) && (isOver || Date.now() - started > EVENT_DUE_MS)) {
+  for (const stage of MAIL_STAGES) {
+    while (!stage.isPassed(mail)) {
+      const mustGiveUp = Date.now() - started > waitMs || (await isFinal(deployment, mail));
+      if (lacksCloudflareEvent(deployment, mail) && (mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS)) {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
         // The setup is correct, but Cloudflare may send no event for this recipient.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
-        if (isOver) throw new StageFailure(step.name, `The mail went out, but no event came. ${missingEvent.advice}`);
+        if (mustGiveUp)
+          throw new StageFailure(stage.name, `The mail went out, but no event came. ${missingEvent.advice}`);
       }
-      if (isOver) throw new StageFailure(step.name, await advice(deployment, mail, recipient));
-      if (Date.now() - heartbeat > HEARTBEAT_MS) {
-        heartbeat = Date.now();
+      if (mustGiveUp) throw new StageFailure(stage.name, await advice(deployment, mail, recipient));
+      if (Date.now() - lastProgressAt > PROGRESS_MS) {
+        lastProgressAt = Date.now();
         sayPart(
-          step.name,
-          `not yet, after ${seconds(heartbeat - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`,
+          stage.name,
+          `not yet, after ${seconds(lastProgressAt - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`,
         );
       }
       await sleep(POLL_MS);
       const { status, body } = await getAsOperator<Mail>(deployment, `intents/${id}`);
       if (status === 200) mail = body as Mail;
     }
-    sayPart(step.name, step.done(mail));
-    if (step.name !== 'sent') continue;
+    sayPart(stage.name, stage.done(mail));
+    if (stage.name !== 'sent') continue;
+    // It is now known which provider took the mail, and so whether a delivery event can follow.
     const activeProvider = mail.provider ?? deployment.provider;
     if (activeProvider === deployment.fallback) await sayFallback(deployment);
     if (!PROVIDER_SETUPS[activeProvider]?.eventSteps)
@@ -293,7 +302,7 @@ async function sayFallback(deployment: Deployment): Promise<void> {
   sayPart('fallback', `the mail went through ${deployment.fallback}, because ${deployment.provider} is failing.${why}`);
 }
 
-/** Waits until the app's endpoint has accepted the mail's events. */
+/** Waits until the app has accepted the mail's events. The mail's timeline lists each event with its `outcome`. */
 async function followEvents(deployment: Deployment, id: string, waitMs: number): Promise<void> {
   const { environment } = deployment;
   const handlerHint =
@@ -310,12 +319,12 @@ async function followEvents(deployment: Deployment, id: string, waitMs: number):
         'app',
         `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.deployCommand}\` first.`,
       );
-    const textOf = (outcome: string): string | undefined =>
+    const lastEventWith = (outcome: string): string | undefined =>
       body.timeline?.findLast((step) => step.outcome === outcome)?.text;
-    const refused = textOf('given_up') ?? textOf('refused');
+    const refused = lastEventWith('given_up') ?? lastEventWith('refused');
     if (refused) throw new StageFailure('app', `${refused} ${endpointAdvice(environment, refused)}`);
-    if (status === 200 && !textOf('on_its_way'))
-      return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
+    if (status === 200 && !lastEventWith('on_its_way'))
+      return sayPart('app', lastEventWith('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
     if (Date.now() - started > waitMs)
       throw new StageFailure(
         'app',

@@ -11,12 +11,13 @@ import { checkDomain, lacksAddress } from './address.ts';
 import { readTurso } from './database.ts';
 import { findEnvironment } from './environment.ts';
 import { type Facts, readFacts } from './facts.ts';
+import { untilItWorks } from './health.ts';
 import { printNextSteps } from './next-steps.ts';
 import { makePlan, type Plan } from './plan.ts';
 import { MissingSecret } from './secret-plan.ts';
 import { promptForSecret } from './secrets.ts';
 import { checkNoSecretInVars, checkPlaceholders, checkWiring, loadEnvFiles, readSettings } from './settings.ts';
-import { STEPS, untilItWorks } from './steps.ts';
+import { STEPS } from './steps.ts';
 import { obstacleOf } from './worker.ts';
 
 export async function deploy(options: Record<string, string>): Promise<void> {

@@ -2,7 +2,7 @@
 import { join, relative } from 'node:path';
 import { findProject } from '../lib/folders.mjs';
 import { Failure } from '../lib/say.mjs';
-import { endpointsOf } from '../lib/webhook.mjs';
+import { type Endpoint, endpointsOf } from '../lib/webhook.mjs';
 import { readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
 
 /** The class of the database's Durable Object. */
@@ -22,6 +22,7 @@ export interface Service {
   binding: string;
   service: string;
   entrypoint?: string;
+  remote?: boolean;
   props?: { app?: unknown };
 }
 
@@ -53,15 +54,6 @@ export interface Config {
     renamed_classes?: { from: string }[];
   }[];
   exports?: Record<string, { state?: string }>;
-}
-
-/**
- * An app's webhook for events. The one that all apps share has the name '', and no `url` if only its service binding is
- * set.
- */
-export interface Endpoint {
-  name: string;
-  url?: string;
 }
 
 export class Environment {

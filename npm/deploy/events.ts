@@ -1,7 +1,8 @@
 // The instructions that `deploy` and `check` print for connecting delivery events by hand: from the provider to the
 // Worker, and from the Worker to the app.
 import { withVariables } from '../lib/shell.mjs';
-import type { Endpoint, Environment } from './environment.ts';
+import type { Endpoint } from '../lib/webhook.mjs';
+import type { Environment } from './environment.ts';
 import { deployedFilePath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */

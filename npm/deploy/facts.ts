@@ -14,7 +14,7 @@ import type { Listing } from './tokens/token.ts';
 import { trimUrl } from './url.ts';
 import { type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
 
-/** The version of a Worker that Cloudflare has deployed. */
+/** A version of Sealpost's Worker at Cloudflare, usually the deployed one. */
 export interface Running {
   name: string;
   vars: Record<string, string>;
@@ -26,7 +26,7 @@ export interface Running {
   filesAt: string | undefined;
   /** The names of the apps' webhooks. */
   endpoints: string[];
-  /** Set if the mails are in this version's database, but a rollback has deployed a version with an earlier one. */
+  /** Set by rollback.ts if this version's database has the mails, although an older version is deployed. */
   isRolledBack?: true;
   /** Whether no version has been uploaded after this one. */
   isNewest?: boolean;
@@ -91,13 +91,15 @@ export async function readFacts(environment: Environment, account: Account, flag
   // `api.fault` is the error of the latest request, and `failUnread` stops the command with it.
   if (isAddressNew && api.fault && !customDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
+
+  // Find the running Sealpost. It may have been renamed in wrangler.toml, so three candidates are tried in order: the
+  // consumer of the project's queues, the configured name, and the name that this machine last deployed.
   const queues = await api.queues(environment.queueNames);
   const bindings = await api.bindings(config.name);
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
-  // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. An older
-  // deployed.json lacks `worker`, so the name is extracted from its description of the database.
+  // An older deployed.json has the Worker's name only within its description of the database.
   const lastDeployedName = saved.worker ?? /^the Durable Object of (\S+)/.exec(saved.database ?? '')?.[1];
   let running: Running | undefined;
   for (const name of new Set([...consumerWorkers, config.name, lastDeployedName].flatMap((each) => each ?? []))) {
@@ -108,6 +110,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   const url = (running && (running.vars.PUBLIC_URL ?? saved.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
   const health = await requestJson<Health>(`${trimUrl(url)}/health`);
+
   const shell = Object.fromEntries(
     Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]),
   );
@@ -137,6 +140,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   };
 }
 
+/** Describes a version from its bindings, which at Cloudflare include its variables. */
 export function runningOf(name: string, bindings: Binding[]): Running {
   const texts = bindings.filter(({ type }) => type === 'plain_text' || type === 'json');
   const vars = Object.fromEntries(texts.map((binding) => [binding.name, String(binding.text ?? binding.json).trim()]));
@@ -160,24 +164,23 @@ async function withAdminState(
   saved: DeployedFile,
 ): Promise<Running> {
   const tokens = adminTokens(saved);
-  const migrationTag = await api.migrationTag(running.name);
+  running.migrationTag = await api.migrationTag(running.name);
   const urls = [running.vars.PUBLIC_URL ?? saved.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
     (url) => trimUrl(url) || [],
   );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {
     const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
     // A response from the previous version, or from another Worker, could describe another database.
-    if (status !== 200 || body.isClosed === undefined || (body.deployment ?? undefined) !== running.vars.DEPLOYMENT_ID)
-      continue;
+    const isThisVersion = (body.deployment ?? undefined) === running.vars.DEPLOYMENT_ID;
+    if (status !== 200 || body.isClosed === undefined || !isThisVersion) continue;
     const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
     return {
       ...running,
-      migrationTag,
       isNewest: await api.runsNewest(running.name),
       url,
       state: body as State,
       listing: listed.items && (listed as Listing),
     };
   }
-  return { ...running, migrationTag };
+  return running;
 }

@@ -28,18 +28,18 @@ export function checkWorkerIsOurs({
 Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
   // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
   // upload. It may be replaced, as may the empty Worker with which `deploy` reserves the name.
-  const isPrepared =
+  const isEmptyWorker =
     (ciWorkerName || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
-  const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
-  const differs = (variable: string): boolean => running?.vars[variable] !== environment.trimmedVariable(variable);
-  // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
-  // Otherwise, another queue name or a project without an address yet suggests a clash of names.
+  const isUnrelatedWorker = bindings && !isSealpost(bindings) && !isEmptyWorker && !isReservation(bindings);
+  // Another Sealpost project may have chosen the same name. The signs are another queue, or that this project has no
+  // address yet. They do not count if the Worker has accepted our admin token (`state`), or this machine deployed it.
+  const hasOtherQueue = running?.vars.QUEUE_NAME !== environment.trimmedVariable('QUEUE_NAME');
   const isProvablyOurs = running?.state || (saved.operatorToken && saved.workerUrl);
-  const looksLikeOtherProject = differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName);
-  if (!isForeign && (!running || isProvablyOurs || !looksLikeOtherProject)) return;
-  const other = isForeign ? name : running?.name;
+  const isOtherSealpost = running && !isProvablyOurs && (hasOtherQueue || (isAddressNew && !ciWorkerName));
+  if (!isUnrelatedWorker && !isOtherSealpost) return;
+  const other = isUnrelatedWorker ? name : running?.name;
   const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
-  const remedy = isForeign
+  const remedy = isUnrelatedWorker
     ? 'It is no Sealpost. If it is an empty Worker that you made for this project, delete it.'
     : `If it is the same project, set PUBLIC_URL and QUEUE_NAME under [${environment.varsTable}] as that Worker has them, or pass an admin's token in SEALPOST_OPERATOR_TOKEN.`;
   throw new Failure(`Your Cloudflare account has a Worker ${other} already, and this project ${clash}. Nothing was uploaded.
@@ -53,12 +53,13 @@ export function checkObjectStays({ environment, running, turso }: Facts, { await
   const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
   if (running.database === environment.database && isTursoReady) return;
   const { migrations = [], exports = {} } = environment.config;
-  // Only the migrations after the last applied one will run.
-  const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
-  const removedClasses = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
-    ...deleted,
-    ...renamed.map(({ from }) => from),
-  ]);
+  const pendingMigrations = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
+  const removedClasses = pendingMigrations.flatMap(
+    ({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
+      ...deleted,
+      ...renamed.map(({ from }) => from),
+    ],
+  );
   if (
     removedClasses.includes(OBJECT_CLASS) ||
     ['deleted', 'renamed', 'transferred'].includes(exports[OBJECT_CLASS]?.state ?? '')
@@ -74,8 +75,8 @@ export function checkFilesStay(
 ): boolean {
   const keepsDatabase = running?.database === environment.database;
   const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
-  // The running version's report of files matters in two cases: its Durable Object remains the database, or its mails
-  // move to another database and no `flag` abandons them. A Turso database that stays is read directly.
+  // If the database stays, the Worker's report is needed only for a Durable Object, since Turso is read directly. If it
+  // changes, the files come along with the mails, unless a flag abandons them.
   const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
   if (!turso?.hasFiles && !inheritsFiles) return false;
   const currentLocation = running?.filesAt ?? saved.filesAt;

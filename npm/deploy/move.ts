@@ -1,15 +1,22 @@
-// The part of `deploy` that plans which mails the new version of the Worker starts with.
+// The part of `deploy` that plans which mails the new version of the Worker starts with. It keeps two rules: mails are
+// never given up silently, and two databases are never open at once, because both would send the waiting mails. A
+// closed database accepts and sends no mail.
 //
-// Changing the database in wrangler.toml takes three commands, together called a move: `backup --close` saves the old
-// database and closes it (it accepts and sends no mail), `deploy` uploads a version that refuses mail until it has that
-// backup, and `restore` loads it. The plan keeps two rules: mails are given up only with `--leave-mails`, and two
-// databases are never open at once, because both would send the waiting mails.
+// Usually the database stays the same, and there is nothing to do. Changing it from A to B in wrangler.toml (say, from
+// a Durable Object to the hosted Turso) is a move, and takes three commands:
 //
-// In `Facts`, `environment` is wrangler.toml, `flag` is `--leave-mails` or `--await-backup` if given, `running` is the
-// deployed version, and `saved` is this machine's record of its last deployment. `running.state` is the Worker's report
-// on its database, and is missing if it did not respond. The database is a Durable Object, or is hosted at Turso.
+// 1. `backup --close` closes A, and saves it as the backup `bkp_1`.
+// 2. `deploy` plans `{ epoch, retire: { backup: 'bkp_1' }, awaited: 'bkp_1' }`. It retires A, which no earlier version
+//    can then reopen, and uploads a version with B that refuses mail until it has `bkp_1`.
+// 3. `restore` loads `bkp_1`, and opens B.
+//
+// Without step 1, `deploy` refuses, unless A is empty or a `flag` abandons it: `--leave-mails` starts without its
+// mails, and `--await-backup` waits for any backup.
+//
+// Below, `running` is the deployed version, and `running.state` its report on A, if it responded. `environment` is
+// wrangler.toml, `turso` describes B if that is at Turso, and `saved` is this machine's record of its last deployment.
 import { randomBytes } from 'node:crypto';
-import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
+import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import { isReservation } from './api.ts';
 import type { Facts, Running } from './facts.ts';
@@ -61,23 +68,6 @@ export const awaitsBackup = (awaited: string | undefined): boolean => awaited?.s
 
 export const awaitsAnyBackup = (awaited: string | undefined): boolean => awaited?.startsWith(ANY_BACKUP) ?? false;
 
-/** How a change of database is planned, by the phase of the old database. */
-const ON_CHANGE: Record<Phase, (change: DatabaseChange) => DatabasePlan> = {
-  empty: replaceEmptyDatabase,
-  in_use: planAddressChange,
-  closed: handOver,
-  // An unfinished move or restore may be redirected: the new database then waits for the same backup. In `conflict`,
-  // the Worker waits for a backup although its database has mails of its own.
-  restoring: handOver,
-  awaits_move: handOver,
-  needs_backup: handOver,
-  conflict: handOver,
-  // `moved`: the old database is already retired. `unknown`: the Worker did not report its phase.
-  moved: resumeMove,
-  unknown: refuse,
-};
-
-/** `turso` describes the database in wrangler.toml. A Durable Object cannot be read before the upload. */
 export function planDatabase(facts: Facts): DatabasePlan {
   const { environment, running, flag, turso } = facts;
   const situation = situationOf(facts);
@@ -93,11 +83,41 @@ export function planDatabase(facts: Facts): DatabasePlan {
   // Either flag abandons the old database, unless a move away from it has to be finished first.
   if (flag && phase !== 'moved') return abandonDatabase(situation);
   if (!running) return planWithoutWorker(situation);
-  if (!keepsDatabase || phase === 'moved') return ON_CHANGE[phase]({ ...situation, running });
+  if (!keepsDatabase || phase === 'moved') return planChange({ ...situation, running });
   if (turso && !turso.createdAt) return recoverFromLoss(situation, `${environment.database} has lost its tables`);
   // This is an ordinary update. The new version inherits the wait for a backup, unless the database is seen to be open.
   const isOpen = phase === 'empty' || phase === 'in_use';
   return { epoch: situation.epoch, awaited: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
+}
+
+/** Plans a change of database, depending on the phase of the old one. */
+function planChange(change: DatabaseChange): DatabasePlan {
+  const { running, environment, epoch, isSameOrCopy, canRetire } = change;
+  switch (phaseOf(running.state)) {
+    // There is nothing to back up.
+    case 'empty':
+      return { ...freshStart(change, NO_BACKUP), retire: canRetire ? {} : undefined };
+    // A database in use cannot be replaced, but it may get another address.
+    case 'in_use':
+      return isSameOrCopy && running.name === environment.workerName
+        ? { epoch, verifiesAddress: true }
+        : refuse(change);
+    // The first is an ordinary move. In the others, the Worker still waits for a backup, and the wait is passed on.
+    case 'closed':
+    case 'restoring':
+    case 'awaits_move':
+    case 'needs_backup':
+    case 'conflict':
+      return handOver(change);
+    // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
+    case 'moved': {
+      const move = running.state?.move ?? refuse(change);
+      return { epoch: move.epoch, awaited: move.awaited ?? undefined };
+    }
+    // The Worker did not report a known phase.
+    default:
+      return refuse(change);
+  }
 }
 
 function situationOf(facts: Facts): Situation {
@@ -118,7 +138,7 @@ function situationOf(facts: Facts): Situation {
   };
 }
 
-/** `awaited` is random, because a database remembers each value that it has already satisfied. */
+/** Starts with `NO_BACKUP` or `ANY_BACKUP`. The suffix is random, as a database never waits for one value twice. */
 function freshStart({ nextEpoch }: Situation, prefix: string): DatabasePlan {
   return { epoch: nextEpoch, awaited: prefix + randomBytes(12).toString('hex') };
 }
@@ -134,17 +154,6 @@ function recoverFromLoss(situation: Situation, loss: string): DatabasePlan {
   return { ...freshStart(situation, ANY_BACKUP), loss };
 }
 
-/** No backup is needed. A `retire` without one has the Worker check that the old database is still empty. */
-function replaceEmptyDatabase(change: DatabaseChange): DatabasePlan {
-  return { ...freshStart(change, NO_BACKUP), retire: change.canRetire ? {} : undefined };
-}
-
-/** A database in use cannot be replaced, but it may get another address. */
-function planAddressChange(change: DatabaseChange): DatabasePlan {
-  const { isSameOrCopy, running, environment, epoch } = change;
-  return isSameOrCopy && running.name === environment.workerName ? { epoch, verifiesAddress: true } : refuse(change);
-}
-
 /** Retires the old database, and has the new one wait for the backup that holds the mails. */
 function handOver(change: DatabaseChange): DatabasePlan {
   // `expects` is the id of the backup that closed the database, or `any_…` if its mails were lost.
@@ -154,12 +163,6 @@ function handOver(change: DatabaseChange): DatabasePlan {
   if (!change.isTargetInUse) return { ...plan, awaited: backup };
   // After a loss, a database with mails is the lost one found again, and needs no restore.
   return awaitsAnyBackup(backup) ? plan : refuse(change);
-}
-
-/** Repeats the upload of a move that was interrupted or rolled back, with the values that the old database recorded. */
-function resumeMove(change: DatabaseChange): DatabasePlan {
-  const move = change.running.state?.move ?? refuse(change);
-  return { epoch: move.epoch, awaited: move.awaited ?? undefined };
 }
 
 /** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */

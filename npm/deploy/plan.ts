@@ -1,9 +1,12 @@
-// The second stage of `deploy`: turns the facts about Cloudflare, the running Worker and the project into a list of
-// steps, or throws a refusal. It changes nothing, so `--dry-run` ends after it. steps.ts carries the steps out.
+// Plans `sealpost deploy`: turns the facts that facts.ts has read into a list of steps, or throws if deploying is
+// unsafe. It changes nothing, so `--dry-run` ends here, and steps.ts carries the steps out.
 //
-// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, `shell` holds the environment
-// variables, and `saved` is this machine's record of its last deployment. `flag` is `--leave-mails` or
-// `--await-backup`, either of which abandons the running version's database.
+// An ordinary update has the steps `secrets`, `upload` and `events`. A first deployment adds `address`, `reserve` and
+// `queues`. The others concern the database, or an app that is deployed together with Sealpost.
+//
+// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, and `shell` holds the environment
+// variables. `turso` describes the configured database, if that is hosted at Turso and not in a Durable Object. `flag`
+// is `--leave-mails` or `--await-backup`, either of which abandons the running version's database.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation } from './api.ts';
@@ -48,6 +51,7 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   const facts = { ...initialFacts, running: versionWithMails(initialFacts) };
   const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
+
   const app = planApp(facts);
   const secrets = new SecretPlan(facts, settingsWith({}));
   if (facts.tursoFault) throw new Failure(facts.tursoFault);
@@ -55,14 +59,19 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   // The upload must neither delete the Durable Object with the mails, nor cut them off from their attachments.
   checkObjectStays(facts, databasePlan);
   const hasFiles = checkFilesStay(facts, databasePlan);
+
   // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
-  secrets.addHashSecrets(earlierMails(facts, databasePlan));
+  secrets.addHashSecrets(describeEarlierMails(facts, databasePlan));
   if (turso?.hasMails) secrets.warnings.push(...checkHashSecrets(facts, secrets.upload, turso));
+
+  // The new settings must not widen the rights of a token by accident.
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
   if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
   const warnings = [...settingsWith(secrets.upload).warnings, ...tokens.warnings, ...secrets.warnings, ...app.warnings];
-  const generated = namesFrom(secrets, 'generated');
+
+  // Generated secrets are saved only in a local file, which CI may discard. Workers Builds is Cloudflare's own CI.
+  const generated = secretNamesFrom(secrets, 'generated');
   if (generated && isWorkersBuilds(shell))
     throw new Failure(`Workers Builds keeps no file, so nobody would have what is generated here: ${generated}. Nothing was uploaded.
 Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md says how.`);
@@ -70,8 +79,9 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `this looks like CI, and only ${deployedFilePath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
-  const isFirst = !running && !databasePlan.awaited && !turso?.hasMails;
-  if (isFirst && isAddressTaken(health) === undefined)
+
+  const isFirstDeployment = !running && !databasePlan.awaited && !turso?.hasMails;
+  if (isFirstDeployment && isAddressTaken(health) === undefined)
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
@@ -79,7 +89,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
   return {
     ...app,
     running,
-    steps: stepsOf(facts, secrets, databasePlan, app, isFirst),
+    steps: stepsOf(facts, secrets, databasePlan, app, isFirstDeployment),
     warnings,
     secrets,
     databasePlan,
@@ -109,7 +119,10 @@ function takeoverWarnings(
 }
 
 /** Returns a sentence for the user if the database has, or will get, mails that were hashed with existing secrets. */
-function earlierMails({ environment, running, turso }: Facts, { awaited, loss }: DatabasePlan): string | undefined {
+function describeEarlierMails(
+  { environment, running, turso }: Facts,
+  { awaited, loss }: DatabasePlan,
+): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
   if (loss) return `${loss}. To give up any mails that it had, run \`${environment.deployCommand} --leave-mails\`.`;
   if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
@@ -119,7 +132,7 @@ function earlierMails({ environment, running, turso }: Facts, { awaited, loss }:
 }
 
 /** Lists the secrets whose values come from `origin`. */
-function namesFrom({ origins }: SecretPlan, origin: string): string {
+function secretNamesFrom({ origins }: SecretPlan, origin: string): string {
   return Object.keys(origins)
     .filter((name) => origins[name] === origin)
     .join(', ');
@@ -137,7 +150,7 @@ function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPla
     generated: 'newly generated',
   };
   const uploads = Object.entries(origins).flatMap(([origin, description]) => {
-    const names = namesFrom(secrets, origin);
+    const names = secretNamesFrom(secrets, origin);
     return names ? `${names} ${description}` : [];
   });
   if (uploads.length === 0) return "keep the Worker's secrets";
@@ -147,6 +160,7 @@ function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPla
   return `give the Worker ${joinClauses([...uploads, replaced && `this replaces its ${replaced}`])}`;
 }
 
+/** `deferred` are the bindings that this upload omits, because the app that they lead to is not deployed yet. */
 function describeUpload({ environment, running }: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
   const { config, bucket, database } = environment;
   // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
@@ -157,6 +171,7 @@ function describeUpload({ environment, running }: Facts, databasePlan: DatabaseP
       !(name in variablesOf(databasePlan, '')) &&
       (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
   );
+  const changesDatabase = databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0);
   const region = addedPlacement(environment)?.region;
   const deferredBindings = listOf(deferred, 'binding');
   return joinClauses([
@@ -166,9 +181,7 @@ function describeUpload({ environment, running }: Facts, databasePlan: DatabaseP
     deferredBindings &&
       `without the binding ${deferredBindings}, since there is no Worker ${listOf(deferred, 'service')} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    awaitsBackup(databasePlan.awaited) &&
-      databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
-      'it is closed until that database has the backup',
+    changesDatabase && awaitsBackup(databasePlan.awaited) && 'it is closed until that database has the backup',
   ]);
 }
 
@@ -178,7 +191,7 @@ function stepsOf(
   secrets: SecretPlan,
   databasePlan: DatabasePlan,
   { deferred, pendingApp }: AppPlan,
-  isFirst: boolean,
+  isFirstDeployment: boolean,
 ): Plan['steps'] {
   const { environment, isAddressNew, queues, running, bindings } = facts;
   const { config, database } = environment;
@@ -187,7 +200,7 @@ function stepsOf(
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(databasePlan.awaited);
-  const verbs = {
+  const appActions = {
     run: 'run `npm run deploy` for',
     ask: 'offer to run `npm run deploy` for',
     say: 'leave it to you to deploy',
@@ -201,13 +214,16 @@ function stepsOf(
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
     ['secrets', describeSecrets(facts, secrets)],
-    ['reserve', isFirst && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`],
+    [
+      'reserve',
+      isFirstDeployment && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`,
+    ],
     ['queues', missingQueues && `create the queues ${missingQueues}`],
     ['retire', databasePlan.retire && `close ${running?.database} to this and all earlier versions`],
     ['upload', describeUpload(facts, databasePlan, deferred)],
     ['migrate', migratesLast && migrate],
     ['events', "connect the providers' events, unless they are connected"],
-    ['app', pendingApp && `${verbs[pendingApp.how]} the app ${pendingApp.worker}, which ${pendingApp.why}`],
+    ['app', pendingApp && `${appActions[pendingApp.how]} the app ${pendingApp.worker}, which ${pendingApp.why}`],
     [
       'bind',
       deferredBindings &&

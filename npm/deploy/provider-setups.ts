@@ -9,7 +9,7 @@ import type { Settings } from './settings.ts';
 import type { Deploying } from './steps.ts';
 import { hostOf } from './url.ts';
 
-export interface ProviderSetup {
+interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */
   secrets?: Record<string, { source: string; form: string }>;
   /** Optional secrets that are valid only together with the values of `secrets` that they came with. */

@@ -21,16 +21,16 @@ export async function createQueues({ account, environment, queues: existing }: D
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
     const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
-    // With `mayBeTooLong`, `createQueue` returns false if Cloudflare refuses the settings.
-    const justDetectedFreePlan: boolean =
-      !isFreePlan && !(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }));
-    isFreePlan ||= justDetectedFreePlan;
-    // Lower the limits before creating the queue: after a crash, the next run would skip an existing queue and not
-    // detect the plan. With a jurisdiction this has to wait, because Cloudflare may have refused that instead.
-    if (justDetectedFreePlan && !jurisdiction) fitFreePlan(environment);
     if (isFreePlan) await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-    // Only now is it certain that Cloudflare refused the retention, and not the jurisdiction.
-    if (justDetectedFreePlan && jurisdiction) fitFreePlan(environment);
+    else if (!(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }))) {
+      // Cloudflare has refused the settings. The limits are lowered before the second attempt, because a run after a
+      // crash would skip an existing queue, and so never detect the plan.
+      isFreePlan = true;
+      if (!jurisdiction) fitFreePlan(environment);
+      await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+      // Cloudflare might have refused the jurisdiction instead. Only this success proves that it was the retention.
+      if (jurisdiction) fitFreePlan(environment);
+    }
     sayPart('queue', `${queue} was made${jurisdiction ? ` in the jurisdiction ${jurisdiction}` : ''}`);
   }
 }

@@ -87,7 +87,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     }
   }
 
-  /** Adds a secret to the upload, and to the file under `key`. */
+  /** Adds a secret to the upload, and to the file under `key`. Its origin is inferred by comparing the values. */
   #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
     if (value === shellValue) this.origins[name] = 'shell';
     else this.origins[name] = value === this.saved[key] ? 'file' : 'generated';
@@ -146,9 +146,11 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   }
 
   /**
-   * Adds `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events for each app's webhook. A new
-   * webhook needs a new entry, but the list can only be replaced as a whole. So it is extended only from a copy that
-   * the user has passed, or whose hash equals the one that the running Worker reports.
+   * Adds `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events, one for each app's webhook.
+   *
+   * The list can only be replaced as a whole. Suppose that a colleague has added the webhook `shop`, and this machine
+   * now adds `blog`: uploading the list from its outdated file would lose the secret of `shop`. So a list is uploaded
+   * only if the user has passed it, the Worker has none, or the Worker confirms it by reporting the same hash.
    */
   #addSigningSecrets(): void {
     const { environment, shell, saved, running } = this.#facts;
@@ -158,25 +160,26 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
     const deployedHash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
     const localList = passedList ?? saved[APP_WEBHOOK];
-    // The file's list may have changed since its last upload, whose hash the file also has.
+    // A list that was edited in the file counts as confirmed if the Worker still has this machine's last upload.
     const isConfirmed =
       localList &&
       deployedHash &&
       (deployedHash === sha256(localList) || (!passedList && deployedHash === saved.appWebhookSha256));
-    const isCurrent = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
+    const isSafeToReplace = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
+
     // `withSecrets` generates an entry for each endpoint that has none.
     const completeList = withSecrets(endpoints, localList);
     const deployedEndpoints = endpoints.filter(({ name }) => running?.endpoints.includes(name));
-    // A passed list that would need new entries for webhooks which are already deployed is incomplete.
-    if (passedList && !isCurrent && withSecrets(deployedEndpoints, passedList) !== passedList)
+    // If it had to generate one for a deployed endpoint, the passed list is incomplete.
+    if (passedList && !isSafeToReplace && withSecrets(deployedEndpoints, passedList) !== passedList)
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
-    this.hasSigningSecrets = Boolean(passedList) || isCurrent;
+
+    this.hasSigningSecrets = Boolean(passedList) || isSafeToReplace;
     if (this.hasSigningSecrets) {
-      if (!completeList) return;
       const isUnchanged = this.has(APP_WEBHOOK) && sha256(completeList) === deployedHash;
-      if (passedList || !isUnchanged) this.#set(APP_WEBHOOK, completeList);
+      if (completeList && (passedList || !isUnchanged)) this.#set(APP_WEBHOOK, completeList);
       return;
     }
     // The file's list may be outdated, so it is not uploaded. Warn if that skips a change.

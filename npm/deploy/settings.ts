@@ -1,6 +1,6 @@
 // Validates wrangler.toml before `deploy` uploads anything: its variables, with the Worker's own parser, and its
 // queues, bindings and separation from other environments.
-import { checkSettings, parseSettings } from '../lib/parser.mjs';
+import { bindingsAsSettings, checkSettings, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
@@ -33,9 +33,6 @@ export interface Settings {
 
 /** Stands in for a `MAIL_FROM` that cannot be read because it is stored as a secret. */
 export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
-
-/** The Worker's parser only checks that a binding exists, so its name serves as its value. */
-export const bindingsAsSettings = (names: string[]) => Object.fromEntries(names.map((name) => [name, name]));
 
 /** Fails while a person still has to fill in a variable, and says where each value is found. */
 export function checkPlaceholders(environment: Environment): void {

@@ -8,8 +8,6 @@
 // - `awaited`: the backup that must be restored before the new version accepts mail, or `none_…` to start empty.
 // - `epoch`: a number that grows with each change of database, so that a rollback is recognised.
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { BOT_CHALLENGE } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
@@ -17,9 +15,9 @@ import { RESERVATION } from './api.ts';
 import { findPendingApp, howToDeploy } from './app/plan.ts';
 import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
-import { isWorkersBuilds } from './ci.ts';
 import { execute, migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
+import { pollHealth, untilItWorks } from './health.ts';
 import { awaitsBackup } from './move.ts';
 import { copyAdvice } from './move-refusal.ts';
 import { type Plan, variablesOf } from './plan.ts';
@@ -28,10 +26,7 @@ import { createQueues } from './queues.ts';
 import { adminTokens, writeDeployedFile } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
-import { faultOf, type Health, type JsonResponse, reasonOf, requestJson, requestWithTokens } from './worker.ts';
-
-/** Time between two requests to a Worker that does not respond yet. */
-const POLL_MS = 2_000;
+import { reasonOf, requestWithTokens } from './worker.ts';
 
 /** A deployment that is under way. */
 export interface Deploying extends Facts, Plan {
@@ -46,24 +41,12 @@ export interface Deploying extends Facts, Plan {
   manualSteps: string[];
 }
 
-export type Step =
-  | 'verify'
-  | 'address'
-  | 'migrate'
-  | 'secrets'
-  | 'reserve'
-  | 'queues'
-  | 'retire'
-  | 'upload'
-  | 'events'
-  | 'app'
-  | 'bind'
-  | 'retry';
+export type Step = keyof typeof STEPS;
 
-export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void> = {
-  // Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a random backup id
-  // through the new address, and requests any small table of that backup from the running Worker. That succeeds only if
-  // the Worker sees the id through the old address. After a crash, the id expires like that of any abandoned backup.
+export const STEPS = {
+  // Proves that a changed DATABASE_URL leads to the same database, and not to a copy: a value that is written through
+  // the new URL must be visible to the running Worker. The value is a made-up id of the backup in progress (`reading`),
+  // because the Worker serves `/v1/backup/page` only for that id. After a crash, the id expires by itself.
   async verify({ environment, running, secrets: { saved }, now }) {
     const backup = `bkp_${randomUUID().replaceAll('-', '')}`;
     const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
@@ -132,13 +115,10 @@ ${copyAdvice(environment.deployCommand)}`);
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     // Wait for the new version to respond, whatever problems it reports.
     await pollHealth(deploying);
-    // A new `none_…` in `awaited` means that this version starts without the earlier mails. Its database may still be
-    // closed from an earlier use. The Worker reopens it only if it is empty.
-    if (
-      databasePlan.awaited &&
-      !awaitsBackup(databasePlan.awaited) &&
-      databasePlan.awaited !== running?.vars.AWAITED_BACKUP
-    )
+    const { awaited } = databasePlan;
+    const startsEmpty = awaited && !awaitsBackup(awaited) && awaited !== running?.vars.AWAITED_BACKUP;
+    // The database may still be closed from an earlier use. The Worker reopens it only if it is really empty.
+    if (startsEmpty)
       await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.saved), { deployment: id });
   },
 
@@ -194,7 +174,7 @@ ${copyAdvice(environment.deployCommand)}`);
     const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
     sayPart('events', status === 200 ? 'any that have waited for the app are on their way' : byHand);
   },
-};
+} satisfies Record<string, (deploying: Deploying) => unknown>;
 
 /** After a failed upload, gives the previous version its database back, if it is certainly still deployed. */
 async function undoRetirement(deploying: Deploying): Promise<void> {
@@ -224,46 +204,4 @@ async function requireUnchanged(deploying: Deploying): Promise<void> {
 async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
   const serialize = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
   return serialize(await (await account.api()).bindings(environment.workerName)) === serialize(bindings);
-}
-
-/** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
-export async function untilItWorks(deploying: Deploying): Promise<string[]> {
-  const { url, databasePlan, shell } = deploying;
-  const expected: string[] = [];
-  if (awaitsBackup(databasePlan.awaited)) expected.push('database_closed');
-  // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
-  if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
-  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, expected));
-  return troubles;
-}
-
-/** Polls until the uploaded version responds and `faultIn` finds nothing. The previous one may respond for a while. */
-async function pollHealth(
-  { environment, url, id, waitMs }: Deploying,
-  faultIn?: (health: JsonResponse<Health>) => string | undefined,
-): Promise<Partial<Health>> {
-  for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
-    const health = await requestJson<Health>(`${url}/health`);
-    const isOurs = health.body.deployment === id;
-    const fault = isOurs ? faultIn?.(health) : explainOtherResponse(url, health);
-    if (!fault) return health.body;
-    // Once the new version responds, only database errors can be temporary, so other faults end the wait.
-    const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
-    if (Date.now() >= deadline || (isOurs && !mayBeTemporary))
-      throw new Failure(
-        `The Worker was uploaded, but ${fault}.\nThen ${environment.deployAgain}; --wait gives it more seconds.`,
-      );
-    if (attempts % 10 === 0)
-      sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
-    await sleep(POLL_MS);
-  }
-}
-
-/** Explains a response to `/health` that did not come from the uploaded version. */
-function explainOtherResponse(url: string, health: JsonResponse<Health>): string {
-  const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
-  if (health.body.troubles) return otherVersionFault;
-  const dnsHint =
-    health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
-  return (faultOf(url, health) ?? otherVersionFault) + dnsHint;
 }

@@ -10,7 +10,7 @@ import { appsBelow, dependenciesIn } from './packages.ts';
 import { CLOUDFLARE_PLUGIN, configPathIn, hasPlugin } from './source.ts';
 import { pathFrom, textOf } from './text.ts';
 
-export interface App {
+interface App {
   folder: string;
   viteConfig: string | undefined;
   /** Undefined if the app has no wrangler file, or if its Vite configuration computes the path at run time. */

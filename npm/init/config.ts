@@ -12,17 +12,10 @@ import {
   printParseErrorCode,
   stripComments,
 } from 'jsonc-parser';
+import type { Bucket, Service } from '../deploy/environment.ts';
 import { program } from '../lib/parser.mjs';
 import { Failure } from '../lib/say.mjs';
 import { append, indentAt, insert, textOf } from './text.ts';
-
-export interface Service {
-  binding: string;
-  service: string;
-  entrypoint?: string;
-  remote?: boolean;
-  props?: { app?: string };
-}
 
 /** The fields that `init` reads from a wrangler file or a tsconfig.json, without defaults or inheritance. */
 export interface RawConfig {
@@ -30,7 +23,7 @@ export interface RawConfig {
   main?: string;
   vars?: Record<string, string>;
   services?: Service[];
-  r2_buckets?: { binding: string; jurisdiction?: string }[];
+  r2_buckets?: Bucket[];
   env?: Record<string, RawConfig>;
   assets?: { directory?: string };
   pages_build_output_dir?: string;

@@ -5,16 +5,7 @@ import { readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
-import {
-  bindingIn,
-  environmentsOf,
-  listLines,
-  type RawConfig,
-  readLeniently,
-  type Service,
-  withItem,
-  workerOf,
-} from './config.ts';
+import { bindingIn, environmentsOf, listLines, type RawConfig, readLeniently, withItem, workerOf } from './config.ts';
 import { addHandler } from './handler.ts';
 import { excludeProject } from './linters.ts';
 import { pluginCall } from './served.ts';
@@ -23,15 +14,14 @@ import { HANDLER_CLASS } from './template.ts';
 import { bindInTests } from './test-pool.ts';
 import { pathFrom } from './text.ts';
 
-/** Adds to `changes` everything that the app lacks to use the project in `folder`. */
+/** Plans everything that the app lacks to use the project in `folder`, whose wrangler.toml is `project`. */
 export function connect(app: WorkerApp, folder: string, project: RawConfig, changes: Changes): void {
   const dir = pathFrom(app.folder, folder);
   const call = pluginCall(app.folder, folder);
   const lines = `${PLUGIN_IMPORT}\nplugins: [${call}, cloudflare(…), …]`;
   if (app.viteConfig && app.hasCloudflarePlugin && !app.hasPlugin)
     changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
-  for (const [env, table] of environmentsOf(app.config))
-    bind(app, env, bindingIn(table, 'SEALPOST'), project, relative('', join(folder, 'wrangler.toml')), changes);
+  for (const environment of environmentsOf(app.config)) addBinding(app, environment, folder, project, changes);
   // APP_EVENTS is the binding in the other direction, through which Sealpost calls the app's event handler.
   if (app.main && bindingIn(project, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS)
     addHandler(app.folder, app.main, changes);
@@ -52,23 +42,25 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: strin
 }
 
 /**
- * Adds the binding SEALPOST to one environment of the app, or explains how to add it by hand. An environment is bound
- * only to the project's environment of the same name, and an existing binding is never changed.
+ * Adds the binding SEALPOST to one environment of the app; `env` is '' for the top level. For example, env.staging of
+ * the app `shop` is bound to the Worker `shop-mail-staging`, with `props: { app: "shop" }` in place of a token.
+ *
+ * The file is edited only if there is no such binding yet, and the project has the same environment with exactly one
+ * name in BINDING_APPS. Otherwise the user gets instructions.
  */
-function bind(
+function addBinding(
   app: WorkerApp,
-  env: string,
-  existingBinding: Service | undefined,
+  [env, appEnv]: [string, RawConfig],
+  folder: string,
   project: RawConfig,
-  projectFile: string,
   changes: Changes,
 ): void {
+  const existingBinding = bindingIn(appEnv, 'SEALPOST');
   // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
   if (existingBinding?.entrypoint) return;
   const projectEnv = env ? project.env?.[env] : project;
   const prefix = env ? ['env', env] : [];
   const where = env && ` in env.${env}`;
-  // The binding must identify the app by one of the names in the project's BINDING_APPS.
   const allowedApps: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
   const name = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
   const binding = {
@@ -82,9 +74,8 @@ function bind(
   const keys = [...prefix, 'services'];
   const lines = listLines(path ?? '', keys, binding);
 
-  // The project may lack this environment. For production, its top level usually serves, so a later branch suggests
-  // binding to that. Any other environment should get a separate Sealpost.
   if (!projectEnv && !existingBinding && env !== 'production') {
+    // Only production may fall back to the project's top level.
     changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
       `npx sealpost init --env ${env}`,
@@ -93,7 +84,7 @@ function bind(
     // Without BINDING_APPS, Sealpost accepts only tokens.
     const table = projectEnv ? prefix : [];
     changes.addManualStep(
-      `The app${where} needs its token, as before. To do without, add this to ${projectFile}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
+      `The app${where} needs its token, as before. To do without, add this to ${relative('', join(folder, 'wrangler.toml'))}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
       `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"`,
     );
     changes.addManualStep(

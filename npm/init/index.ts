@@ -1,6 +1,11 @@
-// `sealpost init` creates a project: a folder with the wrangler.toml, families.toml and templates of a Sealpost Worker.
-// `--env` adds an environment to it. `--in-app` puts it inside an existing app, and connects the two by a service
-// binding. All checks run before the first write, so a refused command changes nothing.
+// `sealpost init` sets up a project: a folder with the wrangler.toml, families.toml and templates of a Sealpost Worker.
+// It does one of three things:
+//
+// - By default, it creates a project in the current folder.
+// - With `--in-app`, it creates one in mail/ of the user's app, and connects the two by a service binding.
+// - In an existing project, `--env NAME` adds an environment, and `--in-app` adds whatever the app still lacks.
+//
+// All checks run before the first write, so a refused command changes nothing.
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { senderFault } from '../deploy/settings.ts';
@@ -29,7 +34,7 @@ export async function init({
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const here = process.cwd();
   const extendsProject = (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig);
-  const enclosingApp = extendsProject ? appAround(dirname(project))?.folder : undefined;
+  const enclosingApp = extendsProject ? appAround(dirname(project)) : undefined;
   // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
   const isConnected = extendsProject && readWrangler(projectConfig).vars?.BINDING_APPS && enclosingApp;
   const app = inApp === 'true' || isConnected ? openApp(enclosingApp ?? here) : undefined;
@@ -37,14 +42,14 @@ export async function init({
   if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
 
   const changes = new Changes();
-  // The project's folder within an app. `project` is the folder that was found or that SEALPOST_PROJECT names. It
-  // equals `here` if there is neither, and then the project goes into mail/.
+  // `project` is the current folder, unless a project was found elsewhere or SEALPOST_PROJECT names another folder.
   const folder = extendsProject || project !== here ? project : join(here, MAIL_FOLDER);
   if (extendsProject) extendProject(env, flagChoices, app, changes);
   else if (app) await createInApp(folder, env, flagChoices, app, changes);
   else await createStandalone(here, env, flagChoices);
   if (app) {
     addSetupSteps(app, changes);
+    // This writes the changes, and runs the app's formatters on them.
     await writeInStyle(app.folder, folder, changes);
   } else changes.write();
   if (extendsProject && changes.files.size === 0) say('Nothing was changed.');

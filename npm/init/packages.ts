@@ -2,7 +2,7 @@
 // a monorepo, the folders above the app are searched too.
 import { existsSync, globSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { firstIn, isProject } from '../lib/folders.mjs';
+import { firstIn, foldersAbove, isProject } from '../lib/folders.mjs';
 import { readLeniently } from './config.ts';
 
 interface Manifest {
@@ -38,11 +38,6 @@ export const scriptsIn = (folder: string) => manifestIn(folder).scripts ?? {};
 export function dependenciesIn(folder: string): string[] {
   const { dependencies, devDependencies } = manifestIn(folder);
   return Object.keys({ ...dependencies, ...devDependencies });
-}
-
-/** The folder itself and all its ancestors, the nearest first. */
-function foldersAbove(folder: string): string[] {
-  return dirname(folder) === folder ? [folder] : [folder, ...foldersAbove(dirname(folder))];
 }
 
 export function workspaceAround(folder: string): string | undefined {

@@ -65,5 +65,5 @@ function configLackingPlugin(folder: string): string | undefined {
  */
 function appsServing(folder: string): string[] {
   const workspace = workspaceAround(folder);
-  return [appAround(dirname(folder))?.folder ?? [], workspace ? appsBelow(workspace) : []].flat();
+  return [appAround(dirname(folder)) ?? [], workspace ? appsBelow(workspace) : []].flat();
 }

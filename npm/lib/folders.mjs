@@ -46,10 +46,12 @@ export function findProject(folder = process.cwd()) {
 }
 
 /**
- * The nearest app that has this folder in it.
- * @param {string} folder an absolute path @returns {{ folder: string } | undefined}
+ * The folder itself and all its ancestors, the nearest first.
+ * @param {string} folder an absolute path @returns {string[]}
  */
-export function appAround(folder) {
-  if (isApp(folder)) return { folder };
-  return dirname(folder) === folder ? undefined : appAround(dirname(folder));
+export function foldersAbove(folder) {
+  return dirname(folder) === folder ? [folder] : [folder, ...foldersAbove(dirname(folder))];
 }
+
+/** The folder of the nearest app that contains this folder. @param {string} folder an absolute path */
+export const appAround = (folder) => foldersAbove(folder).find(isApp);

@@ -66,3 +66,6 @@ export const droppedRules = (before, after) => JSON.parse(program().droppedRules
  * @type {(name: string, names: string[]) => string | undefined}
  */
 export const nearestName = (name, names) => program().nearestName(name, JSON.stringify(names));
+
+/** The parser only checks that a binding exists, so its name serves as its value. @param {string[]} names */
+export const bindingsAsSettings = (names) => Object.fromEntries(names.map((name) => [name, name]));

@@ -3,7 +3,7 @@
 //
 // Settings list one value for each endpoint. In `APP_WEBHOOK_URL = "https://a.example,shop:https://b.example"`, the
 // second URL belongs to the app `shop`. The first is the common endpoint, whose name is ''.
-import { parseSettings } from './parser.mjs';
+import { bindingsAsSettings, parseSettings } from './parser.mjs';
 import { Failure } from './say.mjs';
 import { newSigningSecret } from './secrets.mjs';
 
@@ -28,8 +28,7 @@ export function endpointsOf({ vars, services = [] }) {
  * Returns the handlers: apps that receive events in their `onEvent` function, and so need no URL and no signing secret.
  */
 export function handlersOf({ vars, services = [] }) {
-  // The Worker's parser sees a service binding as a setting of that name.
-  return parseSettings({ ...vars, ...Object.fromEntries(services.map(({ binding }) => [binding, binding])) }).handlers;
+  return parseSettings({ ...vars, ...bindingsAsSettings(services.map(({ binding }) => binding)) }).handlers;
 }
 
 /**

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { readApp } from '../init/app.ts';
-import { environmentsOf, type RawConfig, readLeniently, readWrangler, type Service } from '../init/config.ts';
+import { environmentsOf, type RawConfig, readLeniently, readWrangler } from '../init/config.ts';
 import { devScriptOf } from '../init/dev-script.ts';
 import { defaultRegistryOf, runtimesOf, upgradesFor } from '../init/runtimes.ts';
 import { appAround, firstIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
@@ -75,7 +75,7 @@ export function syncAll(registries: Registries[], home: string): string[] {
 }
 
 /** Returns the app's bindings to Sealpost in all environments, since `vite preview` runs whichever was built. */
-function bindingsTo(project: string, app: string): (Service & { file: string })[] {
+function bindingsTo(project: string, app: string) {
   const path = readApp(app)?.wranglerConfig ?? firstIn(app, WRANGLER_CONFIGS);
   if (!path) return [];
   const workers = workersOf(configIn(project));
@@ -110,7 +110,7 @@ export function readiness(project: string, app: string, conflicts: string[] = []
  * with the stack's data, including its own registry.
  */
 export function linkStack(project: string, home: string): string {
-  const enclosingApp = appAround(dirname(project))?.folder;
+  const enclosingApp = appAround(dirname(project));
   const app = enclosingApp ?? project;
   // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
   const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];

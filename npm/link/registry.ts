@@ -1,10 +1,16 @@
-// Lets an app's dev server and the local Sealpost (the "stack") call each other through service bindings. Local Workers
-// find each other in a dev registry: a folder with one file, or entry, for each Worker's name. This file copies entries
-// between up to three registries:
+// Lets an app's dev server and the local Sealpost (the "stack") call each other through service bindings.
 //
-// - The machine's registry, which dev servers use by default.
-// - The stack's registry. Its one Worker serves all environments, so that entry is copied under each one's name.
-// - A private registry that the Vite plugin gives the app, so that two checkouts can run at once.
+// A local Worker finds others in its dev registry: a folder with one file, or entry, for each Worker's name. The stack
+// has a private registry, and so does an app under Sealpost's Vite plugin, so that two checkouts can run at once. All
+// other dev servers use the machine's. This file connects them by copying entries. For an app `shop`, its Sealpost
+// `shop-mail`, and an unrelated Worker `auth`:
+//
+//   Registry    Original     Copies
+//   app's       shop         shop-mail, auth
+//   stack's     shop-mail    shop, because Sealpost has a binding to it
+//   machine's   auth         shop and shop-mail, unless another checkout holds those names
+//
+// The one local Sealpost serves all environments, so its entry is also copied as `shop-mail-staging`, for example.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bindingIn, environmentsOf, type RawConfig, workerOf } from '../init/config.ts';
@@ -40,41 +46,45 @@ export class Registries {
   }
 
   /**
-   * Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each
-   * binding that does not reach its target.
+   * Brings the copies up to date. `stack` is the folder of the stack's registry, and `project` its wrangler.toml.
+   * Returns a warning for each binding that does not reach its target.
    */
   sync(stack: string, project: RawConfig): string[] {
     const appEntries = this.#originals(this.#appRegistry);
-    const machine = this.#originals(this.#machineRegistry);
+    const machineEntries = this.#originals(this.#machineRegistry);
     const sealpostNames = workersOf(project);
     // If another Sealpost holds one of our names on the machine, an app without a private registry reaches that one.
     const conflictingName = sealpostNames.find(
-      (name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack,
+      (name) => machineEntries.has(name) && machineEntries.get(name)?.owner?.stack !== stack,
     );
     if (conflictingName && !this.#appRegistry) {
       this.removeCopies();
-      const pid = machine.get(conflictingName)?.owner?.pid;
+      const pid = machineEntries.get(conflictingName)?.owner?.pid;
       return [
         `Another ${conflictingName} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
       ];
     }
+
     for (const name of appEntries.keys()) this.#appNames.add(name);
     // Until the app has registered, an entry on the machine could be the same app in another checkout.
     const hasAppRegistered = !this.#appRegistry || this.#appNames.size > 0;
     const unrelatedEntries = new Map(
-      [...machine].filter(([name]) => hasAppRegistered && !this.#appNames.has(name) && !sealpostNames.includes(name)),
+      [...machineEntries].filter(
+        ([name]) => hasAppRegistered && !this.#appNames.has(name) && !sealpostNames.includes(name),
+      ),
     );
     const sealpostEntries = this.#sealpostEntries(stack, project);
 
     const warnings: string[] = [];
     const wantedCopies = new Map<string, Entry>();
-    // The app gets unrelated Workers and Sealpost. The machine gets the app and Sealpost, where the names are free. The
-    // stack gets the targets of its own service bindings.
+    // The copies for the app's registry.
     if (this.#appRegistry)
       for (const [name, entry] of [...unrelatedEntries, ...sealpostEntries])
         wantedCopies.set(join(this.#appRegistry, name), entry);
+    // The copies for the machine's registry.
     for (const [name, entry] of [...appEntries, ...sealpostEntries])
-      if (!machine.has(name)) wantedCopies.set(join(this.#machineRegistry, name), entry);
+      if (!machineEntries.has(name)) wantedCopies.set(join(this.#machineRegistry, name), entry);
+    // The copies for the stack's registry.
     for (const { binding, service } of project.services ?? []) {
       // The stack runs the top level of wrangler.toml, but the app may run under any environment's name. Use the
       // first such Worker that runs, and prefer the app's own registry.

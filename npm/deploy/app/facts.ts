@@ -65,7 +65,7 @@ export function configFor(
 }
 
 function readLocalApp(): AppFacts['local'] {
-  const { folder } = appAround(project) ?? {};
+  const folder = appAround(project);
   if (!folder || folder === project) return undefined;
   try {
     const { wranglerConfig: config, hasCloudflarePlugin = false } = readApp(folder) ?? {};

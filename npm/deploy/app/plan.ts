@@ -7,17 +7,17 @@
 // Here, a sender is a binding from the app to Sealpost, and a handler is one from Sealpost to the app. In `Facts`:
 //
 // - `environment` is the part of Sealpost's wrangler.toml to deploy. Its `title` is its name, such as "production".
-// - `running` is the Sealpost that is deployed already, and `bindings` are the deployed bindings.
+// - `bindings` are those of the Sealpost that is deployed already.
 // - `app.local` is the app's source on this machine, or an error message.
 // - `app.workers` has the deployed Workers by name: null if Cloudflare has none, undefined if it was not looked up.
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
 import { isWorkersBuilds } from '../ci.ts';
-import { isHandler, type Service } from '../environment.ts';
+import type { Service } from '../environment.ts';
 import type { Facts } from '../facts.ts';
-import { bindingsAsSettings } from '../settings.ts';
 import { type AppConfig, configFor, type LocalApp } from './facts.ts';
+import { checkRemovedBindings } from './removed-bindings.ts';
 
 const ENTRYPOINT = 'SealpostBinding';
 
@@ -113,49 +113,6 @@ function appFaults(
   });
 }
 
-/**
- * Returns warnings about handlers and bound apps that this upload removes. Fails if an app would lose its handler by
- * accident. For example, while `BINDING_APPS` is only `shop`, the binding `APP_EVENTS` is shop's own. With a second app
- * it becomes the shared handler, whose name is empty, and shop needs `APP_EVENTS_SHOP`.
- */
-function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
-  const oldBindings = bindings.flatMap(({ name, service }) => (service ? name : []));
-  const newBindings = config.services?.map(({ binding }) => binding) ?? [];
-  if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
-  const before = parseSettings({ ...running?.vars, ...bindingsAsSettings(oldBindings) });
-  const after = parseSettings({
-    ...(config.keep_vars && running?.vars),
-    ...config.vars,
-    ...bindingsAsSettings(newBindings),
-  });
-  // Waiting events are stored under their endpoint's name, so a webhook of the same name can replace a handler.
-  const removedHandlers = before.handlers.filter(
-    ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
-  );
-  const isOnlyShared = (binding: string): boolean =>
-    newBindings.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
-  const lostHandler = removedHandlers.find(({ name, binding }) => name && isOnlyShared(binding));
-  if (lostHandler) {
-    const ownBindingName = `APP_EVENTS_${lostHandler.name.toUpperCase().replaceAll('-', '_')}`;
-    // `mails=own` is the token rule that limits an app to the mails that it submitted itself.
-    const remedy = after.boundApps.includes(lostHandler.name)
-      ? `rename that binding to ${ownBindingName} if ${lostHandler.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
-      : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lostHandler.name} back into BINDING_APPS`;
-    throw new Failure(`${lostHandler.binding} would no longer be the handler of ${lostHandler.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
-In wrangler.toml, ${remedy}.`);
-  }
-  // "The feed" is the list of events that apps can poll at /v1/events.
-  return [
-    ...removedHandlers.map(
-      ({ name, binding }) =>
-        `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
-    ),
-    ...before.boundApps.flatMap((name) =>
-      after.boundApps.includes(name) ? [] : `BINDING_APPS no longer has ${name}, so its binding is refused`,
-    ),
-  ];
-}
-
 /** Decides whether the app has to be deployed, and whether this command may do that itself. */
 export function findPendingApp({ environment, shell, app }: Facts): PendingApp | undefined {
   if (typeof app.local !== 'object') return undefined;
@@ -187,6 +144,7 @@ export function howToDeploy({ env }: PendingApp): string {
   return `Build the app anew${env && ` for its environment ${env}`}, if it has a build, and deploy it as you usually do.`;
 }
 
+/** Names the bindings and the handlers' entrypoints that the deployed app lacks, if any. */
 function describeMissing(
   { bindings, entrypoints }: Deployed,
   senders: Service[],

@@ -1,16 +1,17 @@
 // `sealpost token add`, `list` and `remove`, which manage the API tokens of apps and operators. Standard output has
 // only the token or the list; everything else goes to standard error.
 //
-// A "secret" here is an encrypted variable of the Worker, which holds a token's name, hash and rules. Each added token
-// gets its own, so adding one cannot overwrite another. A "list", such as PRODUCER_TOKENS, is a secret with several.
+// `token add shop --app --rules mails=own` stores `shop:HASH mails=own` in a new secret of the Worker, such as
+// PRODUCER_TOKEN_SHOP_1A2B3C4D. Each added token has its own secret, so adding one cannot overwrite another. Other
+// tokens share a secret that holds a list, such as PRODUCER_TOKENS.
 //
-// Removing a token leaves a placeholder if its name or rules still matter: an entry that authenticates nobody, for
-// which `isUsable` is false. For example, the rule `mails=own` must go on hiding the app's stored mails from other
-// apps.
+// `token remove shop` cannot simply delete that secret, because `mails=own` must go on hiding shop's stored mails from
+// other apps. It leaves a placeholder: the same name and rules, with a hash that no token has (`isUsable` is false).
+// `token remove shop.removed` deletes that too.
 //
-// A token's `namedIn` lists the settings that refer to it. An entry in PRODUCER_RULES replaces an app token's own
-// rules, and one in OPERATOR_RULES can lower an operator's role. `isBound` means that the token's app can also send
-// over a service binding, without a token.
+// Settings in wrangler.toml can refer to a token by name, and its `namedIn` lists them. PRODUCER_RULES replaces an
+// app's rules, OPERATOR_RULES can lower an operator's role, and BINDING_APPS lets an app send without a token
+// (`isBound`).
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedRules, parseSettings } from '../../lib/parser.mjs';
@@ -60,7 +61,7 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
   const store = await storeOf(env);
   const secrets = await store.secretNames();
   const kind = role ? 'operator' : 'app';
-  const rules = role ? `role=${role}` : await appRules(store, secrets, name, requestedRules);
+  const rules = role ? `role=${role}` : await rulesForAppToken(store, secrets, name, requestedRules);
   const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
   const hash = sha256(token);
   const secret = secretStem(kind, name) + idOf(hash).toUpperCase();
@@ -110,7 +111,7 @@ function supportRoleNotice(): string {
 }
 
 /** Returns the rules for a new token of an app. All tokens with one name must have the same rules. */
-async function appRules(
+async function rulesForAppToken(
   store: TokenStore,
   secrets: string[],
   name: string,
@@ -163,6 +164,7 @@ export async function listTokens({ env }: Options): Promise<void> {
     );
 }
 
+/** `name` is a token's name or id, or the name of a secret that the Worker cannot read (`broken`). */
 export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
   const store = await storeOf(env);
   const secrets = await store.secretNames();
@@ -173,15 +175,17 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   }
   const token = findToken(store, items, name);
   const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
-  // The same token may be stored in several secrets. Locally (no `env`), settings that name a missing token are
-  // ignored, so `namedIn` is cleared and causes no placeholder. It is kept for an app with a service binding.
+  // The same token may be stored in several secrets.
   const removedEntries = items
     .filter(({ hash }) => hash === token.hash)
+    // The local Worker (no `env`) ignores settings that name a missing token, so these need no placeholder.
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
   for (const each of removedEntries) checkRemovable(store, each, remainingTokens, secrets);
-  const entriesToPreserve = removedEntries.filter((each) => needsPlaceholder(each, remainingTokens));
-  const placeholders = entriesToPreserve.filter(isUsable).map(placeholderOf);
-  for (const each of entriesToPreserve) if (!isUsable(each)) report(placeholderWarning(store, each, remainingTokens));
+
+  // A token that still matters becomes a placeholder. If it is one already, it is removed with a warning.
+  const entriesThatMatter = removedEntries.filter((each) => needsPlaceholder(each, remainingTokens));
+  const placeholders = entriesThatMatter.filter(isUsable).map(placeholderOf);
+  for (const each of entriesThatMatter) if (!isUsable(each)) report(placeholderWarning(store, each, remainingTokens));
   for (const secret of new Set(removedEntries.map((each) => each.secret))) {
     const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secret);
     // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
@@ -191,6 +195,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     else await store.remove(secret, others);
   }
   store.forget?.(token.hash);
+
   report(`Removed from ${store.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   if (placeholders.length > 0)
     report(
@@ -202,6 +207,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     report(
       `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
     );
+
   // While the Worker still lists the token, another removal from the same list would write it back.
   await untilApplied(
     store,
@@ -212,13 +218,13 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   );
   // The waiting mails are counted last, when the token can no longer add any. The Worker holds them back if the app has
   // a daily limit and only a placeholder is left.
-  const areHeld =
+  const areMailsHeld =
     isUsable(token) &&
     !isBound(token) &&
     token.rules.includes('per_day=') &&
     !tokensOfSameName(token, remainingTokens).some(isUsable) &&
     placeholders.length > 0;
-  if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, areHeld));
+  if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, areMailsHeld));
 }
 
 /** The warning for removing a placeholder whose rules are still in force, with the way to restore them. */
@@ -252,9 +258,11 @@ const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
   tokens.filter((other) => other.kind === kind && other.name === name);
 
 /**
- * Whether removing a token needs a placeholder. If other tokens share its name, it does when they lack one of its
- * restrictions. The last token of a name needs one if its rules affect stored mails, or if a setting names it: the
- * Worker takes a rule for a missing token as a typo, and refuses the tokens for which it may have been meant.
+ * Whether removing a token must leave a placeholder:
+ *
+ * - If other tokens have the same name: when they lack one of its restrictions.
+ * - If it is the last of its name: when its rules affect stored mails, or a setting names it. The Worker takes a name
+ *   without a token for a typo, and refuses the tokens that may have been meant.
  */
 function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const sameName = tokensOfSameName(token, remainingTokens);

@@ -8,7 +8,7 @@ import type { Environment } from '../environment.ts';
 import { hasOwnSecret, type Kind, type Listing, PREFIX, secretStem } from './token.ts';
 import { checkAppRules, checkNewBoundApps, checkOperatorRoles } from './widened-rights.ts';
 
-export interface TokenFacts {
+interface TokenFacts {
   /** Undefined on a first deployment. */
   runningVars: Record<string, string> | undefined;
   /** The names of the Worker's secrets after the upload. */

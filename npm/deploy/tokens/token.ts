@@ -2,7 +2,7 @@
 //
 // The Worker stores only a token's hash, with a name and rules. A token has a secret of its own, such as
 // PRODUCER_TOKEN_SHOP_1A2B3C4D, or is an entry in one of the lists PRODUCER_TOKENS (apps) and OPERATOR_TOKENS.
-import { createHash, randomBytes } from 'node:crypto';
+import { hash as digest, randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 
 export type Kind = 'app' | 'operator';
@@ -62,7 +62,7 @@ const PLACEHOLDER_MARK = '0'.repeat(32);
 /** The prefix of the settings and tokens of each kind. */
 export const PREFIX = { app: 'PRODUCER', operator: 'OPERATOR' } as const;
 
-export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+export const sha256 = (text: string): string => digest('sha256', text);
 
 export const idOf = (hash: string): string => hash.slice(0, 8);
 

@@ -1,9 +1,13 @@
 // Finds the rights that apps and operators would gain by a deployment, perhaps by accident.
 //
-// A token may carry rules of its own, such as `per_day=100` or `role=support`. An entry under its name in
-// PRODUCER_RULES (for apps) or OPERATOR_RULES overrides them, so both adding and removing an entry can widen its
-// rights. `before` and `after` are the deployed and the new settings, and `listing` has the Worker's tokens if they
-// could be read.
+// A token may carry rules of its own. An entry under its name in the setting PRODUCER_RULES (for apps) or
+// OPERATOR_RULES overrides them. So both adding and removing an entry can widen its rights:
+//
+// - The token `shop` has `per_day=100`. Adding the entry `shop: mails=own` drops that daily limit.
+// - The token `ada` has no role, which means admin. Removing the entry `ada: role=support` makes her an admin.
+//
+// `before` and `after` are the deployed and the new settings. `listing` has the Worker's tokens, if they could be read.
+// Otherwise only the names of its secrets show which tokens exist (`hasOwnSecret`).
 import { droppedRules, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
 import { droppedFromToken, hasOwnSecret, idOf, isUsable, ownRulesOf, type Token } from './token.ts';
@@ -13,15 +17,16 @@ import { droppedFromToken, hasOwnSecret, idOf, isUsable, ownRulesOf, type Token 
  * renamed, that app loses its idempotency keys and rules.
  */
 export function checkNewBoundApps({ before, after, runningVars, secretNames, listing, warnings }: Review): void {
+  // `app` is the token that every first deployment creates.
   const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
-  const unboundApps = existingApps.filter((name) => !after.boundApps.includes(name));
-  if (!runningVars || (listing && unboundApps.length === 0)) return;
+  const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
+  if (!runningVars || (listing && possibleFormerNames.length === 0)) return;
   for (const name of after.boundApps) {
     const isKnown = existingApps.includes(name) || (!listing && hasOwnSecret(secretNames, 'app', name));
     if (!isKnown)
       warnings.push(
-        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${unboundApps.length > 0 ? ` (${unboundApps.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
+        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${possibleFormerNames.length > 0 ? ` (${possibleFormerNames.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
       );
   }
 }
@@ -30,6 +35,7 @@ export function checkNewBoundApps({ before, after, runningVars, secretNames, lis
 export function checkAppRules({ before, after, secretNames, listing, warnings }: Review): void {
   for (const name of new Set([...before.apps, ...after.apps].map((app) => app.name))) {
     const [oldEntry, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
+    // A removed token is not usable, but its rules still apply to an app that sends over a service binding.
     const tokens =
       listing?.items.filter(
         (token) => token.kind === 'app' && token.name === name && (isUsable(token) || after.boundApps.includes(name)),
@@ -85,6 +91,7 @@ function checkRemovedEntry(
   const operators = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
   const tokens = operators.filter((token) => token.name === name);
   if (listing && tokens.length === 0) {
+    // The entry named no token, so it may have been a typo for another one.
     for (const other of lockedOutTokens(operators, after))
       refusals.push(
         `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${other.name} would be let in as admin. Write "${other.name}: role=${role}", or the role that it should have`,
@@ -96,12 +103,12 @@ function checkRemovedEntry(
   const roles = tokenRules.flatMap((rules) =>
     rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators,
   );
-  const higher = roles.find((each) => each.rank > rank);
+  const higherRole = roles.find((each) => each.rank > rank);
   const loses = `the operator ${name} loses role=${role} of the deployed OPERATOR_RULES`;
   const remove = `To shut it out, run \`npx sealpost token remove ${name} --env ${title}\``;
-  if (higher)
+  if (higherRole)
     refusals.push(
-      `${loses}, and its token would become ${higher.role}. ${remove} first. To raise it, write "${name}: role=${higher.role}"`,
+      `${loses}, and its token would become ${higherRole.role}. ${remove} first. To raise it, write "${name}: role=${higherRole.role}"`,
     );
   else if (!listing || tokenRules.includes(undefined))
     warnings.push(

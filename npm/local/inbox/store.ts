@@ -64,7 +64,7 @@ interface Head {
   acceptedAt: string;
 }
 
-export interface Body {
+interface Body {
   html: string | null;
   text: string | null;
 }
