@@ -39,7 +39,9 @@ export class Connection {
   #use(socket: Socket): void {
     // Avoid unhandled rejections. The next read or write reports the same failure.
     for (const promise of [socket.opened, socket.closed]) promise.catch(() => {});
-    [this.#socket, this.#reader, this.#writer] = [socket, socket.readable.getReader(), socket.writable.getWriter()];
+    this.#socket = socket;
+    this.#reader = socket.readable.getReader();
+    this.#writer = socket.writable.getWriter();
   }
 }
 

@@ -21,10 +21,10 @@ export async function transferFile(
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
   };
-  const isRead = method === 'GET' || method === 'POST';
-  const object = await (method === 'PUT' ? bucket.put(key, body) : isRead ? bucket.get(key) : bucket.head(key));
-  return new Response(isRead && object ? (object as { body: ReadableStream }).body : null, {
-    status: object ? 200 : 404,
-    headers,
-  });
+  if (method === 'GET' || method === 'POST') {
+    const file = await bucket.get(key);
+    return new Response(file?.body, { status: file ? 200 : 404, headers });
+  }
+  const file = await (method === 'PUT' ? bucket.put(key, body) : bucket.head(key));
+  return new Response(null, { status: file ? 200 : 404, headers });
 }

@@ -48,7 +48,8 @@ export class Compression {
     for (const [atDomain, localPart] of parts.matchAll(ADDRESS)) addresses.add(`${localPart}${atDomain}`);
     const stream = deflateSync(new TextEncoder().encode(parts)).toBase64();
     // The new members include the opening brace, so copying starts at index 1.
-    let [output, copiedUpTo] = [`{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`, 1];
+    let output = `{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`;
+    let copiedUpTo = 1;
     for (const [index, [start, end]] of spans.entries()) {
       output += `${json.slice(copiedUpTo, start)}{"${this.#mark}":"${index === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${index}}`;
       copiedUpTo = end;

@@ -197,9 +197,8 @@ export class Engine {
       const name = parameter.startsWith(':')
         ? parameter.slice(1)
         : Number(parameter.slice(1) || parameters.length + 1) - 1;
-      // A repeated parameter keeps its number. For a new one, `push` returns the next number.
-      const placeholder = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
-      return `(+CAST(${placeholder} AS ${CASTS[values.get(name)?.type ?? 'null']}))`;
+      if (!parameters.includes(name)) parameters.push(name);
+      return `(+CAST(?${parameters.indexOf(name) + 1} AS ${CASTS[values.get(name)?.type ?? 'null']}))`;
     });
     if (this.#prepared.size >= PREPARED_MAX) this.#prepared.clear();
     const prepared = { sql: sql.trimEnd(), parameters };

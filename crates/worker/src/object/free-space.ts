@@ -1,4 +1,4 @@
-// Measures and recovers free space in the Durable Object. The runtime does not report the size limit, so the object
+// Measures the free space in the Durable Object. The runtime does not report the size limit, so the object
 // writes filler rows until SQLite refuses one, and then rolls them back.
 import type { Storage } from 'cloudflare:workers';
 
@@ -10,11 +10,6 @@ const ROW_BYTES = [250_000, 64_000, 8_000];
  * from a one-item list, because with VALUES, `SQLITE_FULL` would reset the object instead of failing the statement.
  */
 const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each('[0]')";
-
-/** How many of the newest rows of `events`, the log of the mails' status changes, one deletion examines. */
-const EVENTS_MAX = 10_000;
-/** How many contents one deletion removes. */
-const CONTENTS_MAX = 20;
 
 const ROLL_BACK = new Error('only tried');
 
@@ -48,31 +43,4 @@ function canWrite({ sql }: Storage, bytes: number): boolean {
     if (isFull(error)) return false;
     throw error;
   }
-}
-
-/**
- * Frees pages in a database that has none left for a migration or a backup, and returns whether it deleted anything. It
- * deletes recent status changes that only a mail's history shows, and needs neither a free page nor the newest schema.
- *
- * The events reported to apps depend on two kinds of row, so those stay: the newest (`OFFSET 1`), and those of mails
- * that repeat an earlier one (`copy_of`, `resend_of`).
- */
-export function deleteRoutineEvents({ sql }: Storage): boolean {
-  const deletion = `DELETE FROM events WHERE seq IN (
-    SELECT e.seq FROM (SELECT * FROM events ORDER BY seq DESC LIMIT ${EVENTS_MAX} OFFSET 1) e
-      CROSS JOIN outbox o ON o.id = e.outbox_id
-    WHERE e.to_status IN ('pending', 'enqueued', 'processing') AND e.cause IN ('recorded', 'published', 'claimed')
-      AND coalesce(o.copy_of, o.resend_of) IS NULL)`;
-  return sql.exec(deletion).rowsWritten > 0;
-}
-
-/**
- * Deletes the contents (`letters`) of the oldest finished mails, and returns whether there were any. The scheduled job
- * would prune them next, but it needs free pages and the newest schema to run.
- */
-export function deleteFinishedContents({ sql }: Storage): boolean {
-  const deletion = `DELETE FROM letters WHERE outbox_id IN (
-    SELECT id FROM outbox INDEXED BY outbox_prunable CROSS JOIN letters ON outbox_id = id
-    WHERE settled_at > 0 AND pruned_at IS NULL ORDER BY settled_at LIMIT ${CONTENTS_MAX})`;
-  return sql.exec(deletion).rowsWritten > 0;
 }

@@ -1,5 +1,6 @@
 // Forecasts in how many days the Durable Object will be full, from one sample of its size per day.
 
+export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 /** The number of daily samples kept. Eight span a whole week, including its quiet days. */
@@ -12,8 +13,8 @@ export interface Size {
 
 /** Appends a sample if the newest is at least a day old. Otherwise it returns the same array. */
 export function withSize(sizes: Size[], size: Size): Size[] {
-  // Without any sample, `-DAY_MS` makes the first one due at once.
-  return size.at - (sizes.at(-1)?.at ?? -DAY_MS) < DAY_MS ? sizes : [...sizes, size].slice(-SIZES_MAX);
+  const newest = sizes.at(-1);
+  return newest && size.at - newest.at < DAY_MS ? sizes : [...sizes, size].slice(-SIZES_MAX);
 }
 
 /**

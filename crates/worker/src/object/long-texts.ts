@@ -64,7 +64,8 @@ export class LongTexts {
   /** If the body is too long, stores its parts and returns it with references in their place. */
   shortened(body: string): string {
     if (!isTooLong(body, BODY_BYTES_MAX)) return body;
-    let [shortBody, copiedUpTo] = ['', 0];
+    let shortBody = '';
+    let copiedUpTo = 0;
     for (const [start, end] of partsOf(body)) {
       shortBody += `${body.slice(copiedUpTo, start)}{"${this.mark}":"${this.#store(body.slice(start, end))}"}`;
       copiedUpTo = end;
@@ -139,7 +140,8 @@ export class LongTexts {
  */
 function* partsOf(json: string): Generator<[number, number]> {
   const isList = json.startsWith('[');
-  let [depth, itemStart] = [0, 0];
+  let depth = 0;
+  let itemStart = 0;
   for (let at = 0; at < json.length; at += 1) {
     const character = json[at];
     if (character === '"') {
