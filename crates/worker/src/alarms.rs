@@ -18,6 +18,6 @@ impl AlarmSink for EdgeAlarmSink {
         };
         let signal = time_limit(POST_TIME_MAX);
         let response = post(url, headers, body, &signal).await;
-        response.is_ok_and(|response| (200..300).contains(&response.status()))
+        response.is_ok_and(|response| response.ok())
     }
 }

@@ -1,17 +1,17 @@
 //! Sends a mail through a Worker binding instead of HTTP, as Cloudflare's email service requires.
 
-use core::pin::pin;
 use core::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use futures_util::future::{Either, select};
-use js_sys::{Array, Function, JSON, Promise, Reflect, Uint8Array};
-use serde_json::json;
+use js_sys::{Array, JSON, Promise, Reflect, Uint8Array};
+use serde_json::{Value, json};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use worker::{Delay, Env};
+use worker::Env;
 
+use super::clock::within;
+use super::script::{member, start_method};
 use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
@@ -26,26 +26,23 @@ const QUEUE_CLASS: &str = "WorkerQueue";
 pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> CallResult {
     // If the call never begins, the mail has certainly not gone out, so the failure is reported as a clear refusal.
     let Some(message) = message(body) else {
-        return response_of(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
+        return response(THROWN, &json!({ "code": "E_VALIDATION_ERROR" }));
     };
-    let promise = match start_send(env, name, &message) {
-        Ok(promise) => promise,
+    let sending = match start_send(&member(env, name), message) {
+        Ok(promise) => JsFuture::from(promise),
         Err(thrown) => {
             // An error without a code means that the binding is missing or of the wrong kind.
             let code = string_member(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
-            return response_of(THROWN, json!({ "code": code }).to_string());
+            return response(THROWN, &json!({ "code": code }));
         }
     };
-    match select(pin!(JsFuture::from(promise)), pin!(Delay::from(timeout))).await {
-        Either::Left((Ok(returned), _)) => response_of(
-            RETURNED,
-            json!({ "messageId": string_member(&returned, "messageId") }).to_string(),
-        ),
-        Either::Left((Err(thrown), _)) => {
+    match within(timeout, sending).await {
+        Some(Ok(returned)) => response(RETURNED, &json!({ "messageId": string_member(&returned, "messageId") })),
+        Some(Err(thrown)) => {
             let error = json!({ "code": string_member(&thrown, "code"), "message": string_member(&thrown, "message") });
-            response_of(THROWN, error.to_string())
+            response(THROWN, &error)
         }
-        Either::Right(_) => CallResult::TimedOut,
+        None => CallResult::TimedOut,
     }
 }
 
@@ -61,28 +58,21 @@ fn message(body: &str) -> Option<JsValue> {
 }
 
 /// Begins the call. Fails where there is no such binding, or one of another kind.
-fn start_send(env: &Env, name: &str, message: &JsValue) -> Result<Promise, JsValue> {
-    let binding = Reflect::get(env, &name.into())?;
-    if string_member(&Reflect::get(&binding, &"constructor".into())?, "name").as_deref() == Some(QUEUE_CLASS) {
+fn start_send(binding: &JsValue, message: JsValue) -> Result<Promise, JsValue> {
+    if member(&member(binding, "constructor"), "name") == QUEUE_CLASS {
         return Err(JsValue::UNDEFINED);
     }
-    let send: Function = Reflect::get(&binding, &"send".into())?.dyn_into()?;
-    // The binding may be an RPC stub, where `send.call` would be the name of another remote method.
-    Ok(Promise::resolve(&Reflect::apply(
-        &send,
-        &binding,
-        &Array::of1(message),
-    )?))
+    start_method(binding, "send", &[message])
 }
 
-fn string_member(object: &JsValue, member: &str) -> Option<String> {
-    Reflect::get(object, &member.into()).ok()?.as_string()
+fn string_member(object: &JsValue, name: &str) -> Option<String> {
+    member(object, name).as_string()
 }
 
-fn response_of(status: u16, body: String) -> CallResult {
+fn response(status: u16, body: &Value) -> CallResult {
     CallResult::Response {
         status,
         headers: Vec::new(),
-        body: Some(body.into_bytes()),
+        body: Some(body.to_string().into_bytes()),
     }
 }

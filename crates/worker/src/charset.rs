@@ -1,8 +1,6 @@
 //! Converts an HTML form's body to UTF-8. A browser submits a form in its page's character set, and the core reads only
 //! UTF-8.
 
-use std::borrow::Cow;
-
 use web_sys::TextDecoder;
 
 /// The field in which a browser names the page's character set, where the form has it.
@@ -24,20 +22,7 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
         let is_charset = name.trim().eq_ignore_ascii_case("charset");
         is_charset.then(|| value.trim().trim_matches('"').to_owned())
     });
-    // Split the form into `[name, value]` pairs of raw bytes, since their character set is still unknown.
-    let fields: Vec<[Vec<u8>; 2]> = body
-        .split(|byte| *byte == b'&')
-        .map(|field| {
-            let (name, value) = field
-                .iter()
-                .position(|byte| *byte == b'=')
-                .map_or((field, &[][..]), |at| {
-                    let (name, value) = field.split_at(at);
-                    (name, value.get(1..).unwrap_or_default())
-                });
-            [name, value].map(url_decode)
-        })
-        .collect();
+    let fields = Vec::from_iter(body.split(|byte| *byte == b'&').map(name_and_value));
     let from_field = fields.iter().find(|[name, _]| name == CHARSET_FIELD);
     let from_field = from_field.and_then(|[_, value]| String::from_utf8(value.clone()).ok());
     let is_utf8 = || fields.iter().flatten().all(|text| core::str::from_utf8(text).is_ok());
@@ -60,11 +45,17 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
     form.finish().into_bytes()
 }
 
+/// Splits `name=value`. Both stay raw bytes, since their character set is still unknown.
+fn name_and_value(field: &[u8]) -> [Vec<u8>; 2] {
+    let mut parts = field.splitn(2, |byte| *byte == b'=').map(url_decode);
+    [parts.next().unwrap_or_default(), parts.next().unwrap_or_default()]
+}
+
 /// Decodes `+` and percent escapes into raw bytes.
 fn url_decode(text: &[u8]) -> Vec<u8> {
     let spaced: Vec<u8> = text
         .iter()
         .map(|byte| if *byte == b'+' { b' ' } else { *byte })
         .collect();
-    Cow::from(percent_encoding::percent_decode(&spaced)).into_owned()
+    percent_encoding::percent_decode(&spaced).collect()
 }

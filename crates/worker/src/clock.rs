@@ -1,8 +1,10 @@
 //! Implements the core's clock and random number generator with those of the Workers runtime.
 
+use core::pin::pin;
 use core::time::Duration;
 
 use az::SaturatingAs;
+use futures_util::future::{Either, select};
 
 use sealpost::mail::time::Millis;
 use sealpost::ports::{Clock, Random};
@@ -21,8 +23,15 @@ impl Clock for EdgeClock {
     }
 }
 
+/// Returns the result of `work`, or drops it and returns `None` after `timeout`.
+pub(super) async fn within<T>(timeout: Duration, work: impl Future<Output = T>) -> Option<T> {
+    match select(pin!(work), pin!(worker::Delay::from(timeout))).await {
+        Either::Left((result, _)) => Some(result),
+        Either::Right(_) => None,
+    }
+}
+
 /// The platform's cryptographic randomness.
-#[derive(Clone, Copy, Debug)]
 pub(super) struct EdgeRandom;
 
 impl Random for EdgeRandom {

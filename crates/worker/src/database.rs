@@ -8,7 +8,7 @@ use core::time::Duration;
 use std::rc::Rc;
 
 use az::SaturatingAs as _;
-use js_sys::{Reflect, Uint8Array};
+use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast as _, JsValue};
 
 use super::clock::EdgeClock;
@@ -27,6 +27,8 @@ use sealpost::ports::{Clock as _, Field, Level, Log as _};
 const TRY_AGAIN: u16 = 429;
 /// The status for a database that this release must not use, because its recorded migrations differ from ours.
 const REFUSED: u16 = 409;
+/// The schema version to require if any schema will do.
+const ANY_VERSION: i64 = 0;
 /// The response of a full database, in Turso's protocol.
 const FULL: &str = r#"{"results":[{"type":"error","error":{"code":"SQLITE_FULL"}}]}"#;
 
@@ -45,13 +47,19 @@ pub(super) struct Object {
     target: JsValue,
     timeout: Duration,
     limit_bytes: u64,
-    /// A mail that the next transaction records, as `(id, is_urgent)`. The Worker offers it to the object, which may
-    /// send it itself right after the commit.
-    offered: RefCell<Option<(String, bool)>>,
+    /// The offer that accompanies the next transaction.
+    offer: RefCell<Option<Offer>>,
     /// Whether the object has accepted that offer, so that the Worker need not send the mail.
     has_accepted_offer: Cell<bool>,
     /// How full the object was at its last response.
     space: Cell<SpaceReport>,
+}
+
+/// Invites the object to send a mail itself, right after it has committed the transaction that records the mail.
+#[derive(Clone)]
+struct Offer {
+    mail_id: String,
+    is_urgent: bool,
 }
 
 impl Transport for DatabaseTransport {
@@ -64,38 +72,36 @@ impl Transport for DatabaseTransport {
 
     /// `kind` determines how much space must still be free after the transaction; `Kind::Other` requires none.
     async fn post_transaction(&self, body: String, kind: Kind) -> Result<Reply, TransportError> {
-        let response_body = match self {
-            Self::Server(server) => return server.post_transaction(body, kind).await,
-            // Version 0 accepts any schema, and no mail is offered.
-            Self::Unmigrated(object) => object.call(&body, kind, 0, None).await?,
-            Self::Object(object) => {
-                let offered = object.offered.borrow().clone();
-                let version = if kind == Kind::Backup {
-                    BACKUP_SCHEMA_MIN
-                } else {
-                    SCHEMA_VERSION
-                };
-                let mut response_body = object.call(&body, kind, version, offered.as_ref()).await?;
-                // No response means that the schema is too old: migrate, and call again.
-                if response_body.is_none() {
-                    let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
-                    // Call even after a failure, because a backup needs only the earlier migrations.
-                    response_body = object.call(&body, kind, version, offered.as_ref()).await?;
-                    if let (None, Err(reply)) = (&response_body, migrated) {
-                        return Ok(reply);
-                    }
-                }
-                // An offer applies to one transaction only, so clear it.
-                object.offered.take();
-                response_body
-            }
-        };
-        let status = if response_body.is_some() { 200 } else { TRY_AGAIN };
-        Ok(Reply {
-            status,
-            body: response_body.unwrap_or_default(),
-        })
+        match self {
+            Self::Server(server) => server.post_transaction(body, kind).await,
+            Self::Object(object) => call_migrating(object, &body, kind).await,
+            Self::Unmigrated(object) => object.call(&body, kind, ANY_VERSION, None).await,
+        }
     }
+}
+
+/// Runs a transaction in the object. If its schema is too old, this migrates it and calls again.
+async fn call_migrating(object: &Rc<Object>, body: &str, kind: Kind) -> Result<Reply, TransportError> {
+    let offer = object.offer.borrow().clone();
+    let version = if kind == Kind::Backup {
+        BACKUP_SCHEMA_MIN
+    } else {
+        SCHEMA_VERSION
+    };
+    let mut reply = object.call(body, kind, version, offer.as_ref()).await?;
+    if reply.status == TRY_AGAIN {
+        let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
+        // Call even after a failure, because a backup needs only the earlier migrations.
+        reply = object.call(body, kind, version, offer.as_ref()).await?;
+        if reply.status == TRY_AGAIN
+            && let Err(failure) = migrated
+        {
+            return Ok(failure);
+        }
+    }
+    // An offer applies to one transaction only.
+    object.offer.take();
+    Ok(reply)
 }
 
 /// Migrates the object, or returns the reply that stands for the failure. The Worker supplies the scripts,
@@ -135,22 +141,15 @@ impl Object {
             target,
             timeout,
             limit_bytes: limit_mb.saturating_mul(1_000_000),
-            offered: RefCell::default(),
+            offer: RefCell::default(),
             has_accepted_offer: Cell::default(),
             space: Cell::default(),
         }
     }
 
-    /// Returns the response, or `None` if the object's schema is older than `version` and nothing ran. After an error,
+    /// The status is `TRY_AGAIN` if the object's schema is older than `version` and nothing ran. After an error,
     /// the transaction may have been committed.
-    async fn call(
-        &self,
-        body: &str,
-        kind: Kind,
-        version: i64,
-        offered: Option<&(String, bool)>,
-    ) -> Result<Option<Vec<u8>>, TransportError> {
-        let (id, is_urgent) = offered.map_or((None, false), |(id, is_urgent)| (Some(id.as_str()), *is_urgent));
+    async fn call(&self, body: &str, kind: Kind, version: i64, offer: Option<&Offer>) -> Result<Reply, TransportError> {
         let timeout_ms = self.timeout.as_secs_f64() * 1_000.0;
         // The positional arguments of the JavaScript function `callObject`.
         let arguments = [
@@ -159,15 +158,16 @@ impl Object {
             version.saturating_as::<u32>().into(),
             timeout_ms.into(),
             (self.limit_bytes as f64).into(),
-            id.into(),
-            is_urgent.into(),
+            offer.map(|offer| offer.mail_id.as_str()).into(),
+            offer.is_some_and(|offer| offer.is_urgent).into(),
             kind.free_bytes_min().into(),
         ];
         let response = script::call("callObject", &arguments).await;
         let response = response.map_err(|fault| log_and_convert_fault(&fault))?;
-        let member = |name: &str| Reflect::get(&response, &name.into()).unwrap_or_default();
-        self.has_accepted_offer
-            .set(self.has_accepted_offer.get() || member("hasTaken").is_truthy());
+        let member = |name: &str| script::member(&response, name);
+        if member("hasTaken").is_truthy() {
+            self.has_accepted_offer.set(true);
+        }
         let number = |name: &str| member(name).as_f64().filter(|number| number.is_finite());
         self.space.set(SpaceReport {
             bytes: number("bytes").map_or(0, az::saturating_cast),
@@ -176,7 +176,11 @@ impl Object {
             is_short: member("isShort").is_truthy(),
             days_left: number("daysLeft").map(az::saturating_cast),
         });
-        Ok(member("body").dyn_ref().map(Uint8Array::to_vec))
+        let body = member("body").dyn_ref().map(Uint8Array::to_vec);
+        Ok(Reply {
+            status: if body.is_some() { 200 } else { TRY_AGAIN },
+            body: body.unwrap_or_default(),
+        })
     }
 }
 
@@ -194,7 +198,10 @@ fn log_and_convert_fault(fault: &JsValue) -> TransportError {
 
 impl DatabaseObject for Object {
     fn offer(&self, id: &str, is_urgent: bool) {
-        self.offered.replace(Some((id.to_owned(), is_urgent)));
+        self.offer.replace(Some(Offer {
+            mail_id: id.to_owned(),
+            is_urgent,
+        }));
     }
 
     fn has_accepted_offer(&self) -> bool {

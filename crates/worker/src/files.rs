@@ -1,13 +1,12 @@
 //! Stores large attachments in the R2 bucket behind the binding `FILES`.
 
-use core::pin::pin;
 use core::time::Duration;
 
 use az::SaturatingAs;
 use futures_util::StreamExt as _;
-use futures_util::future::{Either, select};
-use worker::{Bucket, Delay, Env};
+use worker::{Bucket, Env};
 
+use super::clock::within;
 use super::stream::with_stream;
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::mail::time::Millis;
@@ -21,16 +20,13 @@ pub(super) struct EdgeFileStore(Bucket);
 
 impl EdgeFileStore {
     /// `None` where the Worker has no such binding.
-    pub(super) fn of(env: &Env) -> Option<Self> {
+    pub(super) fn new(env: &Env) -> Option<Self> {
         env.bucket(BINDING).ok().map(Self)
     }
 }
 
 async fn with_timeout<T>(request: impl Future<Output = worker::Result<T>>) -> Result<T, StoreError> {
-    match select(pin!(request), pin!(Delay::from(TIMEOUT))).await {
-        Either::Left((Ok(response), _)) => Ok(response),
-        Either::Left((Err(_), _)) | Either::Right(_) => Err(StoreError),
-    }
+    within(TIMEOUT, request).await.and_then(Result::ok).ok_or(StoreError)
 }
 
 impl FileStore for EdgeFileStore {
@@ -65,16 +61,11 @@ impl FileStore for EdgeFileStore {
     }
 
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError> {
-        let list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
-        let page = with_timeout(
-            if after.is_empty() {
-                list
-            } else {
-                list.start_after(after)
-            }
-            .execute(),
-        )
-        .await?;
+        let mut list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
+        if !after.is_empty() {
+            list = list.start_after(after);
+        }
+        let page = with_timeout(list.execute()).await?;
         let listed = |object: worker::Object| Listed {
             key: object.key(),
             written_at: Millis::new(object.uploaded().as_millis().saturating_as::<i64>()),

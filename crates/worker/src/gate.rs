@@ -2,7 +2,8 @@
 
 use core::time::Duration;
 
-use worker::{Env, Headers, RateLimiter};
+use serde_json::{Value, json};
+use worker::{Env, Headers};
 
 use super::net::{post, read, time_limit};
 use sealpost::ports::{Gate, Proof};
@@ -15,29 +16,18 @@ const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
 const CHECK_BYTES_MAX: usize = 16 * 1024;
 
 /// The rate limiter and the Turnstile check.
-#[derive(Default)]
-pub(super) struct EdgeGate {
-    limiter: Option<RateLimiter>,
-}
-
-impl EdgeGate {
-    pub(super) fn of(env: &Env) -> Self {
-        Self {
-            limiter: env.rate_limiter(LIMITER).ok(),
-        }
-    }
-}
+pub(super) struct EdgeGate(pub(super) Env);
 
 impl Gate for EdgeGate {
     /// Whether this IP address is within its rate limit. If the limiter fails, the form is let through, since the limit
     /// only guards against floods.
     async fn has_room(&self, visitor: &str) -> bool {
-        match &self.limiter {
-            Some(limiter) => match limiter.limit(visitor.to_owned()).await {
-                Ok(outcome) => outcome.success,
-                Err(_) => true,
-            },
-            None => true,
+        let Ok(limiter) = self.0.rate_limiter(LIMITER) else {
+            return true;
+        };
+        match limiter.limit(visitor.to_owned()).await {
+            Ok(outcome) => outcome.success,
+            Err(_) => true,
         }
     }
 
@@ -45,7 +35,7 @@ impl Gate for EdgeGate {
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool> {
         let headers = Headers::new();
         headers.set("content-type", "application/json").ok()?;
-        let body = serde_json::json!({
+        let body = json!({
             "secret": proof.secret,
             "response": proof.token,
             "remoteip": proof.visitor,
@@ -55,9 +45,9 @@ impl Gate for EdgeGate {
         let signal = time_limit(CHECK_TIME_MAX);
         let response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
         let result = read(response, CHECK_BYTES_MAX).await?;
-        let result: serde_json::Value = serde_json::from_slice(&result).ok()?;
+        let result: Value = serde_json::from_slice(&result).ok()?;
         let passed = result.get("success")?.as_bool()?;
-        let codes = result.get("error-codes").and_then(serde_json::Value::as_array);
+        let codes = result.get("error-codes").and_then(Value::as_array);
         // These errors are our fault or Turnstile's, so they are no verdict on the visitor.
         let service_errors = [
             "missing-input-secret",
@@ -68,7 +58,7 @@ impl Gate for EdgeGate {
         let has_service_error = codes
             .into_iter()
             .flatten()
-            .filter_map(serde_json::Value::as_str)
+            .filter_map(Value::as_str)
             .any(|code| service_errors.contains(&code));
         (passed || !has_service_error).then_some(passed)
     }

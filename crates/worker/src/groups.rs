@@ -9,22 +9,19 @@ use core::cell::RefCell;
 use std::rc::Rc;
 
 use futures_util::FutureExt as _;
-use js_sys::{Promise, Reflect};
+use js_sys::Promise;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use worker::Env;
 
-use super::settings;
+use super::script::member;
+use super::settings::Bindings;
 use sealpost::config::Lookup as _;
 use sealpost::ports::groups::{Groups, Signal};
 
-/// The path to the runtime flag that group commit needs: a promise continues in the request that created it, whichever
-/// request resolves it. The flag is on from the compatibility date 2024-10-14.
-const FLAG: [&str; 3] = [
-    "Cloudflare",
-    "compatibilityFlags",
-    "handle_cross_request_promise_resolution",
-];
+/// The runtime flag that group commit needs: a promise continues in the request that created it, whichever request
+/// resolves it. The flag is on from the compatibility date 2024-10-14.
+const FLAG: &str = "handle_cross_request_promise_resolution";
 
 /// The settings that identify the database. A deployment may change them while the instance lives on.
 const DATABASE: [&str; 3] = ["DATABASE_URL", "DATABASE_TOKEN", "DATABASE_JURISDICTION"];
@@ -36,16 +33,15 @@ thread_local! {
 }
 
 /// Returns the shared state for this database, or `None` if the runtime lacks the flag.
-pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
-    let database = DATABASE.map(|name| settings::of(env).get(name));
+pub(super) fn shared(env: &Env) -> Option<Rc<Groups>> {
+    let database = DATABASE.map(|name| Bindings(env).get(name));
     CACHED.with_borrow_mut(|cache| {
         if cache
             .as_ref()
             .is_none_or(|(cached_database, _)| *cached_database != database)
         {
-            let member = |object: JsValue, name: &str| Reflect::get(&object, &name.into()).unwrap_or_default();
-            // Follow the path `FLAG` from `globalThis`.
-            let can_wake = FLAG.into_iter().fold(js_sys::global().into(), member).is_truthy();
+            let flags = member(&member(&js_sys::global(), "Cloudflare"), "compatibilityFlags");
+            let can_wake = member(&flags, FLAG).is_truthy();
             *cache = can_wake.then(|| (database, Rc::new(Groups::new(signal))));
         }
         cache.as_ref().map(|(_, groups)| Rc::clone(groups))

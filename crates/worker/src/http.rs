@@ -28,18 +28,12 @@ pub(super) async fn handle(
     let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (&**name, &**value)).collect();
     // Read the raw method, because the `worker` crate turns every unknown method into GET.
     let (method, path) = (request.inner().method(), request.path());
-    // The platform has already normalised the URL, so splitting it is enough. A URL parser would add 10 kB.
     let url = request.inner().url();
-    let query = url
-        .split('#')
-        .next()
-        .and_then(|url| url.split_once('?'))
-        .map(|(_, query)| query);
     // The body is read later. Until then it is empty, because `None` would mean that it is too large.
     let core_request = Request {
         method: &method,
         path: &path,
-        query,
+query: query(&url),
         bound_app,
         headers: &headers,
         body: Some(&[]),
@@ -55,18 +49,20 @@ pub(super) async fn handle(
     };
     let config = match settings::config(&env).await {
         Ok(config) => config,
-        Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &core_request)),
+        Err(error) => return to_platform(&not_configured(&error, &settings::Bindings(&env), &core_request)),
     };
     // A second handle to the context, which the background tasks below can own.
     let context_handle: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
     // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation. An
     // app's request through a service binding never counts as such a call.
-    if let Some(run_state) = webhook::run_state(&url).filter(|_| bound_app.is_none()) {
+    if bound_app.is_none()
+        && let Some(run_state) = webhook::run_state(&url)
+    {
         context.wait_until(async move { webhook::run(&config, &env, &context_handle, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     // The world bundles the database, providers and clock for the core.
-    let world = EdgeWorld::with_form_limiter(&config, &env).with_group_commit(&env);
+    let world = EdgeWorld::new(&config, &env).with_group_commit(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
     // `file_key` authorises such a request and returns the file's key in R2; for any other request it returns `None`.
     match file_key(&world, &config, &core_request).await {
@@ -74,8 +70,8 @@ pub(super) async fn handle(
         Some(Err(refusal)) => return to_platform(&refusal),
         None => {}
     }
-    let parts = RequestBody(request.inner().body().map(|body| Chunks::of(&body)));
-    let handle = async |Body { text, uploads }| {
+    let parts = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
+    let respond_to_body = async |Body { text, uploads }| {
         let body = text.map(|body| in_utf8(core_request.content_type, body));
         let request_with_body = Request {
             body: body.as_deref(),
@@ -84,8 +80,8 @@ pub(super) async fn handle(
         };
         respond(&world, &config, &request_with_body).await
     };
-    // Read the body, extracting attachments into `uploads`, and then call `handle`.
-    let mut response = with_body(&world, &config, &core_request, parts, handle).await;
+    // Read the body, extracting attachments into `uploads`, and then respond.
+    let mut response = with_body(&world, &config, &core_request, parts, respond_to_body).await;
     // The response is the download of an attachment in R2: stream it from there.
     if let Some(RawBody::File(file)) = response.content.as_deref()
         && let FileContent::Stored(file) = &file.content
@@ -104,7 +100,7 @@ pub(super) async fn handle(
     let to_publish = core::mem::take(&mut response.to_publish);
     if sweeps || starts_webhook || !to_publish.is_empty() {
         context.wait_until(async move {
-            let broker = QueueBroker::of(&env);
+            let broker = QueueBroker::new(&env);
             publish_and_send(&world, &broker, &config, &to_publish).await;
             if starts_webhook {
                 webhook::start(&config, &env, &context_handle).await;
@@ -115,6 +111,12 @@ pub(super) async fn handle(
         });
     }
     to_platform(&response)
+}
+
+/// The platform has already normalised the URL, so splitting it is enough. A URL parser would add 10 kB.
+fn query(url: &str) -> Option<&str> {
+    let (_, query) = url.split('#').next()?.split_once('?')?;
+    Some(query)
 }
 
 /// Streams a file between R2 and the caller, without copying it into Wasm memory.

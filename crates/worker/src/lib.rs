@@ -84,7 +84,7 @@ pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::C
         // the files in R2, and delete them.
         Ok(config) if config.awaited_backup.is_some() => {}
         Ok(config) => {
-            let broker = broker::QueueBroker::of(&env);
+            let broker = broker::QueueBroker::new(&env);
             relay::tick(&world::EdgeWorld::new(&config, &env), &broker, &config).await;
             webhook::start(&config, &env, &context).await;
         }
@@ -109,10 +109,9 @@ pub async fn send_offered(
     env: Env,
     context: worker::worker_sys::Context,
 ) {
-    // `as_set` reads the configuration without querying the database.
-    if let Ok(config) = settings::as_set(&env) {
+    if let Ok(config) = settings::cached_config(&env) {
         let world = world::EdgeWorld::with_object(&config, &env, &object);
-        after_intake::send_offered(&world, &broker::QueueBroker::of(&env), &config, id, is_urgent).await;
+        after_intake::send_offered(&world, &broker::QueueBroker::new(&env), &config, id, is_urgent).await;
         webhook::start(&config, &env, &context).await;
     }
 }

@@ -4,7 +4,6 @@ use sealpost::mail::codes::LogCode;
 use sealpost::ports::{Field, Level, Log, line};
 
 /// Writes to the Worker's console; the platform indexes the fields of a JSON line.
-#[derive(Clone, Copy, Debug)]
 pub(super) struct EdgeLog;
 
 impl Log for EdgeLog {

@@ -34,7 +34,6 @@ const PROXIED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
 /// The database server.
-#[derive(Clone, Debug)]
 pub(super) struct DatabaseServer {
     pub(super) url: String,
     pub(super) token: Option<String>,
@@ -105,11 +104,10 @@ impl Mailer for ProviderMailer {
 
     /// Fetches a URL that the caller has validated, such as one in a provider's event.
     async fn get(&self, url: &str) -> CallResult {
-        let (url, headers) = (url.to_owned(), Vec::new());
         let call = Call::Http {
             method: "GET",
-            url,
-            headers,
+            url: url.to_owned(),
+            headers: Vec::new(),
         };
         self.execute(Some(call), None, PROVIDER_RESPONSE_BYTES_MAX).await
     }
@@ -181,9 +179,9 @@ impl Proxy for ProviderMailer {
 pub(super) fn headers_with(extra_headers: &[(&str, String)]) -> worker::Result<Headers> {
     let headers = Headers::new();
     headers.set("user-agent", USER_AGENT)?;
-    extra_headers
-        .iter()
-        .try_for_each(|(name, value)| headers.set(name, value))?;
+    for (name, value) in extra_headers {
+        headers.set(name, value)?;
+    }
     Ok(headers)
 }
 
@@ -266,7 +264,7 @@ pub(super) async fn read(response: Response, bytes_max: usize) -> Option<Vec<u8>
     let Some(stream) = response.body() else {
         return Some(Vec::new());
     };
-    let mut chunks = Chunks::of(&stream);
+    let mut chunks = Chunks::new(&stream);
     let mut body = Vec::new();
     while let Some(chunk) = chunks.next().await.ok()? {
         if body.len().saturating_add(chunk.len()) > bytes_max {

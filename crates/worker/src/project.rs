@@ -3,9 +3,9 @@
 //! One compiled Worker serves every project. `sealpost build` writes the project's part as a JavaScript module, which
 //! stores it in a global.
 
-use js_sys::{JSON, Reflect};
-use wasm_bindgen::JsValue;
+use js_sys::JSON;
 
+use super::script::member;
 use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
 use sealpost::render::template;
@@ -18,23 +18,20 @@ const NAME: &str = "sealpost";
 /// # Errors
 /// A message for the person who deploys, if the global is missing or unreadable.
 pub(super) fn load() -> Result<(), String> {
-    let project = Reflect::get(&js_sys::global(), &NAME.into()).unwrap_or(JsValue::UNDEFINED);
+    let project = member(&js_sys::global(), NAME);
     if project.is_undefined() {
         return Err(
             "sealpost: there is no project: import the module that sealpost build wrote before the Worker".to_owned(),
         );
     }
     let part = |name: &str| {
-        let part = Reflect::get(&project, &name.into()).map_err(|_| missing(name))?;
-        let text = JSON::stringify(&part).ok().and_then(|text| text.as_string());
-        text.ok_or_else(|| missing(name))
+        let text = JSON::stringify(&member(&project, name))
+            .ok()
+            .and_then(|text| text.as_string());
+        text.ok_or_else(|| format!("sealpost: the project has no {name}: run sealpost build again"))
     };
     family::install(&part("families")?).map_err(|error| unreadable("families", &error))?;
     template::install(&part("templates")?, &RuntimeIntl).map_err(|error| unreadable("templates", &error))
-}
-
-fn missing(name: &str) -> String {
-    format!("sealpost: the project has no {name}: run sealpost build again")
 }
 
 fn unreadable(name: &str, error: &str) -> String {

@@ -7,6 +7,7 @@ use worker::Env;
 use worker::worker_sys::{Context, Message, MessageBatch};
 
 use super::log::EdgeLog;
+use super::script::member;
 use super::world::EdgeWorld;
 use super::{settings, webhook};
 use sealpost::mail::codes::LogCode;
@@ -24,11 +25,7 @@ use sealpost::provider::cloudflare::Cloudflare;
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {
-    let messages: Vec<Message> = batch
-        .messages()?
-        .iter()
-        .map(|message| message.unchecked_into::<Message>())
-        .collect();
+    let messages: Vec<Message> = batch.messages()?.iter().map(JsCast::unchecked_into).collect();
     let received: Vec<ReceivedMessage> = messages.iter().map(read_message).collect();
     let name = batch.queue().map(String::from).unwrap_or_default();
     let decisions = route_batch(&name, &env, &context, &received).await;
@@ -82,13 +79,9 @@ fn retry_all(received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
 }
 
 fn read_message(message: &Message) -> ReceivedMessage {
-    let attempts = Reflect::get(message, &"attempts".into())
-        .ok()
-        .and_then(|value| value.as_f64())
-        .unwrap_or(1.0);
     ReceivedMessage {
         body: message.body().ok().map(|body| text_of(&body)),
-        attempts: attempts as u32,
+        attempts: member(message, "attempts").as_f64().unwrap_or(1.0) as u32,
     }
 }
 

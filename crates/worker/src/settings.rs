@@ -6,10 +6,11 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use js_sys::{Object, Reflect};
+use js_sys::Object;
 use wasm_bindgen::JsCast as _;
 use worker::Env;
 
+use super::script::member;
 use super::world::EdgeWorld;
 use sealpost::config::{Config, Lookup, SettingError};
 use sealpost::db::backup;
@@ -25,7 +26,7 @@ static CACHED: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 /// Worker does no other work while `awaited_backup` is set. This function then queries the database on each call, and
 /// clears that field in the cached configuration once the restore is complete.
 pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
-    let config = as_set(env)?;
+    let config = cached_config(env)?;
     let Some(awaited) = &config.awaited_backup else {
         return Ok(config);
     };
@@ -43,28 +44,24 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
 
 /// Returns the configuration without querying the database. The platform passes the same `Env` until a binding changes,
 /// so its identity is the cache key.
-pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
+pub(super) fn cached_config(env: &Env) -> Result<Arc<Config>, SettingError> {
     let mut cache = CACHED.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some((_, config)) = cache.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
         return Ok(Arc::clone(config));
     }
-    let config = Arc::new(Config::read(&of(env))?);
+    let config = Arc::new(Config::read(&Bindings(env))?);
     *cache = Some((env.clone(), Arc::clone(&config)));
     Ok(config)
 }
 
 /// Reads variables and secrets alike: both are plain bindings to the program.
-pub(super) fn of(env: &Env) -> impl Lookup + '_ {
-    Bindings(env)
-}
-
-struct Bindings<'a>(&'a Env);
+pub(super) struct Bindings<'a>(pub(super) &'a Env);
 
 impl Lookup for Bindings<'_> {
     /// An unquoted number or boolean in `wrangler.toml` does not arrive as a string. It is converted, because ignoring
     /// it would silently leave the default in force.
     fn get(&self, name: &str) -> Option<String> {
-        let value = Reflect::get(self.0, &name.into()).ok()?;
+        let value = member(self.0, name);
         match value.as_string() {
             None if value.is_undefined() || value.is_null() => None,
             None => Some(Object::from(value).to_string().into()),

@@ -1,6 +1,6 @@
 //! Implements the TCP connections for SMTP, by calling the class `Connection` in `socket.ts`.
 
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
@@ -37,14 +37,12 @@ impl Sockets for EdgeSockets {
 
 impl EdgeSocket {
     /// Starts a method of the JavaScript connection, without awaiting it.
-    fn start_call(&self, method: &str, bytes: &[u8]) -> Result<Promise, JsValue> {
-        let function: Function = Reflect::get(&self.connection, &method.into())?.dyn_into()?;
-        let promise = function.apply(&self.connection, &Array::of1(&Uint8Array::from(bytes)))?;
-        Ok(promise.unchecked_into())
+    fn start_call(&self, method: &str, bytes: &[u8]) -> Result<Promise, Broken> {
+        script::start_method(&self.connection, method, &[Uint8Array::from(bytes).into()]).map_err(|_| Broken)
     }
 
     async fn call(&self, method: &str, bytes: &[u8]) -> Result<JsValue, Broken> {
-        JsFuture::from(self.start_call(method, bytes).map_err(|_| Broken)?)
+        JsFuture::from(self.start_call(method, bytes)?)
             .await
             .map_err(|_| Broken)
     }

@@ -48,7 +48,7 @@ pub(super) struct Chunks {
 }
 
 impl Chunks {
-    pub(super) fn of(stream: &ReadableStream) -> Self {
+    pub(super) fn new(stream: &ReadableStream) -> Self {
         Self {
             reader: stream.get_reader().unchecked_into(),
             has_ended: false,

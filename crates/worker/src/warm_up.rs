@@ -52,8 +52,8 @@ pub(super) fn run() {
         ..config
     };
     let env: Env = js_sys::Object::new().unchecked_into();
-    // `world` gives access to the database, clock and providers, here also to the rate limiter of public forms.
-    let world = EdgeWorld::with_form_limiter(&config, &env);
+    // `world` gives access to the database, clock and providers.
+    let world = EdgeWorld::new(&config, &env);
     for (path, body) in [("/v1/intents", INTENTS), ("/emails", EMAIL)] {
         let request = Request {
             method: "POST",
@@ -75,7 +75,7 @@ pub(super) fn run() {
         attempts: 1,
     };
     black_box(consume(&world, &config, &[message]).now_or_never());
-    black_box(tick(&world, &QueueBroker::of(&env), &config).now_or_never());
+    black_box(tick(&world, &QueueBroker::new(&env), &config).now_or_never());
     black_box(read_response(DATABASE_RESPONSE.as_bytes(), 1));
 }
 

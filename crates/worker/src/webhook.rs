@@ -3,17 +3,14 @@
 //! The delivery, called a run, gets an invocation of its own, which the Worker starts by calling itself. A slow app
 //! then uses up neither the time nor the subrequests of the invocation that sends mail.
 
-use core::pin::pin;
-
-use futures_util::future::{Either, select};
-use js_sys::Reflect;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use worker::worker_sys::{Context, Fetcher};
-use worker::{AbortController, Delay, Env, Headers};
+use worker::{AbortController, Env, Headers};
 
+use super::clock::within;
 use super::net::{headers_with, options, post};
-use super::script;
+use super::script::{self, member};
 use super::world::EdgeWorld;
 use sealpost::config::Config;
 use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
@@ -48,10 +45,7 @@ impl WebhookSender for EdgeWebhookSender {
                 self.fetch(event).await
             }
         };
-        match select(pin!(status), pin!(Delay::from(event.timeout))).await {
-            Either::Left((status, _)) => status,
-            Either::Right(_) => Err(PostError::TimedOut),
-        }
+        within(event.timeout, status).await.unwrap_or(Err(PostError::TimedOut))
     }
 }
 
@@ -85,7 +79,7 @@ impl EdgeWebhookSender {
                 ));
             };
             let options = options("POST", headers, Some(event.body.into()), Some(&signal));
-            call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
+            call(&member(&self.0, binding), event.url, &options).await
         };
         let status = status.await;
         // The request has finished, so disarm the guard.
@@ -142,14 +136,9 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
 
 /// Calls this Worker, which responds at once and then delivers the events. Returns whether the call succeeded.
 async fn start_invocation(context: &Context, run_state: &RunState) -> bool {
-    let called = async {
-        let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;
-        call(
-            &worker,
-            &format!("{RUN_URL}{}", run_state.to_text()),
-            &options("POST", Headers::new(), None, None),
-        )
+    let this_worker = member(&member(context, "exports"), "default");
+    let url = format!("{RUN_URL}{}", run_state.to_text());
+    call(&this_worker, &url, &options("POST", Headers::new(), None, None))
         .await
-    };
-    called.await.is_ok()
+        .is_ok()
 }

@@ -48,18 +48,10 @@ pub(super) struct EdgeWorld {
 }
 
 impl EdgeWorld {
-    /// A world that also has the rate limiter of public forms.
-    pub(super) fn with_form_limiter(config: &Config, env: &Env) -> Self {
-        Self {
-            gate: EdgeGate::of(env),
-            ..Self::new(config, env)
-        }
-    }
-
     /// Enables group commit, in which concurrent invocations share one database transaction.
     pub(super) fn with_group_commit(self, env: &Env) -> Self {
         Self {
-            groups: super::groups::of(env),
+            groups: super::groups::shared(env),
             ..self
         }
     }
@@ -93,9 +85,9 @@ impl EdgeWorld {
                 timeout: config.timing.provider_timeout,
             },
             zones: EdgeZones::default(),
-            gate: EdgeGate::default(),
-            file_store: EdgeFileStore::of(env),
-            memory: memory::of_instance(),
+            gate: EdgeGate(env.clone()),
+            file_store: EdgeFileStore::new(env),
+            memory: memory::budget(),
             groups: None,
             webhook_sender: EdgeWebhookSender(env.clone()),
         }
@@ -148,7 +140,7 @@ impl World for EdgeWorld {
     }
 
     fn key_cache(&self) -> KeyCache {
-        super::memory::key_cache()
+        memory::key_cache()
     }
 
     fn memory(&self) -> Option<&Memory> {

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use js_sys::{Array, Function, Intl, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
+use super::script::member;
 use sealpost::mail::time::Millis;
 use sealpost::ports::Zones;
 
@@ -14,20 +15,16 @@ const DATE_MS_MAX: i64 = 8_640_000_000_000_000;
 
 /// Caches a formatter for each zone during one invocation, since creating one is expensive. `None` marks an unknown
 /// zone.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct EdgeZones(RefCell<BTreeMap<String, Option<Function>>>);
 
 impl Zones for EdgeZones {
     fn offset(&self, zone: &str, at: Millis) -> Option<i32> {
         let mut formatters = self.0.borrow_mut();
-        let format = match formatters.get(zone) {
-            Some(format) => format.clone(),
-            None => {
-                let format = formatter(zone).ok();
-                formatters.insert(zone.to_owned(), format.clone());
-                format
-            }
-        }?;
+        let format = formatters
+            .entry(zone.to_owned())
+            .or_insert_with(|| formatter(zone).ok())
+            .as_ref()?;
         let at = at.get().clamp(-DATE_MS_MAX, DATE_MS_MAX);
         let text = format.call1(&JsValue::UNDEFINED, &JsValue::from_f64(at as f64)).ok()?;
         seconds(&text.as_string()?)
@@ -39,8 +36,8 @@ fn formatter(zone: &str) -> Result<Function, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"timeZone".into(), &zone.into())?;
     Reflect::set(&options, &"timeZoneName".into(), &"longOffset".into())?;
-    let intl = Reflect::get(&js_sys::global(), &"Intl".into())?;
-    let class: Function = Reflect::get(&intl, &"DateTimeFormat".into())?.dyn_into()?;
+    let intl = member(&js_sys::global(), "Intl");
+    let class: Function = member(&intl, "DateTimeFormat").dyn_into()?;
     let instance = Reflect::construct(&class, &Array::of2(&"en-US".into(), &options))?;
     Ok(instance.unchecked_into::<Intl::DateTimeFormat>().format())
 }
