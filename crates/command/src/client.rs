@@ -1,17 +1,18 @@
 //! The HTTP client with which the `sealpost` command calls the Worker's operator API.
 
-use core::time::Duration;
-
 use anyhow::Context as _;
 use serde_json::Value;
 
-use super::host::{Host, Reply, Request};
+use super::exit::{DONE, REFUSED};
+use super::host::{Host, Request};
+use super::members::text;
 use super::settings::Settings;
+use sealpost::db::hrana::Reply;
 use sealpost::operate::catalogue::{Call, Method};
 
 /// The timeout of one request, including its body. It allows for `look-up`, which may spend 90 seconds querying the
 /// provider.
-const TIMEOUT: Duration = Duration::from_secs(120);
+const TIMEOUT_MS: u32 = 120_000;
 /// The size limit for a response. A full page of a hundred entries is far smaller.
 pub(super) const RESPONSE_BYTES_MAX: u32 = 4 * 1024 * 1024;
 
@@ -29,7 +30,7 @@ pub(super) struct Response {
 impl Response {
     /// Whether the Worker refuses with this code.
     pub(super) fn has_code(&self, code: &str) -> bool {
-        self.is_refused() && self.body.get("code").and_then(Value::as_str) == Some(code)
+        self.is_refused() && text(&self.body, "code") == code
     }
 
     /// Whether the Worker refused a valid request because of its target's current state.
@@ -40,6 +41,15 @@ impl Response {
     /// Whether the Worker refused the request, so that nothing was changed.
     pub(super) fn is_refused(&self) -> bool {
         (400..500).contains(&self.status)
+    }
+
+    pub(super) fn exit_code(&self) -> u8 {
+        if self.is_refused() { REFUSED } else { DONE }
+    }
+
+    /// The value to send as `after` for a list's next page; `None` on the last page.
+    pub(super) fn next_cursor(&self) -> Option<Value> {
+        self.body.get("next").filter(|next| !next.is_null()).cloned()
     }
 }
 
@@ -63,7 +73,7 @@ impl<H: Host> Client<'_, H> {
             url: format!("{url}{}{separator}{}", call.path, call.query),
             token: Some(self.settings.token.clone()),
             body,
-            timeout: TIMEOUT,
+            timeout_ms: TIMEOUT_MS,
             accept,
             response_bytes_max,
         };
@@ -72,7 +82,7 @@ impl<H: Host> Client<'_, H> {
     }
 
     /// Sends one request and parses the JSON response. A 5xx status is an error, whereas a 4xx response is returned.
-    pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Response> {
+    pub(super) async fn request(&self, call: &Call) -> anyhow::Result<Response> {
         let url = &self.settings.url;
         let reply = self.exchange(call, "application/json", RESPONSE_BYTES_MAX).await?;
         let status = reply.status;
@@ -82,7 +92,7 @@ impl<H: Host> Client<'_, H> {
             .with_context(|| format!("{url} responded with {status}, and not as Sealpost does"))?;
         if status >= 500 {
             let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
-            let detail = super::show::printable(body.get("detail").and_then(Value::as_str).unwrap_or_default());
+            let detail = super::show::printable(text(&body, "detail"));
             let error = anyhow::anyhow!("the Worker failed with {status} ({code}). {detail}");
             // The Worker uses this code if the database has the wrong schema, or accepts no writes during a restore.
             return Err(if code == "schema_mismatch" {
@@ -96,11 +106,6 @@ impl<H: Host> Client<'_, H> {
 }
 
 /// Attached to an error when the database certainly wrote nothing, for example because it is closed for a restore.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("the database cannot be used now")]
 pub(super) struct NothingWritten;
-
-impl core::fmt::Display for NothingWritten {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("the database cannot be used now")
-    }
-}

@@ -8,10 +8,11 @@ use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
+use super::args::{flag, option};
 use super::exit::EXIT_CODES;
 use super::groups::grouped;
 use super::tools::tools;
-use super::{file, restored, settings, values};
+use super::{audit, file, restored, settings, values};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
 
@@ -20,12 +21,7 @@ pub(super) const NAME: &str = "sealpost";
 pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
-const WATCH: &str = "watch";
-/// The names in `sealpost audit verify --since LINK`. That command checks the operator log, whose entries form a hash
-/// chain; a link is one of the hashes.
-const AUDIT: &str = "audit";
-const VERIFY: &str = "verify";
-const SINCE: &str = "since";
+pub(super) const WATCH: &str = "watch";
 /// The operations that the help leaves out, because `token list` and `suppress --file` run them.
 const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
 /// The two subcommands that accept `--file`, a list of addresses to suppress or to allow again.
@@ -40,7 +36,7 @@ const SEARCH_TEXT: &str = "q";
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     let with_env_default = |argument: Arg| {
         let env_value = argument.get_env().and_then(|name| variable(name.to_str()?));
-        match env_value.filter(|value| !value.is_empty()) {
+        match env_value {
             Some(value) => argument.default_value(value).hide_default_value(true).required(false),
             None => argument,
         }
@@ -58,7 +54,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
 
 /// Builds an operation's subcommand: the arguments from the catalogue, plus the options that only the command has.
 fn verb(operation: &'static Operation) -> Command {
-    let mut command = Command::new(kebab_case(operation.name))
+    let command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
         .hide(HIDDEN.contains(&operation.name))
         .after_help(format!(
@@ -66,88 +62,23 @@ fn verb(operation: &'static Operation) -> Command {
             operation.role.as_str()
         ))
         .args(settings::arguments())
-        .arg(
-            Arg::new(JSON)
-                .long(JSON)
-                .action(ArgAction::SetTrue)
-                .help("Print the Worker's response as JSON"),
-        );
-    for argument in operation.arguments {
-        command = command.arg(arg(operation, argument));
-    }
-    if operation.name == "forget" {
-        command = command.group(
-            ArgGroup::new("person")
-                .args(["address", "recipientHash"])
-                .required(true),
-        );
-    }
-    if operation.name == SUPPRESS {
-        command = command.arg(
-            Arg::new(LIST_FILE)
-                .long(LIST_FILE)
-                .value_name("FILE")
-                .conflicts_with_all(["address", "recipientHash", "until"])
-                .help("Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none"),
-        );
-    }
-    if command.get_name() == LIFT {
-        let single_recipient_args = ["address", "recipientHash", "createdAt"];
-        command = command.args([
-            Arg::new(LIST_FILE)
-                .long(LIST_FILE)
-                .value_name("FILE")
-                .conflicts_with_all(single_recipient_args)
-                .help("As an admin, take back the import of this file; give the same --reason and --family as then"),
-            Arg::new("reason")
-                .long("reason")
-                .value_name("REASON")
-                .requires(LIST_FILE)
-                .conflicts_with_all(single_recipient_args)
-                .value_parser(["bounced", "complained", "unsubscribed", "manual"])
-                .help("The --reason of the import"),
-        ]);
-    }
-    if operation.name == restored::RESOLVE {
-        // Adds `--restored` and `--family`, which resolve many mails at once.
-        command = restored::with_arguments(command);
-    }
-    if operation.name == file::FILE {
-        command = command.arg(file::output());
-    }
-    if operation.name == AUDIT {
-        command = command
-            .arg(
-                Arg::new(VERIFY)
-                    .value_parser([VERIFY])
-                    .help("Follow the chain through the whole log, and say where it breaks"),
-            )
-            .arg(
-                Arg::new(SINCE)
-                    .long(SINCE)
-                    .value_name("LINK")
-                    .requires(VERIFY)
-                    .help("The last link (hash) that an earlier run printed; the log must still contain it"),
-            );
-    }
-    let yes = Arg::new(YES).long(YES).short('y').action(ArgAction::SetTrue);
+        .arg(flag(JSON).help("Print the Worker's response as JSON"))
+        .args(operation.arguments.iter().map(|argument| arg(operation, argument)));
+    let command = with_special_arguments(command);
+    let yes = flag(YES).short('y');
     match operation.effect {
         // An operation that shows personal data never prompts, but accepts `--yes` because users add it out of habit.
         // It has no `--watch`, because each call is written to the operator log.
         Effect::Reveals => command.arg(yes.hide(true)),
         Effect::Changes => command
             .arg(
-                Arg::new(DRY)
-                    .long(DRY)
-                    .action(ArgAction::SetTrue)
+                flag(DRY)
                     .conflicts_with(YES)
                     .help("Show what would change, and change nothing"),
             )
             .arg(yes.help("Do it without asking")),
         Effect::Reads => command.arg(
-            Arg::new(WATCH)
-                .long(WATCH)
-                .value_name("SECONDS")
+            option(WATCH, "SECONDS")
                 .num_args(0..=1)
                 .default_missing_value("2")
                 .value_parser(value_parser!(u64).range(1..=3_600))
@@ -156,7 +87,44 @@ fn verb(operation: &'static Operation) -> Command {
     }
 }
 
-/// Converts a name to kebab case.
+/// Adds the arguments and rules that belong to a single subcommand.
+fn with_special_arguments(command: Command) -> Command {
+    match command.get_name() {
+        "audit" => command.args(audit::arguments()),
+        "file" => command.arg(file::output()),
+        "forget" => command.group(
+            ArgGroup::new("person")
+                .args(["address", "recipientHash"])
+                .required(true),
+        ),
+        "resolve" => restored::with_arguments(command),
+        SUPPRESS => {
+            let help = "Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none";
+            command.arg(
+                option(LIST_FILE, "FILE")
+                    .conflicts_with_all(["address", "recipientHash", "until"])
+                    .help(help),
+            )
+        }
+        LIFT => {
+            let single_recipient_args = ["address", "recipientHash", "createdAt"];
+            command.args([
+                option(LIST_FILE, "FILE")
+                    .conflicts_with_all(single_recipient_args)
+                    .help(
+                        "As an admin, take back the import of this file; give the same --reason and --family as then",
+                    ),
+                option("reason", "REASON")
+                    .requires(LIST_FILE)
+                    .conflicts_with_all(single_recipient_args)
+                    .value_parser(["bounced", "complained", "unsubscribed", "manual"])
+                    .help("The --reason of the import"),
+            ])
+        }
+        _ => command,
+    }
+}
+
 fn kebab_case(name: &str) -> String {
     let mut kebab_case = String::new();
     for letter in name.chars() {
@@ -220,10 +188,9 @@ pub(super) fn arguments(
             ArgumentType::Flag => matches.get_flag(argument.name).then_some(Value::Bool(true)),
             ArgumentType::Texts(most) => match matches.get_many::<String>(argument.name).map(values::texts) {
                 Some(texts) if texts.len() > most => {
-                    return Err(anyhow::anyhow!("--{} takes at most {most}", kebab_case(argument.name)));
+                    anyhow::bail!("--{} takes at most {most}", kebab_case(argument.name));
                 }
-                Some(texts) => Some(texts.into()),
-                None => None,
+                texts => texts.map(Value::from),
             },
         };
         if let Some(value) = value {
@@ -235,26 +202,8 @@ pub(super) fn arguments(
 
 /// Whether `--file` was given with a list of suppressions. That case is left to the Node.js program that runs this
 /// crate as Wasm.
-pub(super) fn has_suppression_file(operation: &Operation, matches: &ArgMatches) -> bool {
-    matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
-}
-
-/// Whether the command is `audit verify`.
-pub(super) fn is_audit_verify(operation: &Operation, matches: &ArgMatches) -> bool {
-    operation.name == AUDIT && matches.get_one::<String>(VERIFY).is_some()
-}
-
-/// The value of `audit verify --since`: a hash from an earlier run, which the operator log must still contain.
-pub(super) fn saved_link(matches: &ArgMatches) -> Option<&str> {
-    matches.get_one::<String>(SINCE).map(String::as_str)
-}
-
-/// Returns the interval of `--watch` in seconds, if it was given.
-pub(super) fn watch(operation: &Operation, matches: &ArgMatches) -> Option<u64> {
-    if operation.effect != Effect::Reads {
-        return None;
-    }
-    matches.get_one::<u64>(WATCH).copied()
+pub(super) fn has_suppression_file(verb: &str, matches: &ArgMatches) -> bool {
+    matches!(verb, SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
 }
 
 /// Finds the operation for a subcommand's name.

@@ -3,8 +3,6 @@
 //! There are two sources. `wrangler.toml` is committed, and has each environment's `PUBLIC_URL`. `sealpost deploy` also
 //! saves URL, token and secrets in `.sealpost/`, but those local files may be outdated or missing.
 
-use core::time::Duration;
-
 use anyhow::{Context as _, ensure};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -18,7 +16,7 @@ use sealpost::mail::proof::keys::{KeyRing, Secret};
 /// What `PUBLIC_URL` contains until the first deployment.
 const PLACEHOLDER: &str = "change-me";
 /// The timeout of the request that tests whether a URL accepts a token.
-const PROBE_TIMEOUT: Duration = Duration::from_secs(15);
+const PROBE_TIMEOUT_MS: u32 = 15_000;
 
 /// The content of a file in `.sealpost/`. `sealpost dev` writes `dev.json`, and `sealpost deploy` writes
 /// `deployed.json` or `deployed-ENVIRONMENT.json`.
@@ -34,23 +32,24 @@ pub(super) struct SavedDeployment {
 impl SavedDeployment {
     /// Reads the file of the local servers that `sealpost dev` runs.
     pub(super) fn of_dev_server(host: &impl Host) -> Self {
-        Self::read(host, &path(host, "dev")).unwrap_or_default()
+        Self::read(host, "dev").unwrap_or_default()
     }
 
-    fn read(host: &impl Host, path: &str) -> Option<Self> {
+    fn read(host: &impl Host, name: &str) -> Option<Self> {
+        let text = host.read(&path(host, name)).ok()??;
         // Some editors put a byte order mark before the JSON.
-        serde_json::from_str(host.read(path).ok()??.trim_start_matches('\u{feff}')).ok()
+        serde_json::from_str(text.trim_start_matches('\u{feff}')).ok()
     }
 }
 
 fn path(host: &impl Host, name: &str) -> String {
-    let home = host.variable("SEALPOST_HOME").filter(|home| !home.is_empty());
+    let home = host.non_empty_variable("SEALPOST_HOME");
     format!("{}/{name}.json", home.unwrap_or_else(|| in_project(host, ".sealpost")))
 }
 
 /// The path of a project file. The Node.js host sets `SEALPOST_PROJECT` if the project is not in the current folder.
 fn in_project(host: &impl Host, file: &str) -> String {
-    let folder = host.variable("SEALPOST_PROJECT").filter(|folder| !folder.is_empty());
+    let folder = host.non_empty_variable("SEALPOST_PROJECT");
     folder.map_or_else(|| file.to_owned(), |folder| format!("{folder}/{file}"))
 }
 
@@ -59,29 +58,34 @@ fn project(host: &impl Host) -> Option<Value> {
     toml::from_str(&host.read(&in_project(host, "wrangler.toml")).ok()??).ok()
 }
 
+/// The names and tables of the `[env.NAME]` sections of `wrangler.toml`.
+fn environments(project: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    project.get("env").and_then(Value::as_object).into_iter().flatten()
+}
+
+/// Whether several environments, including the top level, have this `PUBLIC_URL`.
+fn is_shared(project: &Value, url: &str) -> bool {
+    let tables = environments(project).map(|(_, table)| table).chain([project]);
+    tables.filter(|table| public_url(table) == Some(url)).count() > 1
+}
+
 /// Finds the URL and token for an environment of `wrangler.toml`. `production` means the file's top level, unless an
 /// environment has that name. `token` is the one that the user supplied.
 pub(super) async fn find(host: &impl Host, environment: &str, token: Option<String>) -> anyhow::Result<Settings> {
-    let project = project(host);
-    let env_table = project.as_ref().and_then(|root| root.get("env")?.get(environment));
-    let is_top_level = env_table.is_none() && environment == "production";
-    let saved = SavedDeployment::read(host, &path(host, &format!("deployed-{environment}")))
-        .or_else(|| SavedDeployment::read(host, &path(host, "deployed")).filter(|_| is_top_level))
-        .unwrap_or_default();
-    let table = if is_top_level { project.as_ref() } else { env_table };
-    let env_tables = project
-        .iter()
-        .filter_map(|root| root.get("env")?.as_object())
-        .flat_map(|root| root.values());
-    let all_public_urls = Vec::from_iter(project.iter().chain(env_tables).filter_map(public_url));
-    // Outside production, ignore a `PUBLIC_URL` that another environment also has. It was probably copied, and would
-    // send a command meant for staging to production.
-    let is_unambiguous =
-        |url: &&str| environment == "production" || all_public_urls.iter().filter(|other| *other == url).count() == 1;
-    let urls = [
-        table.and_then(public_url).filter(is_unambiguous),
-        saved.worker_url.as_deref(),
-    ];
+    let project = project(host).unwrap_or_default();
+    let is_production = environment == "production";
+    let mut table = project.get("env").and_then(|tables| tables.get(environment));
+    let mut saved = SavedDeployment::read(host, &format!("deployed-{environment}"));
+    if is_production && table.is_none() {
+        table = Some(&project);
+        saved = saved.or_else(|| SavedDeployment::read(host, "deployed"));
+    }
+    let saved = saved.unwrap_or_default();
+    // A shared `PUBLIC_URL` was probably copied, and would send a command meant for staging to production.
+    let configured_url = table
+        .and_then(public_url)
+        .filter(|url| is_production || !is_shared(&project, url));
+    let urls = [configured_url, saved.worker_url.as_deref()];
     let urls = distinct(urls.map(|url| Some(url?.trim().trim_end_matches('/'))));
     ensure!(
         !urls.is_empty(),
@@ -116,8 +120,11 @@ fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
 /// Chooses among (URL, token) pairs by trying them. It prefers the first with admin rights, then the first that a
 /// Worker accepts at all, then simply the first. A single pair is returned untested.
 async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
+    if let [only_pair] = pairs {
+        return Some(*only_pair);
+    }
     let mut first_accepted = None;
-    for &(url, token) in pairs.iter().filter(|_| pairs.len() > 1) {
+    for &(url, token) in pairs {
         // This endpoint changes nothing, and checks the token even while the database is unavailable. Only an admin
         // gets the response with `holdsData`.
         let request = Request {
@@ -125,7 +132,7 @@ async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) 
             url: format!("{url}/v1/backup/state"),
             token: Some(token.to_owned()),
             body: Some("{}".to_owned()),
-            timeout: PROBE_TIMEOUT,
+            timeout_ms: PROBE_TIMEOUT_MS,
             accept: "application/json",
             response_bytes_max: RESPONSE_BYTES_MAX,
         };
@@ -148,36 +155,34 @@ async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) 
 /// backup. Each secret is given as a hash, which the caller compares with the backup's.
 pub(super) fn secrets(host: &impl Host) -> Value {
     let project = project(host).unwrap_or_default();
-    let environments = project.get("env").and_then(Value::as_object).into_iter().flatten();
-    let names = ["deployed".to_owned()]
-        .into_iter()
-        .chain(environments.map(|(name, _)| format!("deployed-{name}")));
-    let files = names
-        .map(|name| path(host, &name))
-        .filter_map(|path| Some((SavedDeployment::read(host, &path)?, path)));
-    let variables = SavedDeployment {
-        key_secrets: host.variable("KEY_SECRETS"),
-        recipient_secret: host.variable("RECIPIENT_SECRET"),
-        ..SavedDeployment::default()
-    };
-    Value::from_iter(
-        files
-            .chain([(variables, "the environment".to_owned())])
-            .map(|(saved, place)| {
-                // `KEY_SECRETS` is a comma-separated list of `name:secret` entries, which a `KeyRing` holds and lists
-                // as `accepted`. `RECIPIENT_SECRET` has no name, so it gets one here to fit the parser. `secret_proof`
-                // hashes one secret.
-                let ring = saved
-                    .key_secrets
-                    .and_then(|text| KeyRing::parse(text.trim().trim_end_matches([',', ' '])).ok());
-                let recipient = saved
-                    .recipient_secret
-                    .and_then(|text| Secret::parse(&format!("recipient:{}", text.trim())).ok());
-                json!({
-                    "place": place,
-                    "keySecrets": Vec::from_iter(ring.iter().flat_map(KeyRing::accepted).map(secret_proof)),
-                    "recipientSecret": recipient.as_ref().map(secret_proof),
-                })
-            }),
-    )
+    let mut names = vec!["deployed".to_owned()];
+    names.extend(environments(&project).map(|(name, _)| format!("deployed-{name}")));
+    let mut sources = Vec::new();
+    for name in &names {
+        if let Some(saved) = SavedDeployment::read(host, name) {
+            sources.push(hashed_secrets(
+                &path(host, name),
+                saved.key_secrets,
+                saved.recipient_secret,
+            ));
+        }
+    }
+    sources.push(hashed_secrets(
+        "the environment",
+        host.variable("KEY_SECRETS"),
+        host.variable("RECIPIENT_SECRET"),
+    ));
+    sources.into()
+}
+
+fn hashed_secrets(source: &str, key_secrets: Option<String>, recipient_secret: Option<String>) -> Value {
+    // `KEY_SECRETS` is a comma-separated list of `name:secret` entries.
+    let ring = key_secrets.and_then(|text| KeyRing::parse(text.trim().trim_end_matches([',', ' '])).ok());
+    // `RECIPIENT_SECRET` has no name, so it gets one to fit the parser.
+    let recipient = recipient_secret.and_then(|text| Secret::parse(&format!("recipient:{}", text.trim())).ok());
+    json!({
+        "place": source,
+        "keySecrets": Vec::from_iter(ring.iter().flat_map(KeyRing::accepted).map(secret_proof)),
+        "recipientSecret": recipient.as_ref().map(secret_proof),
+    })
 }

@@ -3,51 +3,42 @@
 use anyhow::Context as _;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use clap::{Arg, ArgMatches};
+use clap::Arg;
 use serde_json::Value;
 
-use super::client::Client;
+use super::args::option;
 use super::command_line::JSON;
-use super::host::{Host, Stream};
-use super::operate::print_response;
-use sealpost::operate::catalogue::{Call, Operation};
+use super::host::Host;
+use super::invocation::Invocation;
+use sealpost::operate::catalogue::Call;
 
-/// The name of the operation in the Worker's API.
-pub(super) const FILE: &str = "file";
 const OUTPUT: &str = "output";
 const CONTENT: &str = "content";
+const UNEXPECTED_FORMAT: &str = "the response has an unexpected format";
 
 pub(super) fn output() -> Arg {
-    let arg = Arg::new(OUTPUT).long(OUTPUT).short('o').value_name("FILE");
-    arg.help("Save it as this new file, instead of printing it in base64")
+    option(OUTPUT, "FILE")
+        .short('o')
+        .help("Save it as this new file, instead of printing it in base64")
 }
 
 /// Runs the subcommand, and returns the exit code. A small attachment arrives as base64 in the JSON response. For a
 /// large one that response has only the size, and a second request fetches the bytes.
-pub(super) async fn download(
-    client: &Client<'_, impl Host>,
-    operation: &Operation,
-    call: &Call,
-    matches: &ArgMatches,
-) -> anyhow::Result<u8> {
-    let (host, json, path) = (client.host, matches.get_flag(JSON), matches.get_one::<String>(OUTPUT));
-    let mut response = client.ask(call).await?;
+pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call) -> anyhow::Result<u8> {
+    let path = invocation.matches.get_one::<String>(OUTPUT);
+    let is_json = invocation.has_flag(JSON);
+    let mut response = invocation.client.request(call).await?;
     let is_printable = path.is_none() && response.body.get(CONTENT).is_some_and(Value::is_string);
     if response.is_refused() || is_printable {
-        return Ok(print_response(host, operation, &response, json));
+        return Ok(invocation.print_response(&response));
     }
-    let members = response
-        .body
-        .as_object_mut()
-        .context("the response has an unexpected format")?;
+    let members = response.body.as_object_mut().context(UNEXPECTED_FORMAT)?;
     let bytes = if let Some(Value::String(content)) = members.remove(CONTENT) {
-        STANDARD
-            .decode(content)
-            .ok()
-            .context("the response has an unexpected format")?
+        STANDARD.decode(content).ok().context(UNEXPECTED_FORMAT)?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
-        let reply = client
+        let reply = invocation
+            .client
             .exchange(call, "application/octet-stream", size.try_into()?)
             .await?;
         anyhow::ensure!(
@@ -58,14 +49,14 @@ pub(super) async fn download(
         reply.body
     };
     if let Some(path) = path {
-        host.save(path, &bytes).map_err(anyhow::Error::msg)?;
-    } else if json {
+        invocation.host.save(path, &bytes).map_err(anyhow::Error::msg)?;
+    } else if is_json {
         members.insert(CONTENT.to_owned(), STANDARD.encode(&bytes).into());
     }
-    let code = print_response(host, operation, &response, json);
-    if path.is_none() && !json {
+    let code = invocation.print_response(&response);
+    if path.is_none() && !is_json {
         // The content is printed separately, because it is too long for the table of fields.
-        host.write(Stream::Output, &format!("{}\n", STANDARD.encode(&bytes)));
+        invocation.host.print_line(&STANDARD.encode(&bytes));
     }
     Ok(code)
 }

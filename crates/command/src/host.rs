@@ -1,10 +1,10 @@
 //! The trait through which the `sealpost` command reaches files, the terminal and the network. The command runs as Wasm
 //! inside Node.js, so it cannot use them directly.
 
-use core::time::Duration;
-
+use serde::Serialize;
 use serde_json::{Map, Value};
 
+use sealpost::db::hrana::Reply;
 use sealpost::ports::Clock;
 
 /// Where text goes.
@@ -17,7 +17,8 @@ pub enum Stream {
 }
 
 /// One HTTP request. Redirects are not followed, so that a token goes only to the address that was named.
-#[derive(Clone, Debug)]
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Request {
     /// `GET` or `POST`.
     pub method: &'static str,
@@ -30,22 +31,14 @@ pub struct Request {
     /// The value of the `Accept` header.
     pub accept: &'static str,
     /// The timeout of the whole exchange, the response's body included.
-    pub timeout: Duration,
+    pub timeout_ms: u32,
     /// The size limit for the response. A longer response is an error.
+    #[serde(rename = "answerBytesMax")]
     pub response_bytes_max: u32,
 }
 
-/// A response over HTTP.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reply {
-    /// Its status.
-    pub status: u16,
-    /// Its body.
-    pub body: Vec<u8>,
-}
-
 /// Why no complete response arrived.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, thiserror::Error)]
 pub enum NoReply {
     /// The time ran out.
     #[error("no response in time")]
@@ -80,10 +73,10 @@ pub trait Host: Clock + Clone {
     fn write(&self, stream: Stream, text: &str) -> bool;
 
     /// Columns of the terminal that shows a stream; `None` where it is no terminal.
-    fn columns(&self, stream: Stream) -> Option<u16>;
+    fn columns(&self, stream: Stream) -> Option<usize>;
 
     /// Prompts on standard error and returns the line that was typed; `None`, without a prompt, where there is no terminal.
-    async fn ask(&self, question: &str) -> Option<String>;
+    async fn prompt(&self, question: &str) -> Option<String>;
 
     /// Makes one request.
     ///
@@ -93,4 +86,19 @@ pub trait Host: Clock + Clone {
 
     /// Runs a subcommand that the host implements, with its options as texts, and returns the exit code.
     async fn run(&self, verb: &str, options: Map<String, Value>) -> u8;
+
+    /// An environment variable, unless it is empty.
+    fn non_empty_variable(&self, name: &str) -> Option<String> {
+        self.variable(name).filter(|value| !value.is_empty())
+    }
+
+    /// Prints a line to standard output, and returns whether the stream is still open.
+    fn print_line(&self, line: &str) -> bool {
+        self.write(Stream::Output, &format!("{line}\n"))
+    }
+
+    /// Prints progress or an error to standard error.
+    fn print_status(&self, message: &str) {
+        self.write(Stream::Errors, &format!("sealpost: {message}\n"));
+    }
 }

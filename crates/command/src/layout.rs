@@ -12,8 +12,8 @@ use sealpost::operate::catalogue::{self, place};
 /// A name and its value as text.
 pub(super) type Field = (String, String);
 
-/// Members that hold prose, which may be wrapped.
-const PROSE_FIELDS: [&str; 1] = ["text"];
+/// The member that holds prose, which may be wrapped.
+const PROSE_FIELD: &str = "text";
 /// The narrowest width to which prose is wrapped.
 const SENTENCE_COLUMNS_MIN: usize = 20;
 /// The spaces on a `label  value` line: one before the label, and two after it.
@@ -62,18 +62,16 @@ fn table(entries: &[Vec<Field>]) -> Table {
     table
 }
 
-/// Formats one line for each field. `names` is the width of the label column.
-fn block(fields: &[Field], names: usize, width: Option<usize>) -> String {
-    let next_line = format!("\n{}", " ".repeat(names + LABEL_PADDING));
-    let capacity = width.map(|width| width.saturating_sub(names + LABEL_PADDING));
+/// Formats one line for each field.
+fn block(fields: &[Field], label_width: usize, width: Option<usize>) -> String {
+    let next_line = format!("\n{}", " ".repeat(label_width + LABEL_PADDING));
+    let text_width = width.map(|width| width.saturating_sub(label_width + LABEL_PADDING));
     lines(fields.iter().map(|(name, value)| {
-        let value = match capacity {
-            Some(capacity) if PROSE_FIELDS.contains(&name.as_str()) => {
-                wrapped(value, capacity.max(SENTENCE_COLUMNS_MIN))
-            }
+        let value = match text_width {
+            Some(text_width) if name == PROSE_FIELD => wrapped(value, text_width.max(SENTENCE_COLUMNS_MIN)),
             _ => value.clone(),
         };
-        format!(" {:<names$}  {}", label(name), value.replace('\n', &next_line))
+        format!(" {:<label_width$}  {}", label(name), value.replace('\n', &next_line))
     }))
 }
 
@@ -91,11 +89,11 @@ fn lines(lines: impl Iterator<Item = String>) -> String {
 }
 
 /// Wraps a sentence between its words.
-fn wrapped(sentence: &str, capacity: usize) -> String {
+fn wrapped(sentence: &str, text_width: usize) -> String {
     let (mut text, mut used) = (String::new(), 0);
     for word in sentence.split_whitespace() {
         let word_width = word.chars().count();
-        if used > 0 && used + 1 + word_width > capacity {
+        if used > 0 && used + 1 + word_width > text_width {
             text.push('\n');
             used = 0;
         } else if used > 0 {

@@ -1,6 +1,7 @@
 //! The command `sealpost`: parses its arguments, calls the Worker or the database, and shows the response. It reaches the machine
 //! only through [`Host`], which `crates/node` implements for Node.js.
 
+mod args;
 mod audit;
 mod client;
 mod command_line;
@@ -9,7 +10,9 @@ mod exit;
 mod file;
 mod groups;
 mod host;
+mod invocation;
 mod layout;
+mod members;
 mod migrate;
 mod operate;
 mod restored;
@@ -25,19 +28,19 @@ use clap::error::Error;
 use clap::{ArgMatches, Command};
 use exit::{DONE, FAILED};
 pub use groups::GROUPS;
-pub use host::{Host, NoReply, Reply, Request, Stream};
+pub use host::{Host, NoReply, Request, Stream};
 use serde_json::Map;
 
 /// Runs the command with these arguments, the first of which is its own name. Returns the exit code.
 pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
-    let command = command_line::command(|name| host.variable(name));
+    let command = command_line::command(|name| host.non_empty_variable(name));
     match command.clone().try_get_matches_from(arguments) {
         Err(error) => print_usage(host, &error),
         Ok(matches) => match dispatch(host, &matches, command).await {
             Ok(code) => code,
             Err(error) => {
                 // The error is one sentence; a backtrace would not help the user.
-                host.write(Stream::Errors, &format!("sealpost: {error:#}\n"));
+                host.print_status(&format!("{error:#}"));
                 FAILED
             }
         },
@@ -53,7 +56,7 @@ async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) 
         return Ok(DONE);
     };
     if let Some(operation) = command_line::operation(verb)
-        && !command_line::has_suppression_file(operation, matches)
+        && !command_line::has_suppression_file(verb, matches)
     {
         return operate::run(host, operation, matches).await;
     }
@@ -67,32 +70,35 @@ async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) 
             }
             Ok(DONE)
         }
-        _ => {
-            // A nested command is passed to the host with both words, as in `token add`.
-            let (words, matches) = match matches.subcommand() {
-                Some((second, matches)) => (format!("{verb} {second}"), matches),
-                None => (verb.to_owned(), matches),
-            };
-            let option_entry = |id: &clap::Id| {
-                let value = matches.get_raw(id.as_str())?.next()?.to_str()?;
-                Some((id.to_string(), value.into()))
-            };
-            let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
-            // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
-            // pass hashes of the locally saved secrets, to check that they match those of a backup.
-            if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
-                let worker = settings::read(host, matches).await?;
-                if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
-                    options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
-                }
-                options.extend([
-                    (tools::URL.to_owned(), worker.url.into()),
-                    (tools::TOKEN.to_owned(), worker.token.into()),
-                ]);
-            }
-            Ok(host.run(&words, options).await)
-        }
+        _ => run_in_host(host, verb, matches).await,
     }
+}
+
+/// Passes a subcommand and its options to the Node.js host.
+async fn run_in_host(host: &impl Host, verb: &str, matches: &ArgMatches) -> anyhow::Result<u8> {
+    // A nested command is passed to the host with both words, as in `token add`.
+    let (words, matches) = match matches.subcommand() {
+        Some((second, matches)) => (format!("{verb} {second}"), matches),
+        None => (verb.to_owned(), matches),
+    };
+    let option_entry = |id: &clap::Id| {
+        let value = matches.get_raw(id.as_str())?.next()?.to_str()?;
+        Some((id.to_string(), value.into()))
+    };
+    let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
+    // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
+    // pass hashes of the locally saved secrets, to check that they match those of a backup.
+    if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
+        let worker = settings::read(host, matches).await?;
+        if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
+            options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
+        }
+        options.extend([
+            (tools::URL.to_owned(), worker.url.into()),
+            (tools::TOKEN.to_owned(), worker.token.into()),
+        ]);
+    }
+    Ok(host.run(&words, options).await)
 }
 
 /// Shows the help or a usage error.

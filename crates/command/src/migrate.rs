@@ -1,12 +1,11 @@
 //! `sealpost migrate`: applies missing schema migrations to a Turso database, or lists them with `migrate status`. It
 //! connects directly to the database, not through the Worker.
 
-use core::time::Duration;
-
 use clap::ArgMatches;
 
+use super::args::non_empty;
 use super::exit::{DONE, FAILED};
-use super::host::{Host, NoReply, Request, Stream};
+use super::host::{Host, NoReply, Request};
 use super::tools::{STATUS, TOKEN, URL, VERB};
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, migrate};
@@ -14,7 +13,7 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::database::DatabaseError;
 
 /// The timeout of one database request, including its body. It is long because a migration can be slow.
-const TIMEOUT: Duration = Duration::from_secs(60);
+const TIMEOUT_MS: u32 = 60_000;
 /// The size limit for a response.
 const RESPONSE_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
@@ -32,30 +31,25 @@ impl<H: Host> Transport for Server<H> {
             url: format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/')),
             token: self.token.clone(),
             body: Some(body),
-            timeout: TIMEOUT,
+            timeout_ms: TIMEOUT_MS,
             accept: "application/json",
             response_bytes_max: RESPONSE_BYTES_MAX,
         };
-        match self.host.exchange(request).await {
-            Ok(reply) => Ok(Reply {
-                status: reply.status,
-                body: reply.body,
-            }),
-            Err(NoReply::TimedOut) => Err(TransportError::TimedOut),
-            Err(NoReply::Disconnected(_)) => Err(TransportError::Disconnected),
-        }
+        self.host.exchange(request).await.map_err(|error| match error {
+            NoReply::TimedOut => TransportError::TimedOut,
+            NoReply::Disconnected(_) => TransportError::Disconnected,
+        })
     }
 }
 
 pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<u8> {
-    let argument = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     let server = Server {
         host: host.clone(),
-        url: http_url(&argument(URL).unwrap_or_default()),
-        token: argument(TOKEN),
+        url: http_url(&non_empty(matches, URL).unwrap_or_default()),
+        token: non_empty(matches, TOKEN),
     };
     let database = Hrana::new(server, host.clone());
-    if argument(VERB).as_deref() == Some(STATUS) {
+    if non_empty(matches, VERB).as_deref() == Some(STATUS) {
         let history = applied(&database).await;
         let history = history.map_err(|error| with_advice(error.into(), "the database could not be asked"))?;
         return Ok(status(host, &history));
@@ -66,7 +60,7 @@ pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Resul
             "the database is not up to date; running the command again is safe",
         )
     })?;
-    host.write(Stream::Output, &format!("{migrated}\n"));
+    host.print_line(&migrated.to_string());
     Ok(DONE)
 }
 
@@ -79,19 +73,14 @@ fn with_advice(error: MigrateError, default_advice: &'static str) -> anyhow::Err
             return anyhow::Error::from(error).context(default_advice);
         }
     };
-    let DatabaseError::Refused { status } = cause else {
-        // `Ambiguous` means that no usable response arrived.
-        let is_unreachable = *cause == DatabaseError::Ambiguous;
-        let unreachable_advice =
-            "the database does not respond: check DATABASE_URL and the network; running the command again is safe";
+    // `Ambiguous` means that no usable response arrived.
+    if *cause == DatabaseError::Ambiguous {
         return anyhow::anyhow!(
-            "{}: {error}",
-            if is_unreachable {
-                unreachable_advice
-            } else {
-                default_advice
-            }
+            "the database does not respond: check DATABASE_URL and the network; running the command again is safe: {error}"
         );
+    }
+    let DatabaseError::Refused { status } = cause else {
+        return anyhow::anyhow!("{default_advice}: {error}");
     };
     let advice = match status {
         // Turso responds with 400 to a token that is not a valid JWT.
@@ -134,11 +123,11 @@ fn status(host: &impl Host, history: &[Applied]) -> u8 {
             lines.push(format!("{}  unknown to this program, which is older", applied.name));
         }
     }
-    host.write(Stream::Output, &format!("{}\n", lines.join("\n")));
+    host.print_line(&lines.join("\n"));
     let expected_versions = MIGRATIONS.iter().map(|migration| migration.version);
     if expected_versions.eq(history.iter().map(|applied| applied.version)) {
         return DONE;
     }
-    host.write(Stream::Errors, "sealpost: the schema is not the one of this program\n");
+    host.print_status("the schema is not the one of this program");
     FAILED
 }

@@ -6,9 +6,10 @@ use core::time::Duration;
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-use super::client::{Client, NothingWritten, Response};
+use super::client::{NothingWritten, Response};
 use super::host::Host;
-use sealpost::operate::catalogue::{ORDER_ID, Operation};
+use super::invocation::Invocation;
+use sealpost::operate::catalogue::ORDER_ID;
 
 /// The maximum number of attempts.
 const ATTEMPTS_MAX: u32 = 3;
@@ -30,16 +31,15 @@ pub(super) enum Outcome {
 /// # Errors
 /// The outcome is still unknown after the last attempt, or the database cannot be used at all.
 pub(super) async fn send(
-    client: &Client<'_, impl Host>,
-    operation: &Operation,
+    invocation: &Invocation<'_, impl Host>,
     arguments: &Map<String, Value>,
 ) -> anyhow::Result<Outcome> {
     let mut arguments = arguments.clone();
     arguments.insert(ORDER_ID.to_owned(), random_id()?.into());
-    let call = operation.call(&arguments)?;
+    let call = invocation.operation.call(&arguments)?;
     let mut attempts = 1;
     loop {
-        match client.ask(&call).await {
+        match invocation.client.request(&call).await {
             // `order_known` means that the Worker has already run an operation with this id.
             Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::AppliedEarlier),
             Ok(response) => return Ok(Outcome::Responded(response)),
@@ -47,7 +47,7 @@ pub(super) async fn send(
             Err(error) if attempts == 1 && error.is::<NothingWritten>() => return Err(error),
             Err(_) if attempts < ATTEMPTS_MAX => {
                 attempts += 1;
-                client.host.sleep(RETRY_DELAY).await;
+                invocation.host.sleep(RETRY_DELAY).await;
             }
             Err(error) => {
                 return Err(error).context(

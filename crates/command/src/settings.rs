@@ -5,6 +5,7 @@ use anyhow::Context as _;
 use clap::{Arg, ArgMatches};
 use serde::Deserialize;
 
+use super::args::{non_empty, option};
 use super::deployment::{self, SavedDeployment};
 use super::host::Host;
 use super::tools::{TOKEN, URL};
@@ -16,7 +17,7 @@ pub(super) const ENV: &str = "env";
 const LOCAL: &str = "http://127.0.0.1:8787";
 
 /// The configuration file.
-#[derive(Debug, Default, Deserialize)]
+#[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
     url: Option<String>,
@@ -34,46 +35,39 @@ pub(super) struct Settings {
 /// The arguments that name the Worker and the token.
 pub(super) fn arguments() -> [Arg; 4] {
     [
-            Arg::new(URL)
-                .long(URL)
-                .value_name("URL")
-                .env("SEALPOST_URL")
-                .help("Address of the Worker [default: http://127.0.0.1:8787]"),
-            Arg::new(TOKEN)
-                .long(TOKEN)
-                .value_name("TOKEN")
-                .env("SEALPOST_OPERATOR_TOKEN")
-                .hide_env_values(true)
-                .help("Operator token; better in the environment or in the file than here"),
-            Arg::new(CONFIG)
-                .long(CONFIG)
-                .env("SEALPOST_CONFIG")
-                .value_name("FILE")
-                .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
-            Arg::new(ENV)
-                .long(ENV)
-                .value_name("ENVIRONMENT")
-                .help("Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one"),
-]
+        option(URL, "URL")
+            .env("SEALPOST_URL")
+            .help("Address of the Worker [default: http://127.0.0.1:8787]"),
+        option(TOKEN, "TOKEN")
+            .env("SEALPOST_OPERATOR_TOKEN")
+            .hide_env_values(true)
+            .help("Operator token; better in the environment or in the file than here"),
+        option(CONFIG, "FILE")
+            .env("SEALPOST_CONFIG")
+            .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
+        option(ENV, "ENVIRONMENT")
+            .help("Ask this environment of wrangler.toml, such as production or staging; overrides --url, and --token if deploy has saved a valid one"),
+    ]
 }
 
 /// Reads the settings. The command line overrides environment variables, and both override the file.
 ///
 /// With `--env`, the deployment of that name supplies the URL, and the configuration file is not read.
 pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
-    let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
-    if let Some(environment) = given(ENV) {
-        return deployment::find(host, &environment, given(TOKEN)).await;
+    if let Some(environment) = non_empty(matches, ENV) {
+        return deployment::find(host, &environment, non_empty(matches, TOKEN)).await;
     }
-    // A file that the user named must exist (`true`), whereas the default file is optional.
-    let file = match given(CONFIG) {
-        Some(path) => parse(host, &path, true)?,
-        None => match default_path(host) {
-            Some(path) => parse(host, &path, false)?,
-            None => File::default(),
-        },
+    let file = if let Some(path) = non_empty(matches, CONFIG) {
+        read_file(host, &path)?.with_context(|| format!("{path} is not there"))?
+    } else if let Some(path) = default_path(host) {
+        read_file(host, &path)?.unwrap_or_default()
+    } else {
+        File::default()
     };
-    let (url, token) = match (given(URL).or(file.url), given(TOKEN).or(file.token)) {
+    let (url, token) = match (
+        non_empty(matches, URL).or(file.url),
+        non_empty(matches, TOKEN).or(file.token),
+    ) {
         (None, None) => {
             let dev_server = SavedDeployment::of_dev_server(host);
             (dev_server.worker_url, dev_server.operator_token)
@@ -91,26 +85,25 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
 }
 
 fn default_path(host: &impl Host) -> Option<String> {
-    let env_value = |name: &str| host.variable(name).filter(|text| !text.is_empty());
-    let folder = env_value("XDG_CONFIG_HOME").or_else(|| {
-        Some(format!(
-            "{}/.config",
-            env_value("HOME").or_else(|| env_value("USERPROFILE"))?
-        ))
-    })?;
-    Some(format!("{folder}/sealpost/config.toml"))
+    if let Some(folder) = host.non_empty_variable("XDG_CONFIG_HOME") {
+        return Some(format!("{folder}/sealpost/config.toml"));
+    }
+    let home = host
+        .non_empty_variable("HOME")
+        .or_else(|| host.non_empty_variable("USERPROFILE"))?;
+    Some(format!("{home}/.config/sealpost/config.toml"))
 }
 
-/// Parses the configuration file.
-fn parse(host: &impl Host, path: &str, must_exist: bool) -> anyhow::Result<File> {
+/// Parses the configuration file, or returns `None` if it does not exist.
+fn read_file(host: &impl Host, path: &str) -> anyhow::Result<Option<File>> {
     let text = match host.read(path) {
         Ok(Some(text)) => text,
-        Ok(None) if !must_exist => return Ok(File::default()),
-        Ok(None) => anyhow::bail!("{path} is not there"),
+        Ok(None) => return Ok(None),
         Err(why) => anyhow::bail!("{path} cannot be read: {why}"),
     };
     // The parser's own message would repeat the line, which may hold the token.
     toml::from_str(&text)
+        .map(Some)
         .ok()
         .with_context(|| format!("{path} must be TOML with url and token, each a text"))
 }

@@ -23,7 +23,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     let Value::Object(members) = body else {
         return plain(body);
     };
-    let object = Object::of(members);
+    let object = Object::new(members);
     let mut parts = Vec::new();
     if !object.fields.is_empty() {
         parts.push(layout::fields(&object.fields, width));
@@ -42,10 +42,10 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         .fields
         .iter()
         .all(|(name, _)| is_identifying(name) || *name == "lookedBackTo");
-    let has_empty = members
+    let has_empty_list = members
         .values()
         .any(|value| value.as_array().is_some_and(Vec::is_empty));
-    if object.lists.is_empty() && only_describes_query && has_empty {
+    if object.lists.is_empty() && only_describes_query && has_empty_list {
         parts.push("nothing".to_owned());
     }
     parts.join("\n\n")
@@ -53,7 +53,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
 
 /// Appends a list with its heading to `parts`, followed by any lists nested in its entries.
 fn append_list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
-    let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::of).collect();
+    let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::new).collect();
     let (fields, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.fields, object.lists)).unzip();
     parts.push(format!("{heading}{}", layout::entries(&fields, width)));
     for (fields, lists) in fields.iter().zip(lists) {
@@ -69,7 +69,7 @@ fn append_list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut
 }
 
 impl<'a> Object<'a> {
-    fn of(members: &'a Map<String, Value>) -> Self {
+    fn new(members: &'a Map<String, Value>) -> Self {
         let mut object = Self::default();
         for (name, value) in members {
             object.add_field(name.clone(), value);

@@ -7,6 +7,7 @@ use std::net::SocketAddr;
 use clap::{Arg, ArgAction, Command, value_parser};
 use clap_complete::Shell;
 
+use super::args::{flag, option};
 use super::command_line::DRY;
 use super::settings;
 
@@ -94,46 +95,32 @@ fn init() -> Command {
         .after_help("On a terminal it asks for what is not given.")
         .arg(flag("in-app").help("In an app with a wrangler file: write the project into mail/, and connect the app"))
         .arg(
-            Arg::new(settings::ENV)
-                .long(settings::ENV)
-                .value_name("ENVIRONMENT")
+            option(settings::ENV, "ENVIRONMENT")
                 .help("Add this environment, such as staging, to the new or existing project"),
         )
         .arg(
-            Arg::new("database")
-                .long("database")
-                .value_name("DATABASE")
+            option("database", "DATABASE")
                 .value_parser(["cloudflare", "turso"])
                 .help("Where the mails are stored; cloudflare is a Durable Object, needs no other account, and is the default with --in-app [default: turso]"),
         )
         .arg(
-            Arg::new("provider")
-                .long("provider")
-                .value_name("PROVIDER")
+            option("provider", "PROVIDER")
                 .value_parser(["resend", "cloudflare", "ses", "smtp"])
                 .help("What the mails go out through; Cloudflare Email Service needs no other account [default: resend]"),
         )
         .arg(
-            Arg::new("jurisdiction")
-                .long("jurisdiction")
-                .value_name("JURISDICTION")
+            option("jurisdiction", "JURISDICTION")
                 .value_parser(["eu", "fedramp"])
                 .help("Where Cloudflare must keep the Durable Object and the bucket; changing it later means moving the data"),
         )
         .arg(
-            Arg::new("from")
-                .long("from")
-                .value_name("SENDER")
+            option("from", "SENDER")
                 .help("Who the mails are from, such as 'Acme <mail@acme.example>'"),
         )
 }
 
-fn flag(name: &'static str) -> Arg {
-    Arg::new(name).long(name).action(ArgAction::SetTrue)
-}
-
 fn file() -> Arg {
-    Arg::new("file").long("file").value_name("FILE")
+    option("file", "FILE")
 }
 
 fn environment() -> Arg {
@@ -143,9 +130,7 @@ fn environment() -> Arg {
 }
 
 fn wait(default: &'static str) -> Arg {
-    Arg::new("wait")
-        .long("wait")
-        .value_name("SECONDS")
+    option("wait", "SECONDS")
         .default_value(default)
         .value_parser(value_parser!(u64).range(..=WAIT_SECONDS_MAX))
 }
@@ -155,15 +140,11 @@ fn check() -> Command {
         .about("Sends one mail through a deployment and follows it until it is delivered")
         .arg(environment())
         .arg(
-            Arg::new("to")
-                .long("to")
-                .value_name("ADDRESS")
+            option("to", "ADDRESS")
                 .help("Who gets the mail; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
         )
         .arg(
-            Arg::new("family")
-                .long("family")
-                .value_name("FAMILY")
+            option("family", "FAMILY")
                 .help("The kind of mail; it must have no template [default: notice, or the first that fits]"),
         )
         .arg(wait("120").help("How long the mail may take"))
@@ -177,18 +158,14 @@ fn token() -> Command {
         .override_usage("sealpost token add <NAME> <--role <ROLE>|--app> [OPTIONS]")
         .arg(name.clone().help("Whose it is: 1 to 32 letters, digits, - and _"))
         .arg(
-            Arg::new("role")
-                .long("role")
-                .value_name("ROLE")
+            option("role", "ROLE")
                 .value_parser(["viewer", "support", "admin"])
                 .required_unless_present("app")
                 .help("For an operator: a viewer sees no personal data, support handles recipients' mails, an admin may do everything"),
         )
         .arg(flag("app").conflicts_with("role").help("For an app that sends mails"))
         .arg(
-            Arg::new("rules")
-                .long("rules")
-                .value_name("RULES")
+            option("rules", "RULES")
                 .conflicts_with("role")
                 .help("What the app is limited to, such as 'mails=own families=receipt per_day=5000'"),
         )
@@ -198,9 +175,7 @@ fn token() -> Command {
         .about("Removes one token; needs the role admin")
         .arg(name.help("The token's name, or its id from `token list`"))
         .arg(wait);
-    let environment = Arg::new(settings::ENV)
-        .long(settings::ENV)
-        .value_name("ENVIRONMENT")
+    let environment = option(settings::ENV, "ENVIRONMENT")
         .help("The deployment, such as production or staging; without it, the local stack");
     Command::new("token")
         .about("Adds, lists and removes the tokens of apps and operators")
@@ -220,17 +195,13 @@ fn migrate() -> Command {
                 .help("Apply what is missing, or say how far the database is and change nothing"),
         )
         .arg(
-            Arg::new(URL)
-                .long(URL)
-                .value_name("URL")
+            option(URL, "URL")
                 .env("DATABASE_URL")
                 .required(true)
                 .help("Address of the database: libsql://…, https://… or http://127.0.0.1:PORT"),
         )
         .arg(
-            Arg::new(TOKEN)
-                .long(TOKEN)
-                .value_name("TOKEN")
+            option(TOKEN, "TOKEN")
                 .env("DATABASE_TOKEN")
                 .hide_env_values(true)
                 .help("Token of the database; a local one needs none"),
@@ -238,18 +209,14 @@ fn migrate() -> Command {
 }
 
 fn listen(default: &'static str) -> Arg {
-    Arg::new("listen")
-        .long("listen")
-        .value_name("ADDRESS")
+    option("listen", "ADDRESS")
         .default_value(default)
         .value_parser(value_parser!(SocketAddr))
         .help("Address and port to listen on; port 0 takes a free one")
 }
 
 fn latency(most: u64) -> Arg {
-    Arg::new("latency-ms")
-        .long("latency-ms")
-        .value_name("MS")
+    option("latency-ms", "MS")
         .default_value("0")
         .value_parser(value_parser!(u64).range(..=most))
         .help("How long every request waits first, in milliseconds")
@@ -262,9 +229,7 @@ fn database() -> Command {
         .arg(listen("127.0.0.1:8080"))
         .arg(latency(u64::MAX))
         .arg(
-            Arg::new("auth-token")
-                .long("auth-token")
-                .value_name("TOKEN")
+            option("auth-token", "TOKEN")
                 .env("SEALPOST_DB_AUTH_TOKEN")
                 .hide_env_values(true)
                 .help("The bearer token that clients must send; without it, anybody may ask"),
@@ -276,25 +241,16 @@ fn provider() -> Command {
         .about("Runs the mock provider, which responds like Resend and shows an inbox page")
         .arg(listen("127.0.0.1:8025"))
         .arg(file().help("Where the inbox keeps its mails; without it, they are gone when the server ends"))
+        .arg(option("project", "FOLDER").help("The folder with families.toml, whose templates the preview shows"))
         .arg(
-            Arg::new("project")
-                .long("project")
-                .value_name("FOLDER")
-                .help("The folder with families.toml, whose templates the preview shows"),
-        )
-        .arg(
-            Arg::new("rate-per-second")
-                .long("rate-per-second")
-                .value_name("COUNT")
+            option("rate-per-second", "COUNT")
                 .default_value("10")
                 .value_parser(value_parser!(u32))
                 .help("Requests a second before it responds with 429; 0 for no limit"),
         )
         .arg(latency(PROVIDER_LATENCY_MS_MAX))
         .arg(
-            Arg::new("allow-example-domains")
-                .long("allow-example-domains")
-                .value_name("BOOL")
+            option("allow-example-domains", "BOOL")
                 .default_value("true")
                 .value_parser(value_parser!(bool))
                 .action(ArgAction::Set)

@@ -7,99 +7,90 @@
 use std::collections::BTreeMap;
 
 use anyhow::Context as _;
-use clap::ArgMatches;
 use serde_json::{Map, Value, json};
 
-use super::client::{Client, Response};
-use super::command_line::{DRY, JSON, YES};
+use super::client::Response;
+use super::command_line::{DRY, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::Host;
-use super::operate::{is_confirmed, print_response, print_status};
+use super::invocation::Invocation;
+use super::members::{list, text};
 use super::send::{Outcome, send};
-use sealpost::operate::catalogue::{DRY_RUN, Operation};
+use sealpost::operate::catalogue::DRY_RUN;
 
 /// Progress is printed each time this many mails are done.
 const PROGRESS_MAILS: usize = 1_000;
 
 /// Whether this module handles the command: `retry-dead` with the scope `purged` or `failed`, not `dead`. With
 /// `--limit` the user wants only one page, which needs no loop.
-pub(super) fn is_requested(operation: &Operation, arguments: &Map<String, Value>) -> bool {
-    operation.name == "retry_dead"
-        && arguments.get("scope").is_some_and(|scope| scope != "dead")
-        && !arguments.contains_key("limit")
+pub(super) fn is_requested(arguments: &Map<String, Value>) -> bool {
+    arguments.get("scope").is_some_and(|scope| scope != "dead") && !arguments.contains_key("limit")
 }
 
 /// Previews the retry with a dry run, applies it after confirmation, and returns the exit code.
-pub(super) async fn run(
-    client: &Client<'_, impl Host>,
-    operation: &Operation,
-    arguments: Map<String, Value>,
-    matches: &ArgMatches,
-) -> anyhow::Result<u8> {
-    let is_dry_run_only = matches.get_flag(DRY);
-    let starts_with_dry_run = is_dry_run_only || !matches.get_flag(YES);
-    let mut total = all_pages(client, operation, arguments.clone(), starts_with_dry_run).await?;
+pub(super) async fn run(invocation: &Invocation<'_, impl Host>, arguments: Map<String, Value>) -> anyhow::Result<u8> {
+    let is_dry_run_only = invocation.has_flag(DRY);
+    let starts_with_dry_run = is_dry_run_only || !invocation.has_flag(YES);
+    let mut total = all_pages(invocation, arguments.clone(), starts_with_dry_run).await?;
     if starts_with_dry_run && !is_dry_run_only && !total.is_refused() {
-        if !is_confirmed(client.host, &total.body).await {
+        if !invocation.confirm(&total.body).await {
             return Ok(NOT_CONFIRMED);
         }
         // Confirmed, so repeat it without the dry run.
-        total = all_pages(client, operation, arguments, false).await?;
+        total = all_pages(invocation, arguments, false).await?;
     }
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
-    Ok(
-        match print_response(client.host, operation, &total, matches.get_flag(JSON)) {
-            // Some mails matched, but none of them could be retried.
-            DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
-            code => code,
-        },
-    )
+    match invocation.print_response(&total) {
+        // Some mails matched, but none of them could be retried.
+        DONE if is_zero("retried") && !is_zero("stayed") => Ok(NO_EFFECT),
+        code => Ok(code),
+    }
 }
 
 /// Sends the operation for every page, and returns the totals or the first refusal. `stayed` counts the mails that
 /// could not be retried.
 async fn all_pages(
-    client: &Client<'_, impl Host>,
-    operation: &Operation,
+    invocation: &Invocation<'_, impl Host>,
     mut arguments: Map<String, Value>,
     is_dry_run: bool,
 ) -> anyhow::Result<Response> {
     arguments.insert(DRY_RUN.to_owned(), is_dry_run.into());
     let (mut mails, mut reasons) = (0_usize, BTreeMap::<String, usize>::new());
     loop {
-        let sent = send(client, operation, &arguments)
+        let sent = send(invocation, &arguments)
             .await
             .context("it is safe to run this command again")?;
         let Outcome::Responded(mut page) = sent else {
             // The page was applied, but its response was lost. Continue from the same cursor: the mails that were just
             // retried no longer match.
-            print_status(client.host, "a response was lost, so the count will be too low");
+            invocation
+                .host
+                .print_status("a response was lost, so the count will be too low");
             continue;
         };
         if page.is_refused() {
             return Ok(page);
         }
-        for mail in page.body.get("items").and_then(Value::as_array).into_iter().flatten() {
-            let text = |name| mail.get(name).and_then(Value::as_str).unwrap_or_default();
-            if text("result") != "retried" {
-                *reasons.entry(text("why").to_owned()).or_default() += 1;
+        for mail in list(&page.body, "items") {
+            if text(mail, "result") != "retried" {
+                *reasons.entry(text(mail, "why").to_owned()).or_default() += 1;
             }
-            if text("why") == "maybe_replaced" {
+            if text(mail, "why") == "maybe_replaced" {
                 let advice =
                     "stays, because a later mail to its recipient may replace it; if none does, use send-again";
-                print_status(client.host, &format!("{} {advice}", text("id")));
+                invocation.host.print_status(&format!("{} {advice}", text(mail, "id")));
             }
             mails += 1;
             if mails.is_multiple_of(PROGRESS_MAILS) {
-                print_status(client.host, &format!("{mails} mails so far"));
+                invocation.host.print_status(&format!("{mails} mails so far"));
             }
         }
-        let Some(next) = page.body.get("next").filter(|next| !next.is_null()) else {
+        let Some(next) = page.next_cursor() else {
             let stayed: usize = reasons.values().sum();
             let items = Vec::from_iter(reasons.iter().map(|(why, mails)| json!({ "why": why, "mails": mails })));
             page.body = json!({ "dryRun": is_dry_run, "retried": mails - stayed, "stayed": stayed, "items": items });
             return Ok(page);
         };
-        arguments.insert("after".to_owned(), next.clone());
+        arguments.insert("after".to_owned(), next);
     }
 }

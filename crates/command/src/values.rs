@@ -25,8 +25,10 @@ pub(super) fn help(argument: &Argument) -> String {
 
 /// Converts a duration to a time. Any other text is passed on as typed, and the Worker checks it.
 pub(super) fn time(argument: &Argument, input: &str, now: Timestamp) -> String {
-    let at = (argument.name != CREATED_AT).then(|| offset_from_now(input, now, argument.name == UNTIL));
-    at.flatten().unwrap_or_else(|| input.to_owned())
+    if argument.name == CREATED_AT {
+        return input.to_owned();
+    }
+    offset_from_now(input, now, argument.name == UNTIL).unwrap_or_else(|| input.to_owned())
 }
 
 fn offset_from_now(input: &str, now: Timestamp, is_future: bool) -> Option<String> {

@@ -3,6 +3,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::members::list;
 use sealpost::operate::catalogue::Operation;
 
 /// Returns the part of an operation's response that is printed.
@@ -74,10 +75,6 @@ fn rates(body: &Value) -> Value {
 fn pick(object: &Value, names: &[&str]) -> Map<String, Value> {
     let member = |name: &&str| Some(((*name).to_owned(), object.get(name)?.clone()));
     names.iter().filter_map(member).collect()
-}
-
-fn list<'a>(object: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
-    object.get(name).and_then(Value::as_array).into_iter().flatten()
 }
 
 #[cfg(test)]

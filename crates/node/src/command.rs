@@ -3,21 +3,21 @@
 
 use core::time::Duration;
 
-use js_sys::{Array, Error, JsString, Uint8Array};
-use serde_json::{Map, Value};
+use js_sys::{Array, Error, Uint8Array};
+use serde_json::{Map, Value, json};
+use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsCast, JsValue};
 
+use sealpost::db::hrana::Reply;
 use sealpost::mail::time::Millis;
 use sealpost::ports::Clock;
-use sealpost_command::{self as cli, Host, NoReply, Reply, Request, Stream};
+use sealpost_command::{self as cli, Host, NoReply, Request, Stream};
 use sealpost_provider_model::{sleep, wall_ms};
 
 #[wasm_bindgen]
 extern "C" {
     /// The JavaScript object that does the IO, implemented in `npm/lib/machine.mjs`.
     #[derive(Clone)]
-    #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Machine;
 
     // Reads an environment variable.
@@ -32,7 +32,7 @@ extern "C" {
     fn write(this: &Machine, errors: bool, text: &str) -> bool;
     // The width of the terminal that shows that stream, if there is one.
     #[wasm_bindgen(method)]
-    fn columns(this: &Machine, errors: bool) -> Option<u16>;
+    fn columns(this: &Machine, errors: bool) -> Option<usize>;
     // Prompts the user, and resolves to the typed line, or to nothing without a terminal.
     #[wasm_bindgen(method)]
     async fn ask(this: &Machine, question: &str) -> JsValue;
@@ -72,26 +72,17 @@ impl Host for Machine {
         self.write(stream == Stream::Errors, text)
     }
 
-    fn columns(&self, stream: Stream) -> Option<u16> {
+    fn columns(&self, stream: Stream) -> Option<usize> {
         self.columns(stream == Stream::Errors)
     }
 
-    async fn ask(&self, question: &str) -> Option<String> {
+    async fn prompt(&self, question: &str) -> Option<String> {
         self.ask(question).await.as_string()
     }
 
     async fn exchange(&self, request: Request) -> Result<Reply, NoReply> {
-        let request_json = serde_json::json!({
-            "method": request.method,
-            "url": request.url,
-            "token": request.token,
-            "body": request.body,
-            "accept": request.accept,
-            "timeoutMs": u64::try_from(request.timeout.as_millis()).unwrap_or(u64::MAX),
-            "answerBytesMax": request.response_bytes_max,
-        });
         // The promise resolves to `[status, body]`, or rejects with an error code.
-        match self.exchange(&request_json.to_string()).await {
+        match self.exchange(&json!(request).to_string()).await {
             Ok(response) => {
                 let response = Array::from(&response);
                 Ok(Reply {
@@ -100,10 +91,7 @@ impl Host for Machine {
                 })
             }
             Err(code) if code == "TIMED_OUT" => Err(NoReply::TimedOut),
-            Err(code) => {
-                let code = code.dyn_into::<JsString>().map(String::from);
-                Err(NoReply::Disconnected(code.unwrap_or_default()))
-            }
+            Err(code) => Err(NoReply::Disconnected(code.as_string().unwrap_or_default())),
         }
     }
 
@@ -115,7 +103,6 @@ impl Host for Machine {
 
 /// Runs the command with its arguments, and returns the exit code.
 #[wasm_bindgen]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub async fn sealpost(machine: Machine, argv: Vec<String>) -> u8 {
     let argv = std::iter::once("sealpost".to_owned()).chain(argv).collect();
     cli::run(&machine, argv).await

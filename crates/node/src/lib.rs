@@ -2,6 +2,7 @@
 //! the mock provider, and the in-memory Sealpost of `sealpost/testing`. The tools thus apply the same rules as the
 //! Worker.
 #![cfg(target_arch = "wasm32")]
+#![allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 
 mod command;
 #[cfg(feature = "testing")]

@@ -27,15 +27,14 @@ const COMPANY: &str = "Your Company";
 /// # Errors
 /// One text that lists every error with its file, its line and how to fix it.
 #[wasm_bindgen(js_name = compileProject)]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, JsValue> {
-    let bytes = |path: &str| {
+    let read_bytes = |path: &str| {
         let response = read.call1(&JsValue::NULL, &path.into()).unwrap_or_default();
         let bytes = response.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
         bytes.ok_or_else(|| response.as_string().unwrap_or_default())
     };
     let folder = Folder {
-        read: &bytes,
+        read: &read_bytes,
         templates: &files,
     };
     // The callback lets the compiler reject filters and functions that the Worker's engine lacks.
@@ -49,18 +48,21 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
     // which `substitute` names.
     compiled.warn_of_languages(&substitute, &plural_forms);
     let templates = Templates::parse(&compiled.templates, Some(&RuntimeIntl))?;
-    let (mut previews, mut mistakes) = (Vec::new(), Vec::new());
+    let (mut previews, mut errors) = (Vec::new(), Vec::new());
     for family in family::parse(&compiled.families)? {
         let Some(samples) = family.template.and_then(|name| compiled.samples.get(name)) else {
             continue;
         };
-        for (preview, mistake) in previews_of(&family, samples, &templates, &bytes) {
-            previews.push(preview);
-            mistakes.extend(mistake.filter(|mistake| !mistakes.contains(mistake)));
+        for sample in &samples.samples {
+            for language in languages(&family, samples) {
+                let preview = render_preview(&family, samples, sample, &language, &templates, &folder);
+                previews.push(preview.json);
+                errors.extend(preview.build_error.filter(|error| !errors.contains(error)));
+            }
         }
     }
-    if !mistakes.is_empty() {
-        return Err(mistakes.join("\n").into());
+    if !errors.is_empty() {
+        return Err(errors.join("\n").into());
     }
     let part = |text: &str| serde_json::from_str::<Json>(text).unwrap_or_default();
     Ok(json!({
@@ -87,82 +89,83 @@ fn plural_forms(language: &str) -> Vec<String> {
         .collect()
 }
 
-/// Renders each sample in each language. Each preview is paired with an error message if it should fail the build.
-fn previews_of(
+/// The family's default language, followed by the other languages of its template.
+fn languages(family: &Family, samples: &Samples) -> Vec<String> {
+    let default_language = family.locale.unwrap_or("en");
+    let translations = samples.languages.iter().filter_map(|language| locale::parse(language));
+    let mut languages = vec![default_language.to_owned()];
+    languages.extend(translations.filter(|language| language != default_language));
+    languages
+}
+
+struct Preview {
+    json: Json,
+    /// Why the sample could not be rendered, if that must fail the build.
+    build_error: Option<String>,
+}
+
+/// Renders one of a template's `samples` in the language `lang`.
+fn render_preview(
     family: &Family,
     samples: &Samples,
+    sample: &Json,
+    lang: &str,
     templates: &Templates,
-    read: &dyn Fn(&str) -> Result<Vec<u8>, String>,
-) -> Vec<(Json, Option<String>)> {
+    folder: &Folder<'_>,
+) -> Preview {
     let template = family.template.unwrap_or_default();
-    let default_language = family.locale.unwrap_or("en").to_owned();
-    let translations = samples.languages.iter().filter_map(|language| locale::parse(language));
-    let languages: Vec<String> = [default_language.clone()]
-        .into_iter()
-        .chain(translations.filter(|other| *other != default_language))
-        .collect();
-    let preview = |sample: &Json, lang: &str| {
-        let mut data = sample.get("data").cloned().unwrap_or_default();
-        // A template reads the sample's one-time code or link as the variable `secret`.
-        if let Some((members, secret)) = data.as_object_mut().zip(sample.get("secret")) {
-            members.insert("secret".to_owned(), secret.clone());
-        }
-        let context = Context {
-            locale: Some(lang),
-            time_zone: sample.get("timeZone").and_then(Json::as_str),
-            ..Context::of_family(Some(family), COMPANY)
-        };
-        let result = templates.fill(template, &data, &context);
-        let mail = result.as_ref().ok();
-        let error = result
-            .as_ref()
-            .err()
-            .map(|invalid| describe(invalid, template, samples.file.as_deref(), read));
-        let mut preview = json!({
-            "family": family.name,
-            "template": template,
-            "sample": sample.get("name").and_then(Json::as_str).unwrap_or_default(),
-            "isPlaceholder": samples.file.is_none(),
-            "lang": lang,
-            "dir": locale::direction(lang),
-            "subject": mail.map_or("", |mail| &mail.subject),
-            "html": mail.map_or("", |mail| &mail.html),
-            "text": mail.map_or("", |mail| &mail.text),
-        });
-        if let Some(members) = preview.as_object_mut() {
-            members.extend(error.iter().map(|error| ("error".to_owned(), json!(error))));
-        }
-        // Generated placeholder data may not suit the template, so it fails the build only if the template itself is
-        // broken.
-        let is_template_broken = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
-        (preview, error.filter(|_| samples.file.is_some() || is_template_broken))
+    let is_placeholder = samples.file.is_none();
+    let mut data = sample.get("data").cloned().unwrap_or_default();
+    // A template reads the sample's one-time code or link as the variable `secret`.
+    if let Some((members, secret)) = data.as_object_mut().zip(sample.get("secret")) {
+        members.insert("secret".to_owned(), secret.clone());
+    }
+    let context = Context {
+        locale: Some(lang),
+        time_zone: sample.get("timeZone").and_then(Json::as_str),
+        ..Context::of_family(Some(family), COMPANY)
     };
-    let combinations = samples
-        .samples
-        .iter()
-        .flat_map(|sample| languages.iter().map(move |lang| (sample, lang)));
-    combinations.map(|(sample, lang)| preview(sample, lang)).collect()
+    let result = templates.fill(template, &data, &context);
+    let mail = result.as_ref().ok();
+    let mut json = json!({
+        "family": family.name,
+        "template": template,
+        "sample": sample.get("name").and_then(Json::as_str).unwrap_or_default(),
+        "isPlaceholder": is_placeholder,
+        "lang": lang,
+        "dir": locale::direction(lang),
+        "subject": mail.map_or("", |mail| &mail.subject),
+        "html": mail.map_or("", |mail| &mail.html),
+        "text": mail.map_or("", |mail| &mail.text),
+    });
+    let mut build_error = None;
+    if let Err(invalid) = &result
+        && let Some(members) = json.as_object_mut()
+    {
+        let error = describe(invalid, template, is_placeholder, folder);
+        members.insert("error".to_owned(), json!(error));
+        // Generated placeholder data may not suit the template, so it fails the build only if the template is broken.
+        if !is_placeholder || invalid.error == RenderError::TemplateFailed {
+            build_error = Some(error);
+        }
+    }
+    Preview { json, build_error }
 }
 
 /// Characters of the offending line that are shown.
 const LINE_CHARS_MAX: usize = 160;
 
-/// Explains why a sample failed to render. `sample` is the sample's file, or `None` for placeholder data.
-fn describe(
-    invalid: &InvalidData,
-    template: &str,
-    sample: Option<&str>,
-    read: &dyn Fn(&str) -> Result<Vec<u8>, String>,
-) -> String {
+/// Explains why a sample failed to render.
+fn describe(invalid: &InvalidData, template: &str, is_placeholder: bool, folder: &Folder<'_>) -> String {
     let value = Some(invalid.place.join("."))
         .filter(|place| !place.is_empty())
         .unwrap_or("a value".to_owned());
     let sample_path = format!("templates/{template}/sample.json");
-    let explanation = match (invalid.error, sample) {
+    let explanation = match (invalid.error, is_placeholder) {
         (RenderError::TemplateFailed, _) => {
             "a filter, macro or function gets other arguments than it takes. Correct the call.".to_owned()
         }
-        (_, None) => format!("placeholder data do not fit {value}. Write a sample into {sample_path}."),
+        (_, true) => format!("placeholder data do not fit {value}. Write a sample into {sample_path}."),
         (RenderError::DataIncomplete, _) => {
             format!("{sample_path} lacks {value}. Add it there, or make it optional with {{% if … %}} or |default(…).")
         }
@@ -172,14 +175,14 @@ fn describe(
         (RenderError::ContentTooLarge, _) => {
             format!("with {sample_path}, the mail is too large or takes too many steps.")
         }
-        (_, Some(_)) => {
+        (_, false) => {
             format!("{value} of {sample_path} cannot stand here. Correct the sample, or the filter and its arguments.")
         }
     };
     let Some((file, line)) = &invalid.source else {
         return format!("templates/{template}: {explanation}");
     };
-    let bytes = read(&format!("templates/{file}")).unwrap_or_default();
+    let bytes = (folder.read)(&format!("templates/{file}")).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
     let text = text.lines().nth(line.saturating_sub(1)).unwrap_or_default().trim();
     format!(

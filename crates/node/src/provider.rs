@@ -16,20 +16,21 @@ use sealpost_provider_model::{Feed, Options, server};
 
 /// The mock provider. It responds like Resend, and posts its events to the URL that `POST /_/webhook` registers.
 #[wasm_bindgen]
-#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
-pub struct Provider(Router, Feed);
+pub struct Provider {
+    router: Router,
+    /// Collects the accepted mails and events for the local inbox page.
+    feed: Feed,
+}
 
 #[wasm_bindgen]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl Provider {
     /// Starts a mock with a rate limit per second (0 for none) and a minimum latency for each request.
     ///
     /// With `example_domains_allowed`, it accepts recipients at `example.com` and `test.com`, which Resend refuses.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
-        // `feed` collects the accepted mails and events for the local inbox page. The future posts the events, and
-        // never ends.
-        let (app, feed, post_events) = server(Options {
+        // `post_events` is a future that never ends.
+        let (router, feed, post_events) = server(Options {
             settings: Settings {
                 per_second,
                 example_domains_allowed,
@@ -38,13 +39,13 @@ impl Provider {
             webhook: None,
         });
         spawn_local(async move { match post_events.await {} });
-        Self(app, feed)
+        Self { router, feed }
     }
 
     /// Returns the next new mail or event for the local inbox page, as JSON.
     #[wasm_bindgen(js_name = takeChange)]
     pub fn take_change(&self) -> Option<String> {
-        self.1.take()
+        self.feed.take()
     }
 
     /// Handles one request. `headers` alternates names and values.
@@ -65,17 +66,13 @@ impl Provider {
         *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| invalid_request())?;
         *request.uri_mut() = url.parse().map_err(|_| invalid_request())?;
         request.extensions_mut().insert(cut.clone());
-        for pair in headers.chunks_exact(2) {
-            if let [name, value] = pair
-                && let (Ok(name), Ok(value)) = (name.parse::<HeaderName>(), HeaderValue::from_str(value))
-            {
+        let (pairs, _) = headers.as_chunks();
+        for [name, value] in pairs {
+            if let (Ok(name), Ok(value)) = (name.parse::<HeaderName>(), HeaderValue::from_str(value)) {
                 request.headers_mut().append(name, value);
             }
         }
-        let response = match self.0.clone().call(request).await {
-            Ok(response) => response,
-            Err(never) => match never {},
-        };
+        let Ok(response) = self.router.clone().call(request).await;
         let (head, body) = response.into_parts();
         let text = |value: &HeaderValue| String::from_utf8_lossy(value.as_bytes()).into_owned();
         Ok(ModelResponse {
@@ -92,28 +89,17 @@ impl Provider {
 
 /// The mock's response, whose body JavaScript reads in chunks.
 #[wasm_bindgen]
-#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct ModelResponse {
-    status: Option<u16>,
-    headers: Vec<String>,
+    /// The HTTP status, or `None` if the server should close the connection without responding.
+    pub status: Option<u16>,
+    /// The headers, alternating names and values.
+    #[wasm_bindgen(getter_with_clone)]
+    pub headers: Vec<String>,
     body: BodyDataStream,
 }
 
 #[wasm_bindgen]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl ModelResponse {
-    /// The HTTP status, or `None` if the server should close the connection without responding.
-    #[wasm_bindgen(getter)]
-    pub fn status(&self) -> Option<u16> {
-        self.status
-    }
-
-    /// Its headers, alternating names and values.
-    #[wasm_bindgen(getter)]
-    pub fn headers(&self) -> Vec<String> {
-        self.headers.clone()
-    }
-
     /// Returns the next chunk of the body, or `None` at the end.
     ///
     /// # Errors

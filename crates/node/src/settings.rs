@@ -1,6 +1,5 @@
 //! Lets the Node.js tools parse and validate settings with the Worker's own code, so that both apply the same rules.
 //! Objects and lists are passed as JSON strings.
-#![allow(unreachable_pub, reason = "JavaScript reaches them")]
 
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

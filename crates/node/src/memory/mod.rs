@@ -25,7 +25,6 @@ use world::{Host, MemoryWorld};
 /// # Errors
 /// If the families or templates are invalid.
 #[wasm_bindgen(js_name = installProject)]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
     family::install(families)?;
     Ok(template::install(templates, &RuntimeIntl)?)
@@ -33,7 +32,6 @@ pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
 
 /// One in-memory Sealpost instance. Its methods must not run concurrently.
 #[wasm_bindgen]
-#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Memory {
     world: MemoryWorld,
     /// The project's settings. Requests are validated with these, so the limits of the project's provider apply.
@@ -44,7 +42,6 @@ pub struct Memory {
 }
 
 #[wasm_bindgen]
-#[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl Memory {
     /// Reads the settings, and migrates the host's database.
     ///
@@ -53,8 +50,10 @@ impl Memory {
     pub async fn open(host: Host) -> Result<Memory, JsValue> {
         let setting = |name: &str| host.setting(name);
         // Resend is the default provider, so hiding these two settings selects it.
-        let without_provider =
-            |name: &str| setting(name).filter(|_| !["PROVIDER", "FALLBACK_PROVIDER"].contains(&name));
+        let without_provider = |name: &str| match name {
+            "PROVIDER" | "FALLBACK_PROVIDER" => None,
+            _ => setting(name),
+        };
         let config = Config::read(&setting).map_err(|error| error.to_string())?;
         let sending = Config::read(&without_provider).map_err(|error| error.to_string())?;
         let world = MemoryWorld::new(&host);

@@ -25,7 +25,6 @@ extern "C" {
     /// `pass` advances the clock. `pipeline` handles a request to the database, and `accept` one to the mail provider;
     /// both take and return JSON. `zone_offset` returns how many seconds a time zone is ahead of UTC.
     #[derive(Clone)]
-    #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Host;
 
     #[wasm_bindgen(method)]
@@ -114,8 +113,11 @@ impl Gate for Host {
     }
 }
 
-/// The attachment store: the host, for its clock, and the stored files.
-struct HostBucket(Host, RefCell<Objects>);
+/// The attachment store.
+struct HostBucket {
+    clock: Host,
+    objects: RefCell<Objects>,
+}
 
 impl Bucket for HostBucket {
     async fn request<T>(
@@ -123,7 +125,7 @@ impl Bucket for HostBucket {
         _: Operation<'_>,
         work: impl FnOnce(&mut Objects, Millis) -> T,
     ) -> Result<T, StoreError> {
-        Ok(work(&mut self.1.borrow_mut(), self.0.now()))
+        Ok(work(&mut self.objects.borrow_mut(), self.clock.now()))
     }
 }
 
@@ -140,9 +142,12 @@ impl MemoryWorld {
         Self {
             host: host.clone(),
             database: Hrana::new(host.clone(), host.clone()),
-            files: host
-                .setting("FILES")
-                .map(|_| Files(HostBucket(host.clone(), RefCell::default()))),
+            files: host.setting("FILES").map(|_| {
+                Files(HostBucket {
+                    clock: host.clone(),
+                    objects: RefCell::default(),
+                })
+            }),
             queue: Queue::default(),
         }
     }
