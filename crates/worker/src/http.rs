@@ -33,7 +33,7 @@ pub(super) async fn handle(
     let core_request = Request {
         method: &method,
         path: &path,
-query: query(&url),
+        query: query(&url),
         bound_app,
         headers: &headers,
         body: Some(&[]),
