@@ -60,11 +60,10 @@ pub struct Change {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
     /// For `retry`: the recipients whom the new request omits, as indexes into `to`, `cc` and `bcc` concatenated.
-    #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub omitted_from_retry: Vec<usize>,
     /// For a mail that was, or may have been, accepted with `bounces`: the indexes of everyone who did not get it.
-    /// It is never set for `retry`, so it can share its JSON name with the field above.
-    #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unreached_recipients: Vec<usize>,
     /// The recipients whom the provider has refused one by one.
     #[serde(skip_serializing_if = "Vec::is_empty")]

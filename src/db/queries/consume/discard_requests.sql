@@ -14,14 +14,14 @@ SET
   -- If an attempt may have been accepted (`doubts`), keep the provider and account: a response or event may still come.
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
-  -- `left_out` lists the positions of the recipients to omit next time: those that the Worker chose (`leaves_out`), and
-  -- those who have had too many mails (`stopped_at`).
+  -- `left_out` lists the positions of the recipients to omit next time: those that the Worker chose
+  -- (`omitted_from_retry`), and those who have had too many mails (`stopped_at`).
   left_out = (
     SELECT nullif(json_group_array(r.position), '[]')
     FROM outbox_recipients r
     LEFT JOIN outbox_recipient_counts c ON c.outbox_id = r.outbox_id AND c.recipient_hash = r.recipient_hash
     WHERE r.outbox_id = outbox.id
-      AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(discarded.leaves_out)))
+      AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(discarded.omitted_from_retry)))
   ),
   -- After a refusal or a first copy, the mail is not batched again.
   goes_alone = max(goes_alone, discarded.was_refused, discarded.is_first_copy)
@@ -30,7 +30,7 @@ FROM (
     o.request_id,
     max(c.value ->> 'gives_up' = 'refused') AS was_refused,
     max(c.value ->> 'gives_up' = 'first_copy' AND o.first_copy_provider IS NULL) AS is_first_copy,
-    max(c.value ->> 'leaves_out') AS leaves_out
+    max(c.value ->> 'omitted_from_retry') AS omitted_from_retry
   FROM json_each(:changes) c
   JOIN outbox o ON o.id = c.value ->> 'id'
   -- Only mails that change.sql has just updated count, because a late repetition would find newer requests.

@@ -27,7 +27,7 @@ FROM json_each(:changes) c
 CROSS JOIN outbox o ON o.id = c.value ->> 'id'
 CROSS JOIN json_each(c.value -> 'bounces') bounce
 -- Only if this result was applied to the mail: its row has the same excluded recipients and message id.
-WHERE c.value ->> 'leaves_out' = o.left_out
+WHERE c.value ->> 'unreached_recipients' = o.left_out
   AND o.provider_message_id IS c.value ->> 'message_id'
   AND o.provider IS NOT NULL
 ON CONFLICT (event_id) DO NOTHING
