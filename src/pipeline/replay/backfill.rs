@@ -1,0 +1,89 @@
+//! A backfill records mails that another system has already sent (each a `Fact`), so that Sealpost never repeats them.
+//! After a backfill of "the receipt for order 17", an app's request for that receipt counts as a duplicate.
+
+use std::sync::Arc;
+
+use crate::config::{Config, Owners};
+use crate::db::intake::record::NewIntent;
+use crate::mail::id::outbox_id;
+use crate::mail::intent::Fact;
+use crate::mail::status::Status;
+use crate::pipeline::intake::{Hashes, hash_recipients};
+use crate::ports::{Clock as _, World};
+
+/// Marks a backfilled mail as having no fingerprint (hash of its content), so that no later intent conflicts with it.
+const NO_FINGERPRINT_VERSION: u32 = 0;
+
+/// A placeholder: the schema requires a content length even if no content is stored.
+const NO_CONTENT_BYTES: usize = 1;
+
+/// A backfilled row is never sent, so it gets the lowest priority.
+const PRIORITY_LAST: u8 = 9;
+
+/// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content. The fields that
+/// control sending, limits and one-time codes are left empty.
+pub(super) fn rows(world: &impl World, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
+    let owners = Arc::new(Owners::of_caller(config));
+    facts
+        .iter()
+        .map(|fact| {
+            // Hash the key in each namespace that the app uses. The closure supplies the fingerprint, which is empty.
+            let spaces = owners.key_spaces(&fact.family);
+            let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
+                String::new()
+            });
+            let recipients = hash_recipients(config, &fact.recipients);
+            let (recipient_hash, domain_hash) = recipients
+                .first()
+                .map(|first| (first.hash.clone(), first.domain_hash.clone()))
+                .unwrap_or_default();
+            NewIntent {
+                id: outbox_id(&fact.prefix, world.clock().now(), world.random()),
+                family: fact.family.clone(),
+                template: config.policy.family(&fact.family).and_then(|family| family.template),
+                revision: fact.revision,
+                fingerprint: String::new(),
+                fingerprint_version: NO_FINGERPRINT_VERSION,
+                fingerprint_secret_id: config.keys.mint().id().to_owned(),
+                to_hashes: vec![recipient_hash.clone()],
+                recipient_hash,
+                domain_hash,
+                // A single recipient is stored only in the two fields above.
+                recipients: if fact.recipients.are_several() {
+                    recipients
+                } else {
+                    Vec::new()
+                },
+                requested: false,
+                limit: None,
+                app: config.caller.as_ref().map(|app| app.name.clone()),
+                app_tokens: config.caller_tokens(),
+                daily_limit: None,
+                via_emails: false,
+                batch_of: None,
+                search_text: None,
+                priority: PRIORITY_LAST,
+                bulk: false,
+                // The key for the provider, in the same format as for ordinary mails (`intake/rows.rs`).
+                idempotency_key: format!("sealpost-{}-0", hashes.current_key().key),
+                former: hashes.former,
+                status: Status::External,
+                cause: "backfilled",
+                relay_at: None,
+                publish_count: 0,
+                not_before: None,
+                not_after: None,
+                content: "".into(),
+                attachments: [].into(),
+                content_bytes: NO_CONTENT_BYTES,
+                keys: hashes.keys,
+                send_id: None,
+                facts: Vec::new(),
+                secret: None,
+                copies: 0,
+                again: false,
+                contradicts: false,
+            }
+        })
+        .collect()
+}

@@ -1,0 +1,132 @@
+//! The dry run of a replay, in which an operator submits a backlog of intents (requests for mails). It counts how many
+//! would be new, duplicates or conflicts, and lists a few examples of each.
+//!
+//! A mail's *window* is the period in which it may be sent.
+
+use serde::Serialize;
+
+use super::ReplayIntents;
+use crate::db::intake::record::NewIntent;
+use crate::db::replays::ReplayPrediction;
+use crate::mail::intent::ReplayMode;
+use crate::mail::status::Status;
+
+/// The most examples that a dry run lists for each outcome.
+const SAMPLES_MAX: usize = 10;
+
+/// One intent that a dry run names.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct Sample {
+    /// Its position in the request.
+    pub position: usize,
+    /// The id of the existing mail.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// Its state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub status: Option<Status>,
+}
+
+/// How many intents are of one kind, and the first of them.
+#[derive(Debug, Default, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct OutcomeGroup {
+    /// How many.
+    pub count: usize,
+    /// The first few of them.
+    pub samples: Vec<Sample>,
+}
+
+/// The result of a dry run. Intents outside their window and suppressed ones also count as new.
+#[derive(Debug, Default, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Forecast {
+    /// Would be recorded.
+    pub new: OutcomeGroup,
+    /// Are recorded already, or occur earlier in the request.
+    pub known: OutcomeGroup,
+    /// Have a key that is already used with other content, by a recorded mail or earlier in the request.
+    pub changed: OutcomeGroup,
+    /// Would be recorded outside their window.
+    pub outside_window: OutsideWindow,
+    /// Would be recorded and suppressed: their recipient must not be written to, or is over `max_per_recipient`.
+    pub suppressed: OutcomeGroup,
+}
+
+/// On which side of its window an intent is.
+#[derive(Debug, Default, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct OutsideWindow {
+    /// Would expire.
+    pub closed: OutcomeGroup,
+    /// Would wait.
+    pub not_yet_open: OutcomeGroup,
+}
+
+impl ReplayIntents {
+    /// Counts the outcomes of all intents. The database has made its `predictions` only for `self.unique`, the list
+    /// without exact repetitions.
+    pub(super) fn forecast(&self, mode: ReplayMode, predictions: &[ReplayPrediction]) -> Forecast {
+        let mut forecast = Forecast::default();
+        let mut new_mails: Vec<&NewIntent> = Vec::new();
+        for (position, intent) in self.all.iter().enumerate() {
+            let unique_index = self.unique_index(position);
+            let row = predictions.iter().find(|row| Some(row.position) == unique_index);
+            let sample = Sample {
+                position,
+                id: row.and_then(|row| row.id.clone()),
+                status: row.and_then(|row| row.status),
+            };
+            if row.is_some_and(|row| row.changed) {
+                forecast.changed.add(&sample);
+                continue;
+            }
+            if sample.id.is_some()
+                || self.is_repetition(position)
+                || new_mails.iter().any(|earlier| are_merged(earlier, intent))
+            {
+                forecast.known.add(&sample);
+                continue;
+            }
+            new_mails.push(intent);
+            forecast.new.add(&sample);
+            // Windows and suppressions matter only to mails that are to be sent.
+            if mode == ReplayMode::Send {
+                if intent.status == Status::Expired || intent.not_after.is_some_and(|at| at <= self.now.get()) {
+                    forecast.outside_window.closed.add(&sample);
+                } else if intent.not_before.is_some_and(|at| at > self.now.get()) {
+                    forecast.outside_window.not_yet_open.add(&sample);
+                }
+                if row.is_some_and(|row| row.suppressed) {
+                    forecast.suppressed.add(&sample);
+                }
+            }
+        }
+        forecast
+    }
+
+    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted (`again`), for example
+    /// because an earlier one has its key.
+    fn is_repetition(&self, position: usize) -> bool {
+        let intent = self.unique_index(position).and_then(|at| self.unique.get(at));
+        self.first_of.get(position) != Some(&position) || intent.is_none_or(|intent| intent.again)
+    }
+}
+
+/// Whether two intents become one mail because the app gave them the same `send_id`. One that is recorded as already
+/// ended, for example as expired, has no `relay_at`, and is not merged with one that is still to be sent.
+fn are_merged(one: &NewIntent, other: &NewIntent) -> bool {
+    one.send_id.is_some() && one.send_id == other.send_id && one.relay_at.is_none() == other.relay_at.is_none()
+}
+
+impl OutcomeGroup {
+    fn add(&mut self, sample: &Sample) {
+        self.count = self.count.saturating_add(1);
+        if self.samples.len() < SAMPLES_MAX {
+            self.samples.push(sample.clone());
+        }
+    }
+}
