@@ -109,7 +109,7 @@ impl<'a> Batch<'a> {
         }
     }
 
-    /// The body of a message; empty if it is not text.
+    /// The body of a message; empty if it could not be read.
     fn body(&self, index: usize) -> &str {
         self.messages
             .get(index)
@@ -125,8 +125,8 @@ impl<'a> Batch<'a> {
 ///
 /// # Errors
 /// [`DatabaseError`]; then the provider has to send it again.
-pub(crate) async fn quarantine_provider_event<W: World>(
-    world: &W,
+pub(crate) async fn quarantine_provider_event(
+    world: &impl World,
     reason: &'static str,
     event_id: &str,
     body: &[u8],
@@ -144,7 +144,7 @@ async fn store(world: &impl World, inputs: &[UnreadableInput]) -> Result<(), Dat
         .inspect_err(|error| world.log().warn(LogCode::QuarantineFailed, error.code()))
 }
 
-fn log_quarantined<W: World>(world: &W, reason: &'static str) {
+fn log_quarantined(world: &impl World, reason: &'static str) {
     world.log().write(
         Level::Alarm,
         LogCode::InputQuarantined,

@@ -93,6 +93,7 @@ impl SettleStatements {
                 None => query!("consume/end_streak", provider = *provider),
             });
         }
+        // `ended` has the scopes whose pauses are over, and `pauses` the pauses to start or renew.
         let woken = Vec::from_iter(
             ended
                 .iter()
@@ -100,25 +101,26 @@ impl SettleStatements {
         );
         let ended = (!ended.is_empty())
             .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
-        // Each renewal doubles a pause's length (`waits`). `passing` lists the reasons that are transient faults. A
-        // pause that is not full stops only bulk mails and retries. From `mail_probes_at` on, the probe is a real mail
-        // instead of a health check.
-        let add_pause = |pause: &NewPause| {
+        let mut begun = Vec::new();
+        for pause in pauses {
             transaction.add(query!(
                 "consume/pause",
                 scopes = json(&pause.scopes),
                 reason = pause.reason,
                 now = now,
+                // Each renewal doubles the pause's length.
                 waits = doubling_waits(pause.first, pause.max),
                 mail = pause.mail.as_deref(),
+                // From this time on, the probe is a real mail instead of a health check.
                 mail_probes_at = pause.mail_probes_at,
+                // The reasons that are transient faults.
                 passing = passing(),
+                // A partial pause stops only bulk mails and retries.
                 is_full = !ProviderCode::is_partial_pause(pause.reason),
                 token = token
             ));
-            transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now))
-        };
-        let begun = pauses.iter().map(add_pause).collect();
+            begun.push(transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now)));
+        }
         if !probed.is_empty() {
             // A probe that has neither ended nor renewed its pause is released, so that the next mail may probe.
             transaction.add(query!(

@@ -1,16 +1,20 @@
-//! Chooses the provider for a mail that is due, or returns why the mail has to wait. The queue consumer, the queueing
-//! of bulk mail and the command `explain` share this IO-free module, so they agree.
+//! Chooses the provider for a mail that is due, or returns why the mail has to wait. It does no IO.
 //!
-//! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. Three *pauses* (circuit
-//! breakers) can block a call, each with its *scope*: all mail (`*`), the family, or the provider. An expired pause is
-//! half-open: it lets one mail through, the *probe*, and the provider's response ends or renews the pause. A *partial*
+//! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. It takes the first that
+//! no *pause* (circuit breaker) blocks. A pause has a *scope*: all mail (`*`), a family, or a provider. A *partial*
 //! pause follows refusals that a few bad addresses could explain, and blocks only bulk mail and retries of refused
 //! mails that are not urgent.
 //!
-//! Probing is risky for the mail: after a timeout it is *in doubt* (the provider may have accepted it), and normally
-//! cannot switch providers any more. So a provider is tested with health checks, which send no mail, where possible.
-//! For example, when Resend's pause has expired and the fallback works, mails stay on the fallback. One is used to
-//! probe Resend only if health checks cannot detect the fault, or have been failing for a long time.
+//! An expired pause lets one mail through, the *probe*, whose result ends or renews it. That is risky: after a timeout
+//! the mail is *in doubt* (the provider may have accepted it), and normally cannot switch providers any more. So health
+//! checks, which send no mail, are preferred. With Resend as the provider and SMTP as the fallback:
+//!
+//! | Resend's pause                                 | SMTP    | A new mail                          |
+//! |------------------------------------------------|---------|-------------------------------------|
+//! | in force                                       | working | goes by SMTP                        |
+//! | in force                                       | paused  | waits for the pause that ends first |
+//! | expired, and left to health checks             | working | goes by SMTP                        |
+//! | expired, and due for a test with a real mail   | working | probes Resend                       |
 
 use core::time::Duration;
 
@@ -39,8 +43,8 @@ const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
 /// because only the health check may be broken.
 const TRUSTED_CHECK_PAUSES: u32 = 45;
 
-/// The end of the wait for a provider that is passed over in favour of a safer one.
-const FOREVER: Millis = Millis::new(i64::MAX);
+/// The end of the wait for a provider that is passed over for a safer one. Any real wait ends sooner, and so wins.
+const PASSED_OVER: Millis = Millis::new(i64::MAX);
 
 /// The risk of an attempt at a provider, from lowest to highest.
 #[derive(PartialEq, PartialOrd)]
@@ -143,41 +147,39 @@ impl<'a> Route<'_, 'a> {
         let providers = self.conditions.program.providers;
         let mut all = providers.candidates_for(&self.mail.family);
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
-        let until = self.conditions.pause(&pause_scope(other)).and_then(|pause| {
-            // If the pause has expired but followed a failure such as a timeout, allow time for a health check first.
-            let checked_at = providers
-                .is_for_ambiguous_failure(pause)
-                .then(|| self.now.plus(HEALTH_CHECK_POLL));
-            self.pause_wait(Wait::ProviderDown, pause, other)
-                .map_or(checked_at, |waiting| waiting.until)
-        });
-        Some(until.unwrap_or(self.now).since(self.now))
+        let Some(pause) = self.conditions.pause(&pause_scope(other)) else {
+            return Some(Duration::ZERO);
+        };
+        Some(match self.pause_wait(Wait::ProviderDown, pause, other) {
+            Some(waiting) => waiting.until.unwrap_or(self.now).since(self.now),
+            // After a failure such as a timeout, allow time for a health check first.
+            None if providers.is_for_ambiguous_failure(pause) => HEALTH_CHECK_POLL,
+            None => Duration::ZERO,
+        })
     }
 
     /// Returns the wait caused by a pause of all mail or of the family, by the family's mode, or by a change of the
     /// provider account. `None` means that none of them blocks the mail.
     fn family_wait(&self, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
-        let waits =
-            ["*", &mail.family].map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider));
-        // `max_by_key` returns the last of equals, so `rev` makes the pause of all mail win a tie.
-        if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
+        let waits = [mail.family.as_str(), "*"]
+            .map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider));
+        // In a tie, the last one wins: the pause of all mail.
+        if let Some(longest) = waits.into_iter().flatten().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
-        // A mail's provider request is stored before its first attempt. `keeps_its_request` means that it will be
-        // reused.
-        let keeps_its_request = program.keeps_request_of(mail);
+        let reuses_stored_request = program.keeps_request_of(mail);
         let is_on_hold = match program.mode_of(&mail.family) {
             Some(mode) => mode != Mode::Live,
             // This version lacks the family, so its quiet hours and rate limit are unknown. A mail in doubt is retried
             // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
-            None => keeps_its_request && !mail.may_have_been_accepted(),
+            None => reuses_stored_request && !mail.may_have_been_accepted(),
         };
         if is_on_hold {
             return Some(Waiting::open_ended(Wait::OnHold));
         }
         // A stored request can be repeated only through the provider account for which it was built.
-        (keeps_its_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
+        (reuses_stored_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
     /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
@@ -194,16 +196,15 @@ impl<'a> Route<'_, 'a> {
             };
             return Some(Waiting::for_pause(wait, pause, until));
         }
-        // The pause has expired. If it is partial, or the mail's last error is of the kind that starts a partial pause,
-        // the mail itself may be at fault, for example by a bad address. As a probe it would renew the pause wrongly.
-        // So it waits `PAUSE_MS` (`program.pause`) longer for each of its refusals, which lets other mails probe first.
-        // It does not wait if an operator has lifted the pause.
-        let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
+        // The pause has expired, but a mail that may have a bad address is a poor probe: it would renew the pause
+        // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal.
+        let may_have_bad_address =
+            pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         let extra_wait = program
             .pause
             .saturating_mul(mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX));
         let may_probe_at = Millis::new(pause.until).plus(extra_wait);
-        (is_suspect && !pause.is_lifted() && may_probe_at > self.now).then_some(Waiting::for_pause(
+        (may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now).then_some(Waiting::for_pause(
             Wait::ProviderRefuses,
             pause,
             may_probe_at,
@@ -219,12 +220,12 @@ impl<'a> Route<'_, 'a> {
         // The pause would let this mail through, so the question is whether the mail should risk being its probe.
         let is_safer = |other: &&str| !has_failed(self.mail, other) && self.risk(other) < self.risk(provider);
         let until = if providers.iter().any(is_safer) {
-            // Only a mail in its first claim passes up the safer provider. A consumer sends probes last and may run
-            // out of rate limit before them, so a mail that was the probe in every claim might never be sent.
+            // Some mail has to probe, but each volunteers only the first time that a consumer picks it up. Probes are
+            // sent last and may miss their turn, so a mail that always volunteered might never be sent.
             if self.needs_mail_as_probe(pause) && self.mail.claim_count <= 1 {
                 return None;
             }
-            FOREVER
+            PASSED_OVER
         } else if providers.len() > 1 && self.is_probe_too_risky(pause) {
             self.now.plus(HEALTH_CHECK_POLL)
         } else {

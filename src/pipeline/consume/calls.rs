@@ -48,8 +48,8 @@ struct CallRound<'a, 'claim, W> {
 
 /// Makes the calls of a round, which must be sorted by slot. They start one after the other, and as many run
 /// concurrently as the configuration allows. Every mail gets a change, and a slow or failing call affects no other.
-pub(super) async fn call_all<W: World>(
-    world: &W,
+pub(super) async fn call_all(
+    world: &impl World,
     config: &Config,
     claim: &Claim,
     breaker: &mut Breaker<'_>,
@@ -169,7 +169,7 @@ impl<W: World> CallRound<'_, '_, W> {
         breaker.observe(signal, &claimed.mail, request.provider, now);
         if provider.has_dialogue() {
             // Let the next handover transaction store these results early, in case this Worker crashes.
-            self.handovers.finished.borrow_mut().extend(changes.iter().cloned());
+            self.handovers.next.borrow_mut().finished.extend_from_slice(&changes);
         }
         if let Signal::SlowDown(limit) | Signal::Fails(limit) = signal
             && Cause::ProviderRateLimited == limit.reason

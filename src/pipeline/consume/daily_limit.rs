@@ -63,8 +63,8 @@ impl DailyQuota {
                 used_before,
             });
             if used_before >= allowance.ceiling {
-                // `counted` is the app's stored count, and `used` adds the mails that other consumers hold. If only
-                // those exceed the limit, they may yet be released, so an urgent mail checks again shortly.
+                // Other consumers' mails count as `used` before they are sent and `counted`. With a limit of 100, 98
+                // counted and 101 used, some quota may yet come free, so an urgent mail checks again shortly.
                 *reason = if is_urgent && allowance.counted < allowance.ceiling.min(allowance.used) {
                     NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
                 } else {

@@ -8,7 +8,7 @@
 use core::pin::pin;
 use core::time::Duration;
 
-use futures_util::future::{Either, select};
+use futures_util::future::select;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
 use super::next_state::{NotCalled, release};
@@ -39,65 +39,72 @@ const READ_TIME_MAX: Duration = Duration::from_secs(30);
 /// Loads each request's files. If that fails, the request is removed and its mails' new states are added to `changes`.
 ///
 /// Returns the memory reservation, which the caller must hold for as long as it keeps the requests.
-pub(super) async fn load_files<W: World>(
-    world: &W,
+pub(super) async fn load_files(
+    world: &impl World,
     config: &Config,
     requests: &mut Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
 ) -> Option<Holder> {
     let with_files = || requests.iter().filter(|request| !request.stored_files().is_empty());
     let mails = with_files().flat_map(|request| &request.mails);
-    // How often these mails were rescheduled without an attempt. The `?` returns early if no request has files.
-    let idle_claims = mails.map(|claimed| claimed.mail.idle_claims).max()?;
+    // The `?` returns early if no request has files.
+    let times_rescheduled = mails.map(|claimed| claimed.mail.idle_claims).max()?;
     let files = with_files().flat_map(ProviderRequest::stored_files);
     let bytes = files.map(|file| file.bytes).sum();
     let clock = world.clock();
-    let read_time = doubled(READ_TIME, idle_claims, READ_TIME_MAX);
+    let read_time = doubled(READ_TIME, times_rescheduled, READ_TIME_MAX);
     // Reading has a deadline only if it would delay requests without files.
     let read_by = (with_files().count() < requests.len()).then(|| clock.now().plus(read_time));
-    let share = world
-        .memory()
-        .map(|memory| memory.share_for_consumer(bytes, clock.now()));
-    // `share` is the memory reservation, which `holding` renews during a read. `None` means that memory is not limited,
-    // and `Some(None)` that too little is free.
-    let (is_memory_short, share) = (matches!(share, Some(None)), share.flatten());
+    // There is no `memory` if the platform sets no limit.
+    let memory = world.memory();
+    let reservation = memory.and_then(|memory| memory.share_for_consumer(bytes, clock.now()));
     let mut store = world.file_store();
     for mut request in core::mem::take(requests) {
         let files = match request.stored_files() {
             [] => Ok(Vec::new()),
-            _ if is_memory_short => Err(Cause::WorkerBusy),
-            files => holding(share.as_ref(), clock, read_all(world, store, files, read_by)).await,
+            _ if memory.is_some() && reservation.is_none() => Err(Cause::WorkerBusy),
+            // `holding` keeps the reservation from expiring during the read.
+            files => holding(reservation.as_ref(), clock, read_all(world, store, files, read_by)).await,
         };
-        let cause = match files {
+        match files {
             Ok(files) => {
                 request.files = files;
                 requests.push(request);
-                continue;
             }
-            Err(cause) => cause,
-        };
-        let history = request.history(world);
-        let now = history.now;
-        let reason = if cause == Cause::WorkerBusy {
-            NotCalled::Waits(Wait::WorkerBusy, now.plus(BUSY_WAIT))
-        } else if cause == Cause::FilesUnavailable {
-            // Skip the store for the remaining requests: each could run into the timeout and use up the lease.
-            store = None;
-            let wait = history.backoff(UNAVAILABLE_WAIT, history.uncounted_attempts);
-            NotCalled::Waits(Wait::FilesUnavailable, now.plus(wait))
-        } else {
-            // A file is missing or corrupt, which no retry can fix.
-            NotCalled::Ends(Status::DeadLetter, cause)
-        };
-        let (released, error) = (release(&request, reason, &history, config), Some(cause.as_str()));
-        changes.extend(released.into_iter().map(|change| Change { error, ..change }));
+            Err(cause) => {
+                if cause == Cause::FilesUnavailable {
+                    // Fail the remaining reads at once: each could run into the timeout and use up the lease.
+                    store = None;
+                }
+                changes.extend(after_failed_load(&request, cause, world, config));
+            }
+        }
     }
-    share.filter(|_| requests.iter().any(|request| !request.files.is_empty()))
+    reservation.filter(|_| requests.iter().any(|request| !request.files.is_empty()))
+}
+
+/// The next states of the mails of a request whose files could not be loaded.
+fn after_failed_load(request: &ProviderRequest, cause: Cause, world: &impl World, config: &Config) -> Vec<Change> {
+    let history = request.history(world);
+    let reason = if cause == Cause::WorkerBusy {
+        NotCalled::Waits(Wait::WorkerBusy, history.now.plus(BUSY_WAIT))
+    } else if cause == Cause::FilesUnavailable {
+        let wait = history.backoff(UNAVAILABLE_WAIT, history.uncounted_attempts);
+        NotCalled::Waits(Wait::FilesUnavailable, history.now.plus(wait))
+    } else {
+        // A file is missing or corrupt, which no retry can fix.
+        NotCalled::Ends(Status::DeadLetter, cause)
+    };
+    let mut changes = release(request, reason, &history, config);
+    for change in &mut changes {
+        change.error = Some(cause.as_str());
+    }
+    changes
 }
 
 /// Reads the files of one request, and gives up at `read_by`.
-async fn read_all<W: World>(
-    world: &W,
+async fn read_all(
+    world: &impl World,
     store: Option<&impl FileStore>,
     files: &[StoredFile],
     read_by: Option<Millis>,
@@ -111,11 +118,11 @@ async fn read_all<W: World>(
         Err(Cause::FilesUnavailable)
     };
     let reads = reads.buffered(CONNECTIONS_MAX).try_collect();
-    let (Either::Left((files, _)) | Either::Right((files, _))) = select(pin!(reads), pin!(time_limit)).await;
+    let (files, _) = select(pin!(reads), pin!(time_limit)).await.factor_first();
     files
 }
 
-async fn read<W: World>(world: &W, store: Option<&impl FileStore>, file: &StoredFile) -> Result<Bytes, Cause> {
+async fn read(world: &impl World, store: Option<&impl FileStore>, file: &StoredFile) -> Result<Bytes, Cause> {
     match store.ok_or(Cause::FilesUnavailable)?.get(&file.key, file.bytes).await {
         Ok(Some(bytes)) if bytes.sha256_hex() == file.sha256 => Ok(bytes),
         Ok(Some(_)) => Err(Cause::AttachmentsUnreadable),

@@ -3,7 +3,11 @@
 //! SMTP has no idempotency key, so a mail that may have been accepted cannot be retried. But a server cannot accept a
 //! mail before the last step, the end of its data. An SMTP attempt is therefore first stored as "certainly not sent".
 //! Just before the last step, a transaction (the *handover*) marks it as "possibly sent". A crash before the handover
-//! leaves the mail safe to retry. Dialogues that reach this point together share one transaction.
+//! leaves the mail safe to retry.
+//!
+//! Only one handover runs at a time, and the dialogues that arrive meanwhile form a *group* that shares the next one.
+//! If B and C arrive during A's transaction, B waits for it to end and then records both itself and C, while C waits
+//! for B's result.
 
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
@@ -28,15 +32,21 @@ const LAST_REPLY_SHARE: u32 = 5;
 /// The state through which concurrent dialogues share handover transactions.
 #[derive(Default)]
 pub(super) struct Handovers {
-    /// The attempts that wait for the next transaction.
-    waiting: RefCell<Vec<String>>,
-    /// The results of the dialogues that have ended since the last transaction. The next one stores them too.
-    pub(super) finished: RefCell<Vec<Change>>,
-    /// The result of the next transaction: the ids of the attempts that may proceed. The first dialogue to get the lock
-    /// runs the transaction, and the others read its result.
-    next: RefCell<Rc<Mutex<Option<Vec<String>>>>>,
+    /// The group that arriving dialogues join.
+    pub(super) next: RefCell<Group>,
     /// Locked while a transaction runs.
     running: Mutex<()>,
+}
+
+/// The input and result of one handover transaction.
+#[derive(Default)]
+pub(super) struct Group {
+    /// The ids of the attempts to mark as "possibly sent".
+    attempts: Vec<String>,
+    /// The results of the dialogues that have ended since the last transaction, which are stored too.
+    pub(super) finished: Vec<Change>,
+    /// The ids of the attempts that were marked; `None` until the transaction has run.
+    recorded: Rc<Mutex<Option<Vec<String>>>>,
 }
 
 /// The callbacks that the SMTP client uses during one dialogue. `claim` is the consumer's lease on the mail.
@@ -75,30 +85,44 @@ impl<W: World> Handover for Dialogue<'_, W> {
 
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
     async fn begin(&self) -> Option<Duration> {
-        let (shared, clock, attempt) = (self.shared, self.world.clock(), &self.claimed.attempt);
-        shared.waiting.borrow_mut().push(attempt.clone());
-        let next = Rc::clone(&shared.next.borrow());
-        let mut recorded_attempts = next.lock().await;
-        if recorded_attempts.is_none() {
-            let _running = shared.running.lock().await;
-            // Taking `next` leaves an empty one, so that dialogues that arrive from now on wait for a new transaction.
-            let (attempts, finished, _) = (shared.waiting.take(), shared.finished.take(), shared.next.take());
-            let result = hand_over(
-                self.world.database(),
-                &self.claim.token,
-                clock.now(),
-                &attempts,
-                &finished,
-            )
-            .await;
-            let result = result.inspect_err(|error| self.world.log().warn(LogCode::OpenFailed, error.code()));
-            // After a database error, no attempt may proceed.
-            *recorded_attempts = Some(result.unwrap_or_default());
-        }
-        let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
-        let is_recorded = recorded_attempts.as_ref().is_some_and(|ids| ids.contains(attempt));
+        let is_recorded = self.record_with_group().await;
+        let claim_time_left = self
+            .claim
+            .expires_at
+            .minus(self.timing.skew)
+            .since(self.world.clock().now());
         let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
+    }
+}
+
+impl<W: World> Dialogue<'_, W> {
+    /// Joins the next group and waits for its transaction. Returns whether that has marked this dialogue's attempt.
+    async fn record_with_group(&self) -> bool {
+        let Self {
+            world, shared, claimed, ..
+        } = self;
+        shared.next.borrow_mut().attempts.push(claimed.attempt.clone());
+        let recorded = Rc::clone(&shared.next.borrow().recorded);
+        // The first member to get this lock runs the transaction, and the others find its result.
+        let mut recorded = recorded.lock().await;
+        if recorded.is_none() {
+            let _running = shared.running.lock().await;
+            // Close the group, and leave an empty one for later arrivals.
+            let group = shared.next.take();
+            let result = hand_over(
+                world.database(),
+                &self.claim.token,
+                world.clock().now(),
+                &group.attempts,
+                &group.finished,
+            )
+            .await
+            .inspect_err(|error| world.log().warn(LogCode::OpenFailed, error.code()));
+            // After a database error, no attempt may proceed.
+            *recorded = Some(result.unwrap_or_default());
+        }
+        recorded.as_ref().is_some_and(|ids| ids.contains(&claimed.attempt))
     }
 }

@@ -10,7 +10,7 @@ use crate::ports::World;
 /// A message that a queue has handed to the Worker.
 #[derive(Clone, Debug)]
 pub struct ReceivedMessage {
-    /// Its body, if that is a text.
+    /// Its body; `None` if it could not be read.
     pub body: Option<String>,
     /// How often the queue has handed it over, this time included.
     pub attempts: u32,
@@ -18,7 +18,7 @@ pub struct ReceivedMessage {
 
 /// Handles a queue batch and returns one decision for each message, in their order. It never fails: a message whose
 /// work cannot be done is retried.
-pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+pub async fn consume(world: &impl World, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let mut batch = Batch::new("queue", messages);
     let by_id = batch.read(world).await;
     let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();

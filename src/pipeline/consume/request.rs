@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 use super::breaker::Breaker;
 use super::decide::History;
 use super::next_state::NotCalled;
+use super::slots::PlannedCall;
 use crate::config::Config;
 use crate::db::consume::claim::{Claimed, FrozenRequest, StoredContent};
-use crate::db::consume::open::{Opening, OpeningMail, SlotReservation};
+use crate::db::consume::open::{Opening, OpeningMail};
 use crate::mail::codes::Cause;
 use crate::mail::daily::Place;
 use crate::mail::facts::Mail;
@@ -20,7 +21,6 @@ use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
-use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::Repetition;
 use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{Clock as _, World, random_number};
@@ -232,24 +232,24 @@ impl ProviderRequest {
         let (wait, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
         Some(NotCalled::Stopped(wait, until))
     }
+}
 
+impl PlannedCall<'_> {
     /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
-    ///
-    /// `at` is the planned time of the call, `lane` the urgent or ordinary share of the provider's rate limit, and
-    /// `slots` how much it uses of each rate limit.
-    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, slots: &'a [SlotReservation]) -> Option<Opening<'a>> {
-        let frozen = self.ready()?;
+    pub(super) fn opening(&self) -> Option<Opening<'_>> {
+        let request = self.request;
+        let frozen = request.ready()?;
         Some(Opening {
-            id: &self.id,
-            provider: self.provider,
-            has_dialogue: self.has_dialogue(),
+            id: &request.id,
+            provider: request.provider,
+            has_dialogue: request.has_dialogue(),
             sha256: frozen.sha256_hex(),
             // A request that is already frozen need not be stored again.
-            body: (!self.is_frozen()).then(|| frozen.body()),
-            planned_at: at.get(),
-            lane,
-            slots,
-            mails: self
+            body: (!request.is_frozen()).then(|| frozen.body()),
+            planned_at: self.at.get(),
+            lane: self.lane,
+            slots: &self.slots,
+            mails: request
                 .mails
                 .iter()
                 .map(|claimed| OpeningMail {

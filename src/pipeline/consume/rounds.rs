@@ -1,10 +1,13 @@
-//! Splits a consumer's provider requests into *rounds*. A round is one transaction that records attempts as open,
-//! followed by their calls.
+//! Splits a queue consumer's provider requests into *rounds*, to limit the harm of a crash. A round is one transaction
+//! that records attempts, followed by their calls. After a crash, nobody knows which of those calls were made.
 //!
-//! Usually one round is enough. But after a crash, an open attempt can only be retried while the provider honours its
-//! idempotency key; otherwise the mail becomes `unknown` (possibly sent, and not retried). Requests without that
-//! protection go in small rounds, so that a crash affects few mails. Each call and each round costs one of the
-//! invocation's limited subrequests, of which `calls_max` are available.
+//! A request is *safe* if it can then be retried without sending its mail twice. Otherwise it is *risky*, and its mail
+//! would end as `unknown`. All safe requests share the first round. Risky ones follow in rounds no larger than the
+//! number of concurrent connections.
+//!
+//! The plan must fit a `budget` of subrequests, which Cloudflare limits. Each call costs one, and so does each
+//! transaction after the first. For example, 10 safe and 9 risky requests, with 6 connections and a budget of 20, give
+//! rounds of 10, 6 and 2 calls. One request is left over for a later invocation.
 
 use super::request::ProviderRequest;
 use super::run::Run;
@@ -24,41 +27,34 @@ pub(super) struct RoundPlan {
     pub(super) left_over: Vec<ProviderRequest>,
 }
 
-/// Plans the rounds for `first`, followed by separate rounds for `last`: the calls to a paused provider, which may
-/// hang.
-pub(super) fn plan_in_turn<W>(
-    first: Vec<ProviderRequest>,
-    last: Vec<ProviderRequest>,
-    calls_max: usize,
+/// Plans the rounds for `ordinary`, followed by separate rounds for `probes`: the calls that test a paused provider,
+/// and may hang. If the budget is too small for that, they share their rounds.
+pub(super) fn plan_with_probes_last<W>(
+    ordinary: Vec<ProviderRequest>,
+    probes: Vec<ProviderRequest>,
+    budget: usize,
     now: Millis,
     run: &Run<'_, W>,
 ) -> RoundPlan {
-    // Subrequests reserved for `last`: one transaction and one call.
-    const RESERVED_FOR_LAST: usize = 2;
-    if first.is_empty() || last.is_empty() || calls_max <= RESERVED_FOR_LAST {
-        return plan(first.into_iter().chain(last).collect(), calls_max, now, run);
+    // Subrequests reserved for probes: one transaction and one call.
+    const PROBE_BUDGET: usize = 2;
+    if ordinary.is_empty() || probes.is_empty() || budget <= PROBE_BUDGET {
+        return plan(ordinary.into_iter().chain(probes).collect(), budget, now, run);
     }
-    let mut all = plan(first, calls_max.saturating_sub(RESERVED_FOR_LAST), now, run);
+    let mut all = plan(ordinary, budget.saturating_sub(PROBE_BUDGET), now, run);
     // A round costs its calls plus one transaction.
     let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
-    let last_plan = plan(last, calls_max.saturating_sub(used), now, run);
-    all.rounds.extend(last_plan.rounds);
-    all.left_over.extend(last_plan.left_over);
+    let probe_plan = plan(probes, budget.saturating_sub(used), now, run);
+    all.rounds.extend(probe_plan.rounds);
+    all.left_over.extend(probe_plan.left_over);
     all
 }
 
-/// Puts all requests that are safe to retry into one round, and the risky ones into small rounds.
-///
-/// After a crash, a retry must wait until this consumer's lease (its lock on the mails) expires. A request is risky if
-/// its idempotency key would have expired by then. SMTP requests (`has_dialogue`) have no such key but count as safe,
-/// because their attempts are stored as "certainly not sent" until just before the last step.
-///
-/// A small round has as many requests as are called concurrently, and its transaction is deducted from `calls_max`.
-fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
-    let (config, timing) = (run.config, &run.config.timing);
-    let lease_end = now.plus(run.claim_time);
+/// Puts all safe requests into one round, and the risky ones into small rounds.
+fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
+    let connections = run.config.timing.connections();
     let mut bytes = 0usize;
-    let (ready, too_long): (Vec<_>, Vec<_>) = ready.into_iter().partition(|request| {
+    let (ready, over_size): (Vec<_>, Vec<_>) = ready.into_iter().partition(|request| {
         let together = bytes.saturating_add(request.body().len());
         let fits = bytes == 0 || together <= BODIES_BYTES_MAX;
         if fits {
@@ -66,24 +62,25 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
         }
         fits
     });
-    let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(config, now, lease_end);
-    let (mut repeatable, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
-    // When the mails were leased, the number of calls could only be estimated: rendered mails may be larger, and quiet
-    // hours may split a batch.
-    let too_many = repeatable.split_off(repeatable.len().min(calls_max));
-    let mut subrequests_left = calls_max.saturating_sub(repeatable.len());
+
+    // A retry has to wait until our lease on the mails ends, so the idempotency key must last that long. SMTP
+    // (`has_dialogue`) has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
+    let lease_end = now.plus(run.claim_time);
+    let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(run.config, now, lease_end);
+    let (mut safe, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
+    // The lease was sized by an estimate of the calls, so even the safe requests may exceed the budget.
+    let over_budget = safe.split_off(safe.len().min(budget));
+    let mut subrequests_left = budget.saturating_sub(safe.len());
     let mut plan = RoundPlan::default();
     // Plan a round even if there is no request, because its transaction also stores the mails that get no call.
-    if !repeatable.is_empty() || risky.is_empty() {
-        plan.rounds.push(repeatable);
+    if !safe.is_empty() || risky.is_empty() {
+        plan.rounds.push(safe);
     }
-    let mut risky = interleave_by_urgency(risky, timing.connections());
+
+    let mut risky = interleave_by_urgency(risky, connections);
     loop {
-        // The first round's transaction is part of the consumer's fixed overhead. Each further one costs a subrequest.
         let transaction_cost = usize::from(!plan.rounds.is_empty());
-        let size = timing
-            .connections()
-            .min(subrequests_left.saturating_sub(transaction_cost));
+        let size = connections.min(subrequests_left.saturating_sub(transaction_cost));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
         // A round can mix urgent and other requests. The urgent ones go first.
         round.order_by_key(|request| !request.is_urgent());
@@ -93,7 +90,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
         subrequests_left = subrequests_left.saturating_sub(transaction_cost.saturating_add(round.len()));
         plan.rounds.push(round);
     }
-    plan.left_over = risky.chain(too_many).chain(too_long).collect();
+    plan.left_over = risky.chain(over_budget).chain(over_size).collect();
     plan
 }
 

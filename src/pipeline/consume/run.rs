@@ -83,19 +83,18 @@ pub(super) struct Run<'a, W> {
 
 impl<'a, W: World> Run<'a, W> {
     pub(super) fn new(world: &'a W, config: &'a Config, mut subrequests: Subrequests) -> Self {
-        // Whether any provider is reached by SMTP.
-        let has_dialogue = config
+        let uses_smtp = config
             .providers
             .in_use()
             .filter_map(provider::named)
             .any(Provider::has_dialogue);
-        let (connections, last_reply_time) = match has_dialogue {
+        let (smtp_connections, last_reply_time) = match uses_smtp {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),
         };
         // Subtract the consumer's fixed overhead, and one subrequest for each SMTP connection. An SMTP call itself is
         // free, but needs a transaction (`handover.rs`), so it counts like an HTTP call.
-        let calls_max = subrequests.beyond(CONSUMER.saturating_add(connections)).max(1);
+        let calls_max = subrequests.beyond(CONSUMER.saturating_add(smtp_connections)).max(1);
         // Reserve one subrequest for quarantining messages, and one to spare.
         subrequests.take(REQUEST_WITH_RETRY);
         Self {
@@ -115,16 +114,15 @@ impl<'a, W: World> Run<'a, W> {
             return;
         };
         let poison_ids = self.set_first_outcomes(ids, &claimed);
-        // Reserve the subrequests for one poison message. Ordinary mails could otherwise use them all, since a batch
-        // request that the claim counted as one call may be split into several by the mails' time zones.
+        // Keep enough subrequests for one poison message, or ordinary mails could starve it.
         let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
         let calls = self
             .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
             .await;
-        // How many poison messages the remaining subrequests cover. If no call was made, it is at least one, which fits
-        // even the limit of Cloudflare's smallest plan.
-        let planned = (self.calls_max.saturating_sub(calls) / POISON_MESSAGE).max(usize::from(calls == 0));
-        for id in poison_ids.iter().take(planned.min(POISON_MESSAGES_MAX)) {
+        // If no call was made, one poison message fits even the limit of Cloudflare's smallest plan.
+        let at_least = usize::from(calls == 0);
+        let affordable = self.calls_max.saturating_sub(calls) / POISON_MESSAGE;
+        for id in poison_ids.iter().take(affordable.clamp(at_least, POISON_MESSAGES_MAX)) {
             // Extra transactions may have used up the subrequests that were planned for this message.
             if self.subrequests.has(POISON_MESSAGE)
                 && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
@@ -184,24 +182,25 @@ impl<'a, W: World> Run<'a, W> {
     /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
     fn set_first_outcomes(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
         let now = self.world.clock().now();
-        let timing = &self.config.timing;
         // Assume that every mail is missing. The loop overwrites that for those that the database returned.
         self.outcomes
             .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
         // A batch request is isolated as a whole, and claiming one of its mails claims them all.
-        let (mut poison_ids, mut requests) = (Vec::new(), BTreeSet::new());
+        let (mut poison_ids, mut seen_requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.states {
-            let decision = if mail.is_ours {
+            if mail.is_ours {
                 // This run holds the mail's claim. Unless settling decides otherwise, the queue redelivers the message
                 // after the claim has expired. `skew` allows for clocks that differ.
-                ack_or_retry::retry_after(self.claim_time.saturating_add(timing.skew))
-            } else {
-                ack_or_retry::for_unclaimed_mail(mail, now, timing)
-            };
-            self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
-            if !mail.is_ours
-                && must_run_isolated(mail, now)
-                && mail.request_id.as_ref().is_none_or(|request| requests.insert(request))
+                let retry = ack_or_retry::retry_after(self.claim_time.saturating_add(self.config.timing.skew));
+                self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
+                continue;
+            }
+            self.decide_by_state(mail, now);
+            if must_run_isolated(mail, now)
+                && mail
+                    .request_id
+                    .as_ref()
+                    .is_none_or(|request| seen_requests.insert(request))
             {
                 poison_ids.push(mail.id.clone());
             }

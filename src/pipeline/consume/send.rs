@@ -79,7 +79,7 @@ impl<W: World> Run<'_, W> {
         let (probes, others): (Vec<_>, Vec<_>) = ready
             .into_iter()
             .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));
-        let plan = rounds::plan_in_turn(others, probes, calls_max, now, self);
+        let plan = rounds::plan_with_probes_last(others, probes, calls_max, now, self);
         let mut dispatch = Dispatch {
             run: self,
             claim,
@@ -89,11 +89,11 @@ impl<W: World> Run<'_, W> {
         };
         holding(memory_reservation.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(memory_reservation);
-        let Dispatch {
-            run, changes, breaker, ..
-        } = dispatch;
         // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
-        run.settle_halving(claim, changes, breaker.findings).await;
+        dispatch
+            .run
+            .settle_halving(claim, dispatch.changes, dispatch.breaker.findings)
+            .await;
         calls
     }
 }
@@ -195,10 +195,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         now: Millis,
     ) -> Result<Opened, DatabaseError> {
         let config = self.run.config;
-        let openings: Vec<_> = planned
-            .iter()
-            .filter_map(|call| call.request.opening(call.at, call.lane, &call.slots))
-            .collect();
+        let openings: Vec<_> = planned.iter().filter_map(PlannedCall::opening).collect();
         let probes = planned
             .iter()
             .filter(|call| !call.request.probes(&self.breaker).is_empty());

@@ -22,31 +22,10 @@ use crate::mail::wait::Wait;
 use crate::ports::{Clock as _, World};
 use crate::provider;
 
-/// Why a request does not go out now.
-enum Withheld {
-    /// All its mails have this reason.
-    All(NotCalled),
-    /// Each mail has its own reason, so a batch is split up unless it is in doubt.
-    Each(Vec<NotCalled>),
-}
-
-/// Returns `None` if the request goes out now, and otherwise the next states of all its mails.
-pub(super) fn changes_if_withheld(
-    request: &ProviderRequest,
-    conditions: &Conditions<'_>,
-    world: &impl World,
-    config: &Config,
-) -> Option<Vec<Change>> {
-    Some(match why_not_called(request, conditions, world, config)? {
-        Withheld::All(reason) => release(request, reason, &request.history(world), config),
-        Withheld::Each(reasons) => release_each(request, reasons, world, config),
-    })
-}
-
-/// The next states of mails that each have a reason of their own.
+/// The next states of mails that each have a reason of their own. A batch is split up unless it is in doubt.
 pub(super) fn release_each(
     request: &ProviderRequest,
-    reasons: Vec<NotCalled>,
+    reasons: impl IntoIterator<Item = NotCalled>,
     world: &impl World,
     config: &Config,
 ) -> Vec<Change> {
@@ -66,14 +45,15 @@ pub(super) fn release_each(
     request.mails.iter().zip(reasons).map(change).collect()
 }
 
-/// Why a request does not go out now; `None` if it does.
-fn why_not_called(
+/// Returns `None` if the request goes out now, and otherwise the next states of all its mails.
+pub(super) fn changes_if_withheld(
     request: &ProviderRequest,
     conditions: &Conditions<'_>,
     world: &impl World,
     config: &Config,
-) -> Option<Withheld> {
+) -> Option<Vec<Change>> {
     let now = world.clock().now();
+    let release_all = |reason| Some(release(request, reason, &request.history(world), config));
     let steps = Vec::from_iter(
         request
             .mails
@@ -82,21 +62,29 @@ fn why_not_called(
     );
     // A single mail in doubt whose settings (`at_least_once`) prefer a duplicate to a loss gets a new request.
     if steps == [NextStep::Send(Payload::SecondCopy)] {
-        return Some(Withheld::All(NotCalled::SecondCopy));
+        return release_all(NotCalled::SecondCopy);
     }
-    let stops = steps.iter().map(|step| match step {
-        NextStep::Stop(status, cause) => Some((*status, *cause)),
-        NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
-    });
-    let stops: Vec<_> = stops.collect();
+    let stops: Vec<_> = steps
+        .iter()
+        .map(|step| match step {
+            NextStep::Stop(status, cause) => Some((*status, *cause)),
+            NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
+        })
+        .collect();
     // The idempotency key has expired, so a retry could send the mails a second time.
     if request.is_in_doubt() && request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, now) {
-        return Some(stop_request(request, &stops, Cause::ProviderWindowClosed));
+        return Some(stop_request(
+            request,
+            &stops,
+            Cause::ProviderWindowClosed,
+            world,
+            config,
+        ));
     }
     // A mail must not go out: either one of these, or another mail of the stored batch that has already ended unsent
     // (`has_ended_mails`).
     if stops.iter().any(Option::is_some) || request.earlier.has_ended_mails {
-        return Some(stop_request(request, &stops, Cause::BatchStopped));
+        return Some(stop_request(request, &stops, Cause::BatchStopped, world, config));
     }
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
@@ -105,13 +93,13 @@ fn why_not_called(
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
-        return Some(Withheld::All(NotCalled::Waits(wait, until)));
+        return release_all(NotCalled::Waits(wait, until));
     }
     // A mail's `place` is its position in one day's quota of its app. If the day has changed since that was assigned,
     // retry shortly against the new day's quota.
     let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
     if places.any(|place| place.day != day_of(now)) {
-        return Some(Withheld::All(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))));
+        return release_all(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT)));
     }
     let is_forbidden = request.is_frozen() && has_forbidden_recipient(request, config);
     // `Payload::New` means that a mail has to be rendered again.
@@ -124,9 +112,9 @@ fn why_not_called(
     } else if let RequestBody::Unusable(cause) = request.body {
         NotCalled::Ends(Status::DeadLetter, cause)
     } else {
-        return wait_for_quiet_hours(request, world, now);
+        return wait_for_quiet_hours(request, world, config, now);
     };
-    Some(Withheld::All(reason))
+    release_all(reason)
 }
 
 /// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
@@ -143,7 +131,13 @@ fn has_forbidden_recipient(request: &ProviderRequest, config: &Config) -> bool {
 ///
 /// If the request is in doubt, all its mails become `unknown` (possibly sent), and those without a stop get `cause`.
 /// Otherwise the mails without a stop are retried in a new request.
-fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
+fn stop_request(
+    request: &ProviderRequest,
+    stops: &[Option<(Status, Cause)>],
+    cause: Cause,
+    world: &impl World,
+    config: &Config,
+) -> Vec<Change> {
     let reason_for_mail = |stop: &Option<(Status, Cause)>| match *stop {
         _ if request.is_in_doubt() => {
             NotCalled::Ends(Status::Unknown, stop.map_or(cause, |(_, mail_cause)| mail_cause))
@@ -151,7 +145,7 @@ fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], ca
         Some((status, mail_cause)) => NotCalled::Ends(status, mail_cause),
         None => NotCalled::BatchStopped,
     };
-    Withheld::Each(stops.iter().map(reason_for_mail).collect())
+    release_each(request, stops.iter().map(reason_for_mail), world, config)
 }
 
 /// Applies quiet hours, the times of day at which a recipient must not be mailed. Returns `None` if all mails may go
@@ -159,7 +153,12 @@ fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], ca
 ///
 /// If the mails' quiet hours end at different times, the batch is split up, because there may be no hour that suits
 /// them all. A batch in doubt cannot be split, and waits for the latest end.
-fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Millis) -> Option<Withheld> {
+fn wait_for_quiet_hours(
+    request: &ProviderRequest,
+    world: &impl World,
+    config: &Config,
+    now: Millis,
+) -> Option<Vec<Change>> {
     let permitted = |claimed: &ClaimedMail| match &claimed.hours {
         Some(hours) => hours.earliest_call_at(world.zones(), now),
         None => Some(now),
@@ -169,16 +168,21 @@ fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Mill
     if permitted.contains(&None) {
         let unknown = |at: &Option<Millis>| at.is_none().then_some((Status::DeadLetter, Cause::TimeZoneUnknown));
         let stops = Vec::from_iter(permitted.iter().map(unknown));
-        return Some(stop_request(request, &stops, Cause::BatchStopped));
+        return Some(stop_request(request, &stops, Cause::BatchStopped, world, config));
     }
     let times: Vec<Millis> = permitted.into_iter().flatten().collect();
     let last = times.iter().max().copied().filter(|last| *last > now)?;
     if times.iter().all(|at| *at == last) || request.is_in_doubt() {
-        return Some(Withheld::All(NotCalled::Waits(Wait::OutsideHours, last)));
+        return Some(release(
+            request,
+            NotCalled::Waits(Wait::OutsideHours, last),
+            &request.history(world),
+            config,
+        ));
     }
     let reason_for_mail = |at: &Millis| match *at > now {
         true => NotCalled::Waits(Wait::OutsideHours, *at),
         false => NotCalled::BatchStopped,
     };
-    Some(Withheld::Each(times.iter().map(reason_for_mail).collect()))
+    Some(release_each(request, times.iter().map(reason_for_mail), world, config))
 }

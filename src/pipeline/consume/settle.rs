@@ -133,7 +133,7 @@ fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, at: Mill
 }
 
 /// Logs the pauses of sending that have begun, been renewed or ended, and their alarms.
-pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Settled) {
+pub(super) fn log_pauses(world: &impl World, findings: &Findings, settled: &Settled) {
     let log = world.log();
     let provider_of = |scope: &String| {
         let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
@@ -159,5 +159,14 @@ pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Set
 
 /// Whether a single row could have caused this failure of the whole transaction.
 fn may_be_one_row(error: &DatabaseError) -> bool {
-    matches!(error, DatabaseError::Constraint { .. } | DatabaseError::Failed { .. })
+    match error {
+        DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } => true,
+        DatabaseError::Busy
+        | DatabaseError::Refused { .. }
+        | DatabaseError::Full
+        | DatabaseError::SchemaMismatch
+        | DatabaseError::Closed
+        | DatabaseError::Ambiguous
+        | DatabaseError::Shape => false,
+    }
 }

@@ -8,6 +8,10 @@
 //!   provider last accepted a mail.
 //! - A long enough streak starts a *partial* pause, which holds back bulk mails and retries. Other first attempts, and
 //!   urgent mails, still pass.
+//!
+//! For example, a wrong API key starts a full pause at once. Unexplained refusals of mails to Ada and Bob start none,
+//! since both addresses may be mistyped. A third, to Eve, starts a partial pause. If the next mail of that family is
+//! accepted, the account evidently works, and both the streak and the pause end.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -29,6 +33,8 @@ const STREAK_RECIPIENTS: usize = 3;
 const STREAK_MAILS: u32 = 20;
 /// For how many ticks (minutes) health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
+/// The wait of a mail that a partial pause blocks.
+const PARTIAL_PAUSE: Wait = Wait::ProviderRefuses;
 
 /// The evidence that one response gives about the provider's health.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,9 +148,9 @@ impl<'a> Breaker<'a> {
     /// The pauses that a call of this mail probes: all in its scopes, except a partial pause that lets it pass anyway.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
         let scopes = scopes_of(mail, provider);
-        let passes = self.conditions.program.passes_partial_pause(mail, provider);
+        let is_exempt = self.conditions.program.passes_partial_pause(mail, provider);
         let pauses = self.conditions.pauses.iter();
-        pauses.filter(move |pause| scopes.contains(&pause.scope) && !(passes && pause.is_partial()))
+        pauses.filter(move |pause| scopes.contains(&pause.scope) && !(is_exempt && pause.is_partial()))
     }
 
     /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
@@ -157,13 +163,12 @@ impl<'a> Breaker<'a> {
     /// If a pause that this claim has started blocks the mail at this provider, returns the cause and the end of the
     /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
-        let passes = self.conditions.program.passes_partial_pause(mail, provider);
+        let is_exempt = self.conditions.program.passes_partial_pause(mail, provider);
         let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
-        // Skip a partial pause, whose wait is `ProviderRefuses`, if this mail may pass it.
         stops
             .into_iter()
             .flatten()
-            .find(|(wait, _)| !(passes && *wait == Wait::ProviderRefuses))
+            .find(|(wait, _)| !(is_exempt && *wait == PARTIAL_PAUSE))
     }
 
     /// The provider's unexplained refusals since it last accepted a mail.
@@ -235,11 +240,11 @@ impl<'a> Breaker<'a> {
         {
             self.observe_failure(outage, mail, provider, now);
         } else if has_several_recipients {
-            self.pause(failure, mail, provider, now);
+            self.start_pause(failure, mail, provider, now);
         } else if has_many_mails {
             // A few invalid addresses could explain this, so the pause gets a reason that raises no alarm.
             let reason = Cause::ProviderRefuses.as_str();
-            self.pause(Failure { reason, ..failure }, mail, provider, now);
+            self.start_pause(Failure { reason, ..failure }, mail, provider, now);
         } else if others_accepted_since {
             // The mail itself is at fault, so a partial pause that it has probed can end.
             let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
@@ -256,7 +261,7 @@ impl<'a> Breaker<'a> {
         {
             *interval = probe_interval(*interval, now.since(Millis::new(pause.created_at)));
         }
-        self.pause(failure, mail, provider, now);
+        self.start_pause(failure, mail, provider, now);
     }
 
     /// Renews the full pauses that this call has probed.
@@ -285,8 +290,7 @@ impl<'a> Breaker<'a> {
             self.set_streak(provider, None);
         }
         for scope in scopes_of(mail, provider) {
-            // `ProviderRefuses` marks a partial pause.
-            let has_new_partial_pause = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
+            let has_new_partial_pause = matches!(self.stopped.get(&scope), Some((PARTIAL_PAUSE, _)));
             if has_new_partial_pause {
                 self.stopped.remove(&scope);
                 self.findings.pauses.retain(|pause| !pause.scopes.contains(&scope));
@@ -299,7 +303,7 @@ impl<'a> Breaker<'a> {
 
     /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
     /// the strictest wins.
-    fn pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
+    fn start_pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
         let is_partial = Code::is_partial_pause(failure.reason);
         let has_own_sender = self
             .config
@@ -321,7 +325,7 @@ impl<'a> Breaker<'a> {
         };
         // A mail that a partial pause stops is due again at once, so that the next claim can route it.
         let stop = if is_partial {
-            (Wait::ProviderRefuses, now)
+            (PARTIAL_PAUSE, now)
         } else {
             (wait, now.plus(failure.first))
         };

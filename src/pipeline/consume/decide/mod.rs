@@ -6,6 +6,10 @@
 //! discarded, so that the mail is rendered again, possibly for the fallback provider. A mail in doubt that cannot be
 //! retried safely ends as `unknown` (possibly sent).
 //!
+//! For example, the primary provider is unreachable. On a first attempt nothing can have been sent, so the request is
+//! discarded and the mail goes to the fallback a second later. But if an earlier attempt timed out, the mail keeps its
+//! request and waits for the primary provider.
+//!
 //! Among the signals, `Works` means that the provider is healthy although it refused this mail, `Fails` starts a pause,
 //! and `StillFails` only renews one. Their `Failure` describes the pause: its length doubles from `first` up to `max`.
 //! A *probe* is a mail that tests whether a pause can end.
@@ -122,18 +126,13 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         && case.history.is_in_doubt
         && !case.history.shows_acceptance;
     case.history.is_in_doubt &= !proves_unsent;
-    let (decision, mut signal) = after_response(response, &case, &timing);
+    let (mut decision, mut signal) = after_response(response, &case, &timing);
+    decision.proves_unsent = proves_unsent;
     // A provider that is no longer configured for this mail must not start or end pauses.
     if case.role == Role::Former {
         signal = Signal::Nothing;
     }
-    (
-        Decision {
-            proves_unsent,
-            ..decision
-        },
-        signal,
-    )
+    (decision, signal)
 }
 
 fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> (Decision, Signal) {
@@ -145,6 +144,7 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
             (after_permanent_refusal(code, case), Signal::Works)
         }
+        // The provider objects to this particular mail, but may accept it later.
         ProviderResponse::Declined { code } => {
             let is_mail_at_fault = true;
             (
@@ -377,11 +377,12 @@ fn after_ambiguous_result(
 fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
     let mut failure = outage(code, OUTAGE_PAUSE);
     if case.role.has_fallback() && !case.history.is_in_doubt {
-        // They could no longer switch to the other provider. A failed retry does not count, because that request itself
-        // may be the cause. Health checks might miss this fault, so a real mail has to probe eventually.
+        // Each further mail would be left in doubt, and so lose its fallback. Only a request's first ambiguous result
+        // counts, since repeated ones may be caused by the request itself. Health checks might miss this fault, so a
+        // real mail has to probe eventually.
         failure.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
     } else if timing.window.usable().is_zero() {
-        // This provider has no idempotency keys, so they would become `unknown`.
+        // This provider has no idempotency keys, so each further mail would become `unknown`.
         failure.max = PAUSE_MAX;
     } else {
         return Signal::StillFails(Failure {
