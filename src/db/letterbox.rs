@@ -31,7 +31,7 @@ pub struct LetterboxRow {
 }
 
 /// Reads the waiting rows, oldest first.
-pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<LetterboxRow>, DatabaseError> {
+pub async fn waiting(database: &impl Database, rows_max: usize) -> Result<Vec<LetterboxRow>, DatabaseError> {
     read_all(
         database,
         query!(
@@ -96,7 +96,7 @@ pub async fn adopt(
     let (list, letterbox_rows) = (json(&intents), json(&valid_rows));
     let seen: Vec<_> = seen
         .iter()
-        .map(|letterbox_row| serde_json::json!([letterbox_row.id, letterbox_row.seq, letterbox_row.edits]))
+        .map(|letterbox_row| (&letterbox_row.id, letterbox_row.seq, letterbox_row.edits))
         .collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.guard(

@@ -6,7 +6,10 @@
 //!
 //! A provider, a family (a kind of mail) and a recipient domain can each have a rate limit, called a *bucket*. A mail
 //! occupies a bucket for some time, 100 ms in the example. Its *slot* is the time at which all its buckets are free.
-//! Mails with nearby slots are timed to reach the queue's consumer together, as a *burst*.
+//!
+//! Queue messages are delayed so that mails with nearby slots reach the consumer together, as a *burst*. With bursts of
+//! 5 s, all mails with slots from 12:00:05 until 12:00:10 arrive at 12:00:04. So queue batches are well filled, a slow
+//! family or domain delays no other, and an urgent mail waits for one burst at most.
 
 use std::collections::BTreeMap;
 
@@ -30,9 +33,10 @@ const ADMITTED_TICKS: u32 = 2;
 /// A burst lasts at most half as long as a consumer may wait for a slot (`rate_limit_wait`), because urgent mails use
 /// some of its slots too.
 const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
-/// The number of mails in one batch call. A batched mail costs a hundredth of a call. To stay with integers, all bucket
-/// times are multiplied by this, and so are in hundredths of a millisecond.
+/// The number of mails in one batch call.
 const BATCH_MAILS: i64 = 100;
+/// Bucket times are in hundredths of a millisecond, so that one mail's share of a batch call is a whole number.
+const UNITS_PER_MS: i64 = BATCH_MAILS;
 
 /// The longest burst of batched mails, in ms. Longer bursts would delay urgent mails, and shorter ones would split the
 /// batches of a domain with a low rate limit.
@@ -50,10 +54,6 @@ pub(super) struct Admission {
 ///
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
 /// ahead, or if its family is paused or held.
-///
-/// The queue messages are delayed so that they arrive in bursts, each as large as one consumer can send. That way the
-/// mails of a slow family or domain are spread among the others and delay none, an urgent mail waits for one burst
-/// only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
     let planner = Planner::new(page, config, now);
@@ -136,7 +136,7 @@ impl<'a> Planner<'a> {
             Vec::from_iter(costs.into_iter().map(|(name, time)| (buckets.named(name, 0), time)))
         }));
         let slots = buckets.start_times(&demands).into_iter();
-        slots.map(|slot| slot.div_euclid(BATCH_MAILS)).zip(mails).collect()
+        slots.map(|slot| slot.div_euclid(UNITS_PER_MS)).zip(mails).collect()
     }
 
     /// Returns the buckets as occupied by the mails in flight, or by consumers that have reserved even later slots.
@@ -151,7 +151,7 @@ impl<'a> Planner<'a> {
         for bucket in &page.busy_buckets {
             let reserved_ms = bucket.next_free_at.saturating_sub(self.now.get());
             let total = occupied_for.entry(bucket.name.clone()).or_default();
-            *total = reserved_ms.saturating_mul(BATCH_MAILS).max(*total);
+            *total = reserved_ms.saturating_mul(UNITS_PER_MS).max(*total);
         }
         let mut buckets = Buckets::default();
         for (name, time) in occupied_for {
@@ -165,13 +165,13 @@ impl<'a> Planner<'a> {
         let provider = self.provider(family);
         let timing = self.config.timing_of(provider);
         let call_share = if self.is_batched(family, goes_alone) {
-            1
+            UNITS_PER_MS / BATCH_MAILS
         } else {
-            BATCH_MAILS
+            UNITS_PER_MS
         };
         let provider_time = timing.call_interval_ms().saturating_mul(call_share);
-        let family_time = self.config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
-        let domain_time = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
+        let family_time = self.config.policy.interval_ms(family).saturating_mul(UNITS_PER_MS);
+        let domain_time = timing.domain_interval_ms().saturating_mul(UNITS_PER_MS);
         let mut costs = vec![
             (provider.to_owned(), provider_time),
             (format!("family:{family}"), family_time),

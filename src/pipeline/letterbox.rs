@@ -12,7 +12,6 @@
 //!
 //! Two Workers may adopt the same row at once. Both derive the same idempotency key, so only one mail is recorded.
 
-use az::SaturatingAs;
 use serde_json::Value;
 
 use crate::config::Config;
@@ -63,13 +62,13 @@ pub struct Adopted {
 /// # Errors
 /// [`DatabaseError`]. The rows keep waiting, unless the database's response was lost (`Ambiguous`): then they may have
 /// been adopted.
-pub async fn adopt_letterbox_rows<W: World>(
-    world: &W,
+pub async fn adopt_letterbox_rows(
+    world: &impl World,
     config: &Config,
     selection: RowSelection<'_>,
 ) -> Result<Adopted, DatabaseError> {
     let letterbox_rows = match selection {
-        RowSelection::Waiting => waiting(world.database(), LETTERBOX_ROWS_MAX.saturating_as::<i64>()).await?,
+        RowSelection::Waiting => waiting(world.database(), LETTERBOX_ROWS_MAX).await?,
         RowSelection::Named(ids) => named(world.database(), ids).await?,
     };
     if letterbox_rows.is_empty() {
@@ -86,12 +85,7 @@ pub async fn adopt_letterbox_rows<W: World>(
         match parse_row(letterbox_row, &families) {
             Ok(intent) => {
                 intents.push(intent);
-                let is_plausible = (CREATED_AT_MIN_MS..now.get()).contains(&letterbox_row.created_at);
-                written_at.push(if is_plausible {
-                    Millis::new(letterbox_row.created_at)
-                } else {
-                    now
-                });
+                written_at.push(plausible_created_at(letterbox_row, now));
                 parsed_row_ids.push(letterbox_row.id.as_str());
             }
             Err(code) => refused.push(Refused {
@@ -100,33 +94,22 @@ pub async fn adopt_letterbox_rows<W: World>(
             }),
         }
     }
-    // The loop below merges exact copies, and pairs each valid row with the position of its mail in `unique`.
-    let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
-    let mut valid_rows = Vec::with_capacity(intents.len());
+
     let new = new_intents_without_store(world, config, &intents, &written_at, now);
     // For each intent, why the current settings refuse it, if they do. A repeat of a recorded mail is not refused.
     let refusals = refusals(world, &intents, &new).await?;
+    let (mut unique, mut valid_rows) = (Vec::new(), Vec::new());
     for ((intent, letterbox_row), refusal) in new.into_iter().zip(parsed_row_ids).zip(refusals) {
         if let Some(code) = refusal.map(first_code) {
             refused.push(Refused { letterbox_row, code });
-            continue;
+        } else if let Some(position) = find_or_add(&mut unique, intent) {
+            valid_rows.push(ValidRow {
+                letterbox_row,
+                position,
+            });
         }
-        let same_key = unique
-            .iter()
-            .position(|other| other.idempotency_key == intent.idempotency_key);
-        let position = same_key.unwrap_or(unique.len());
-        match unique.get(position) {
-            None => unique.push(intent),
-            Some(earlier) if is_exact_copy(earlier, &intent) => {}
-            // The row differs from an earlier one with its key, in content or one-time codes. It is left for the next
-            // page, which can compare it with the recorded mail.
-            Some(_) => continue,
-        }
-        valid_rows.push(ValidRow {
-            letterbox_row,
-            position,
-        });
     }
+
     let Some((recorded, adopted)) =
         adopt(world.database(), &letterbox_rows, &unique, &valid_rows, &refused, now).await?
     else {
@@ -154,6 +137,29 @@ pub async fn adopt_letterbox_rows<W: World>(
         closed,
         to_publish: response.to_publish,
     })
+}
+
+fn plausible_created_at(row: &LetterboxRow, now: Millis) -> Millis {
+    if (CREATED_AT_MIN_MS..now.get()).contains(&row.created_at) {
+        Millis::new(row.created_at)
+    } else {
+        now
+    }
+}
+
+/// Returns the intent's position in `unique`, and adds it unless an exact copy is there.
+///
+/// Returns `None` if an intent with its key differs in content or one-time codes. Its row is then left for the next
+/// page, which can compare it with the recorded mail.
+fn find_or_add(unique: &mut Vec<NewIntent>, intent: NewIntent) -> Option<usize> {
+    for (position, earlier) in unique.iter().enumerate() {
+        if earlier.idempotency_key == intent.idempotency_key {
+            return is_exact_copy(earlier, &intent).then_some(position);
+        }
+    }
+    let position = unique.len();
+    unique.push(intent);
+    Some(position)
 }
 
 /// Parses a row into an intent, or returns the code of its first error. A row without a key uses its own id as the key.

@@ -38,8 +38,8 @@ const PRESSING_PERCENT: u64 = 85;
 
 /// Looks up the next unknown mail at the provider. One in each tick is enough, and leaves most of the rate limit for
 /// sending.
-pub(super) async fn look_up_unknown_mail<W: World>(
-    world: &W,
+pub(super) async fn look_up_unknown_mail(
+    world: &impl World,
     config: &Config,
     subrequests: &mut Subrequests,
     ends_at: Millis,
@@ -76,8 +76,8 @@ pub(super) async fn look_up_unknown_mail<W: World>(
 ///
 /// Then, if the database is a Durable Object that is short of space, it prunes content before its retention ends. That
 /// part does not depend on `pending_work`, so it runs even if the database was too full to record the tick.
-pub(super) async fn clean_up<W: World>(
-    world: &W,
+pub(super) async fn clean_up(
+    world: &impl World,
     config: &Config,
     subrequests: &mut Subrequests,
     mut pending_work: Cleanup,
@@ -113,12 +113,15 @@ pub(super) async fn clean_up<W: World>(
             delete_after = (has_more == Ok(true)).then_some(age);
         }
         // `mails_to_prune` is how many mails the next transaction may prune, and `None` once none is left.
-        if let Some(mails_max) = pending_work
-            .mails_to_prune
-            .map(|fitting| fitting.min(mails_per_transaction))
-        {
+        if let Some(mails_max) = pending_work.mails_to_prune {
             let Some(now) = wait_for_turn().await else { return };
-            let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
+            let next = prune(
+                world.database(),
+                now,
+                now.minus(config.timing.retention),
+                mails_max.min(mails_per_transaction),
+            )
+            .await;
             pending_work.mails_to_prune = next.inspect_err(warn).unwrap_or(None);
         }
     }

@@ -13,9 +13,8 @@
 //! 4. *Maintain*: delete unreferenced attachments, ask the provider about one mail whose outcome is unknown, and remove
 //!    more old data (`maintenance.rs`).
 //!
-//! After a crash the reservations expire, and the next tick catches up. Only two tasks wait longer: a look-up ten
-//! minutes, and a deletion whose first page did not run an hour, or a day the first time. Two ticks may overlap, since
-//! a reserved mail is in no other page.
+//! After a crash the reservations expire, and a later tick catches up. Two ticks may overlap, since a reserved mail is
+//! in no other page.
 //!
 //! Cloudflare limits an invocation's subrequests (outgoing calls). The constants imported from `subrequests` say how
 //! many each task needs; `TICK_END` covers steps 2 and 3.
@@ -83,7 +82,7 @@ pub struct Tick {
 }
 
 /// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
-pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
+pub async fn tick(world: &impl World, broker: &impl Broker, config: &Config) -> Tick {
     let ends_at = world.clock().now().plus(TICK_TIME_MAX);
     let mut relay = Relay::new(world, broker, config);
     let pages = relay.publish_pages(TICK_TIME_MAX, CAPACITY_TIME_MAX);
@@ -100,7 +99,7 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
 
 /// Publishes due mails without the rest of a tick. It runs after an operation that has made mails due, and leaves any
 /// remainder to the next tick.
-pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
+pub async fn sweep(world: &impl World, broker: &impl Broker, config: &Config) {
     let _ = Relay::new(world, broker, config)
         .publish_pages(SWEEP_TIME_MAX, Duration::ZERO)
         .await;
@@ -171,6 +170,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 // A failed adoption does not stop the pages, and the next tick retries the rows.
                 may_adopt = self.adopt_and_publish().await;
             } else if mails.is_empty() && page.retried_dead_letters == 0 && !bulk.waits_for_capacity {
+                // Nothing is left to publish.
                 let has_unadopted_rows = page.has_letterbox_rows || !may_adopt;
                 return if has_unadopted_rows {
                     Err("letters_wait")
@@ -260,7 +260,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     /// Step 3.
     async fn follow_up(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
-        // Return the reserve, minus the two subrequests that read the backlog and recorded the tick.
+        // `new` set `TICK_END` aside. Step 2 has used two of those subrequests, and the rest is available now.
         subrequests.give_back(TICK_END - 2 * REQUEST);
         alarms::log(world, &follow_up.alarms);
         for alarm in &follow_up.over {
@@ -297,7 +297,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
 }
 
 /// The tick's own line in the log.
-fn log_tick<W: World>(world: &W, tick: &Tick) {
+fn log_tick(world: &impl World, tick: &Tick) {
     let level = if tick.stopped_by.is_some_and(|reason| reason != BULK_WAITS) {
         Level::Warn
     } else {
