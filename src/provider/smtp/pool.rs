@@ -91,7 +91,7 @@ impl<C> Slot<'_, C> {
     /// Returns the connection to the pool for reuse.
     pub(super) fn return_connection(self, connection: C) {
         self.0.idle.borrow_mut().push(connection);
-        self.0.return_count.set(self.0.return_count() + 1);
+        self.0.return_count.set(self.0.return_count().saturating_add(1));
     }
 
     /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other
