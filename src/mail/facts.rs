@@ -1,10 +1,15 @@
-//! The inputs from which [`next_step`](super::next_step::next_step) decides whether to send a mail: its database row
-//! (`Mail`), and the pauses, suppressions and configuration (`Conditions`).
+//! The data from which [`next_step`](super::next_step::next_step) decides whether to send a mail: the mail's database
+//! row ([`Mail`]), and the [`Conditions`] around it, which are pauses, suppressed recipients and the deployed
+//! configuration ([`Program`]).
 //!
-//! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail. Before the
-//! first attempt, the consumer *freezes* the provider request by storing its exact bytes. If an attempt is *ambiguous*,
-//! as after a timeout, the provider may have accepted the mail, and only repeating that same request avoids a
-//! duplicate. A family with `at_least_once` accepts a duplicate rather than risk losing the mail.
+//! Most methods here follow from one rule. Before the first attempt, the provider request is *frozen*: its exact bytes
+//! are stored. If an attempt is *ambiguous*, as after a timeout, the provider may have accepted the mail. The request
+//! must then stay unchanged, because the provider deduplicates only identical requests.
+//!
+//! For example, a mail is addressed to Ada and Bob, and Bob is then suppressed. Normally it gets a new request without
+//! him. After a timeout, a new request could reach Ada twice, so his suppression applies to the whole mail.
+//!
+//! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -32,6 +37,7 @@ pub struct Mail {
     pub seq: i64,
     pub family: String,
     pub template: Option<String>,
+    /// The hash of the first address in `to`.
     pub recipient_hash: String,
     pub domain_hash: Option<String>,
     /// All recipients in order, if the mail has several; otherwise empty.
@@ -65,13 +71,13 @@ pub struct Mail {
     /// How often a Worker crashed while it was processing only this mail.
     pub isolated_crashes: u32,
     pub attempt_count: u32,
-    /// The number of earlier claims that did not count as an attempt, since the attempts were last reset.
+    /// How many earlier claims ended without counting as an attempt. They lengthen its waits.
     pub idle_claims: u32,
     /// How often it was claimed, a running claim included.
     pub claim_count: u32,
     /// The number of ambiguous attempts with its present request: those that the provider may have accepted.
     pub ambiguous_attempts: u32,
-    /// The provider that may have accepted an earlier request, in a family with `at_least_once`.
+    /// The provider that may have accepted an earlier, discarded request. See [`Program::may_go_twice`].
     pub first_copy_provider: Option<String>,
     /// How often each provider has refused it.
     pub refusals: Vec<Refusals>,
@@ -92,122 +98,6 @@ pub struct Mail {
     /// The number of recipients to whom an operator has sent a copy that went out or still may. Older releases left the
     /// original as a dead letter, so retrying it could reach them twice.
     pub copied_recipients: usize,
-}
-
-/// One recipient of a mail that has several, by hashes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Recipient {
-    /// The hash of the address.
-    pub hash: String,
-    /// The hash of its domain.
-    pub domain_hash: String,
-    /// Whether it is named in `to`.
-    pub is_to: bool,
-}
-
-/// A circuit breaker that blocks the mails in its scope. When it expires, one mail or health check, the *probe*, tests
-/// whether the fault is gone.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pause {
-    /// The mails that are blocked: a family's name, `provider:NAME`, or `*` for all.
-    pub scope: String,
-    /// The code of the reason for pausing.
-    pub reason: String,
-    /// When it began (Unix ms).
-    pub created_at: i64,
-    /// When a real mail, as opposed to a health check, last failed with this fault (Unix ms).
-    pub mail_failed_at: i64,
-    /// When it ends (Unix ms).
-    pub until: i64,
-    /// Whether a probe is running, so that the pause may end at any moment.
-    pub probing: bool,
-    /// Set if a health check, which sends no mail, may miss the fault. From this time on (Unix ms), a real mail is used
-    /// as the probe, even one that could use another provider. 0 means that an operator lifted the pause.
-    pub mail_probes_at: Option<i64>,
-}
-
-impl Pause {
-    /// Whether the pause blocks only bulk mail and retries. Such a pause follows refusals that a few bad addresses
-    /// could explain, which is too little evidence to stop all mail.
-    pub fn is_partial(&self) -> bool {
-        ProviderCode::is_partial_pause(&self.reason)
-    }
-
-    /// Whether an operator has lifted it, so that any mail may probe.
-    pub fn is_lifted(&self) -> bool {
-        self.mail_probes_at == Some(0)
-    }
-
-    /// Whether it waits for the provider's quota to be renewed.
-    pub fn is_for_a_quota(&self) -> bool {
-        Cause::ProviderDayQuota == self.reason.as_str() || Cause::ProviderMonthQuota == self.reason.as_str()
-    }
-}
-
-/// An entry of the suppression list: a recipient who must not be mailed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Suppression {
-    /// The hash of the address.
-    pub recipient_hash: String,
-    /// The family that they must not get, or `*` for all.
-    pub family: String,
-    /// When it ends (Unix ms); `None` for never.
-    pub until: Option<i64>,
-    /// When a person lifted it (Unix ms).
-    pub lifted_at: Option<i64>,
-    /// From this time on (Unix ms), spam complaints are the only remaining reason for the suppression, so mail that the
-    /// person asks for (a `requested` family, such as password resets) is exempt. `None` for never.
-    pub spares_from: Option<i64>,
-    /// The comma-separated families that the recipient complained about. These are never exempt.
-    pub complained_about: Option<String>,
-}
-
-impl Suppression {
-    /// Whether a suppression with these columns applies now. The SQL equivalent is the fragment `suppression_in_force`.
-    pub fn is_in_force(lifted_at: Option<i64>, until: Option<i64>, now: Millis) -> bool {
-        lifted_at.is_none() && until.is_none_or(|until| until > now.get())
-    }
-
-    /// Whether the suppression blocks this family now. The SQL equivalent is the fragment `suppression_stops_intent`.
-    fn stops(&self, family: &str, is_requested: bool, now: Millis) -> bool {
-        let was_complained_about = self
-            .complained_about
-            .iter()
-            .any(|list| list.split(',').any(|name| name == family));
-        let is_exempt = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
-        (self.family == "*" || self.family == family)
-            && Self::is_in_force(self.lifted_at, self.until, now)
-            && !is_exempt
-    }
-}
-
-/// The parts of the deployed configuration that affect whether a mail is sent.
-#[derive(Clone, Copy, Debug)]
-pub struct Program<'a> {
-    /// The families and templates of this version.
-    pub kinds: &'a [FamilyVersion],
-    /// The providers, and which family uses which.
-    pub providers: &'a Providers,
-    /// `PROVIDER_SCOPE`: the name of the provider account in use.
-    pub provider_scope: &'a str,
-    /// How often a mail may crash a Worker that is processing nothing else, before it is set aside as a dead letter.
-    pub isolated_crashes_max: u32,
-    /// `PAUSE_MS`: the base length of an automatic pause.
-    pub pause: Duration,
-}
-
-/// Everything besides a mail's own row that affects whether it is sent.
-#[derive(Clone, Debug)]
-pub struct Conditions<'a> {
-    /// All pauses, including those that have run out.
-    pub pauses: Vec<Pause>,
-    /// The suppressions of the recipients.
-    pub suppressions: Vec<Suppression>,
-    /// The deployed configuration.
-    pub program: Program<'a>,
-    /// Whether the mail was received from the queue. For a bulk mail, this proves that its turn under the rate limit
-    /// has come.
-    pub is_dequeued: bool,
 }
 
 impl Mail {
@@ -279,6 +169,108 @@ impl Mail {
     }
 }
 
+/// One recipient of a mail that has several, by hashes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recipient {
+    /// The hash of the address.
+    pub hash: String,
+    /// The hash of its domain.
+    pub domain_hash: String,
+    /// Whether it is named in `to`.
+    pub is_to: bool,
+}
+
+/// A circuit breaker that blocks the mails in its scope. When it expires, one mail or health check, the *probe*, tests
+/// whether the fault is gone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pause {
+    /// The mails that are blocked: a family's name, `provider:NAME`, or `*` for all.
+    pub scope: String,
+    /// The code of the reason for pausing.
+    pub reason: String,
+    /// When it began (Unix ms).
+    pub created_at: i64,
+    /// When a real mail, as opposed to a health check, last failed with this fault (Unix ms).
+    pub mail_failed_at: i64,
+    /// When it ends (Unix ms).
+    pub until: i64,
+    /// Whether a probe is running, so that the pause may end at any moment.
+    pub probing: bool,
+    /// Set if a health check, which sends no mail, may miss the fault. From this time on (Unix ms), a real mail is used
+    /// as the probe, even one that could use another provider. 0 means that an operator lifted the pause.
+    pub mail_probes_at: Option<i64>,
+}
+
+impl Pause {
+    /// Whether the pause blocks only bulk mail and retries. Such a pause follows refusals that a few bad addresses
+    /// could explain, which is too little evidence to stop all mail.
+    pub fn is_partial(&self) -> bool {
+        ProviderCode::is_partial_pause(&self.reason)
+    }
+
+    /// Whether an operator has lifted it, so that any mail may probe.
+    pub fn is_lifted(&self) -> bool {
+        self.mail_probes_at == Some(0)
+    }
+
+    /// Whether it waits for the provider's quota to be renewed.
+    pub fn is_for_a_quota(&self) -> bool {
+        Cause::ProviderDayQuota == self.reason.as_str() || Cause::ProviderMonthQuota == self.reason.as_str()
+    }
+}
+
+/// An entry of the suppression list: a recipient who must not be mailed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Suppression {
+    /// The hash of the address.
+    pub recipient_hash: String,
+    /// The family that they must not get, or `*` for all.
+    pub family: String,
+    /// When it ends (Unix ms); `None` for never.
+    pub until: Option<i64>,
+    /// When a person lifted it (Unix ms).
+    pub lifted_at: Option<i64>,
+    /// A spam complaint about a newsletter should not block a password reset. So families that people ask for
+    /// (`requested`) are exempt from this time on (Unix ms), when complaints are the only reason left. `None` for never.
+    pub spares_from: Option<i64>,
+    /// The comma-separated families that the recipient complained about. These are never exempt.
+    pub complained_about: Option<String>,
+}
+
+impl Suppression {
+    /// Whether a suppression with these columns applies now. The SQL equivalent is the fragment `suppression_in_force`.
+    pub fn is_in_force(lifted_at: Option<i64>, until: Option<i64>, now: Millis) -> bool {
+        lifted_at.is_none() && until.is_none_or(|until| until > now.get())
+    }
+
+    /// Whether the suppression blocks this family now. The SQL equivalent is the fragment `suppression_stops_intent`.
+    fn stops(&self, family: &str, is_requested: bool, now: Millis) -> bool {
+        let was_complained_about = self
+            .complained_about
+            .iter()
+            .any(|list| list.split(',').any(|name| name == family));
+        let is_exempt = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
+        (self.family == "*" || self.family == family)
+            && Self::is_in_force(self.lifted_at, self.until, now)
+            && !is_exempt
+    }
+}
+
+/// The parts of the deployed configuration that affect whether a mail is sent.
+#[derive(Clone, Copy, Debug)]
+pub struct Program<'a> {
+    /// The families and templates of this version.
+    pub kinds: &'a [FamilyVersion],
+    /// The providers, and which family uses which.
+    pub providers: &'a Providers,
+    /// `PROVIDER_SCOPE`: the name of the provider account in use.
+    pub provider_scope: &'a str,
+    /// How often a mail may crash a Worker that is processing nothing else, before it is set aside as a dead letter.
+    pub isolated_crashes_max: u32,
+    /// `PAUSE_MS`: the base length of an automatic pause.
+    pub pause: Duration,
+}
+
 impl Program<'_> {
     /// Returns the family's mode; `None` if the deployed version does not have the family.
     pub(super) fn mode_of(&self, family: &str) -> Option<Mode> {
@@ -319,22 +311,19 @@ impl Program<'_> {
     /// Whether the mail's frozen request is reused. A request for an account or provider that the family has stopped
     /// using is replaced, unless it may have been accepted.
     pub(super) fn keeps_request_of(&self, mail: &Mail) -> bool {
-        let is_still_usable = || self.has_account_of(mail) && self.sends_through(mail);
+        let is_still_usable = || self.has_account_of(mail) && self.family_still_uses_provider_of(mail);
         mail.request_sha256.is_some() && (mail.may_have_been_accepted() || is_still_usable())
     }
 
     /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
-    fn sends_through(&self, mail: &Mail) -> bool {
-        let is_known = self.mode_of(&mail.family).is_some();
-        !is_known
-            || self
-                .providers
-                .candidates_for(&mail.family)
-                .any(|candidate| mail.provider.as_deref() == Some(candidate))
+    fn family_still_uses_provider_of(&self, mail: &Mail) -> bool {
+        let mut candidates = self.providers.candidates_for(&mail.family);
+        self.mode_of(&mail.family).is_none() || candidates.any(|candidate| mail.provider.as_deref() == Some(candidate))
     }
 
-    /// Whether the mail may get a new request although the current one may have been accepted. This requires
-    /// `at_least_once` and a fallback provider. It is allowed only once, and never in a batch.
+    /// Whether the mail may get a new request although the current one may have been accepted. Its family must
+    /// prefer a duplicate to a lost mail (`at_least_once`) and have a fallback provider. It is allowed only once, and
+    /// never in a batch.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
         let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
         has_fallback
@@ -353,6 +342,20 @@ impl Program<'_> {
     }
 }
 
+/// Everything besides a mail's own row that affects whether it is sent.
+#[derive(Clone, Debug)]
+pub struct Conditions<'a> {
+    /// All pauses, including those that have run out.
+    pub pauses: Vec<Pause>,
+    /// The suppressions of the recipients.
+    pub suppressions: Vec<Suppression>,
+    /// The deployed configuration.
+    pub program: Program<'a>,
+    /// Whether the mail was received from the queue. For a bulk mail, this proves that its turn under the rate limit
+    /// has come.
+    pub is_dequeued: bool,
+}
+
 impl Conditions<'_> {
     /// The pause of this scope, even if it has run out.
     pub fn pause(&self, scope: &str) -> Option<&Pause> {
@@ -364,7 +367,7 @@ impl Conditions<'_> {
     /// been accepted.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let mut to = mail.recipients.iter().filter(|recipient| recipient.is_to);
-        // For a single recipient the list is empty, so this condition is true. `recipient_hash` is the first in `to`.
+        // A mail with one recipient has an empty `recipients` list, and so always takes the first branch.
         if to.all(|recipient| self.suppression_of_one(&recipient.hash, mail, now).is_some()) {
             self.suppression_of_one(&mail.recipient_hash, mail, now)
         } else if mail.may_have_been_accepted() {

@@ -1,4 +1,10 @@
-//! Generates and validates the ids of mails (*outbox ids*), attempts and claims (a consumer's lease on mails).
+//! Generates and validates ids. A mail has three:
+//!
+//! - The *outbox id* is Sealpost's own: a prefix and 24 base-32 digits (`inv_01hz…`), or a UUID.
+//! - The *message id* is the one that the provider returns when it accepts the mail.
+//! - The `Message-ID` header, `<{outbox id}.{environment}@{host}>`, carries the outbox id inside the mail.
+//!
+//! Attempts, requests and claims (a queue consumer's lease on mails) have ids of their own.
 
 use az::SaturatingAs;
 
@@ -64,10 +70,19 @@ pub fn as_stored(id: &str) -> String {
 fn uuid(now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; 10];
     random.fill(&mut bytes);
-    let [a, b, c, d, last @ ..] = bytes;
-    // The timestamp's low six bytes fill the first two groups. `0x70` sets the version, and `0x80` the variant.
-    let [_, _, high @ .., t, u] = now.get().to_be_bytes();
-    let groups: [&[u8]; 5] = [&high, &[t, u], &[a & 0x0f | 0x70, b], &[c & 0x3f | 0x80, d], &last];
+    let [version, random_a, variant, random_b, random_rest @ ..] = bytes;
+    // The top bits of two random bytes are overwritten with the version, 7, and the variant, binary 10.
+    let version_group = [version & 0x0f | 0x70, random_a];
+    let variant_group = [variant & 0x3f | 0x80, random_b];
+    // The timestamp's low six bytes fill the first two groups.
+    let [_, _, time_high @ .., time_mid, time_low] = now.get().to_be_bytes();
+    let groups: [&[u8]; 5] = [
+        &time_high,
+        &[time_mid, time_low],
+        &version_group,
+        &variant_group,
+        &random_rest,
+    ];
     groups.map(hex::encode).join("-")
 }
 
@@ -93,30 +108,32 @@ pub fn request_id(random: &impl Random) -> String {
 
 /// Whether untrusted text has the syntax of an outbox id. The mail need not exist.
 pub fn is_outbox_id(text: &str) -> bool {
-    (8..=OUTBOX_ID_BYTES_MAX).contains(&text.len()) && text.chars().all(is_id_character)
+    (8..=OUTBOX_ID_BYTES_MAX).contains(&text.len()) && is_ascii_word(text, b"_-")
 }
 
-/// Whether a character may occur in a mail's id or an environment's name. Providers allow the same ones in tags.
-pub(super) fn is_id_character(character: char) -> bool {
-    character.is_ascii_alphanumeric() || matches!(character, '_' | '-')
-}
-
-pub(super) fn is_id_character_or_dot(character: char) -> bool {
-    is_id_character(character) || character == '.'
+/// Whether a text is not empty, and has only ASCII letters, digits and the given `punctuation`.
+pub(crate) fn is_ascii_word(text: &str, punctuation: &[u8]) -> bool {
+    !text.is_empty()
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || punctuation.contains(&byte))
 }
 
 /// Whether a text can be the provider's id of a mail, safe to store, look up and show.
 pub fn is_message_id(text: &str) -> bool {
     // An id of only dots would change the meaning of a URL path.
     let has_alphanumeric = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
-    (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.chars().all(is_id_character_or_dot) && has_alphanumeric
+    text.len() <= MESSAGE_ID_CHARS_MAX && is_ascii_word(text, b"_-.") && has_alphanumeric
 }
 
 /// A provider's id as the database keeps it. Cloudflare's is the mail's `Message-ID`, so `<a@b.example>` becomes
 /// `a_b.example`.
 pub fn stored_message_id(text: &str) -> Option<String> {
     let text = text.trim().trim_start_matches('<').trim_end_matches('>');
-    let id = text.replace(|character| !is_id_character_or_dot(character), "_");
+    let id = text.replace(
+        |character: char| !character.is_ascii_alphanumeric() && !"-.".contains(character),
+        "_",
+    );
     is_message_id(&id).then_some(id)
 }
 
@@ -135,7 +152,7 @@ pub fn parse_message_id(header: &str) -> Option<(&str, &str)> {
     let (local, host) = text.split_once('@')?;
     // Neither an id nor an environment has a dot.
     let (id, environment) = local.split_once('.')?;
-    let has_valid_names = is_outbox_id(id) && !environment.is_empty() && environment.chars().all(is_id_character);
+    let has_valid_names = is_outbox_id(id) && is_ascii_word(environment, b"_-");
     (has_valid_names && !host.is_empty() && !host.contains('@')).then_some((id, environment))
 }
 

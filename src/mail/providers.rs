@@ -88,15 +88,15 @@ impl Providers {
             .chain(self.fallback)
     }
 
-    /// Whether more than one is in use.
+    /// Whether more than one provider is in use.
     pub fn are_several(&self) -> bool {
         self.in_use().any(|provider| provider != self.usual)
     }
 
-    /// Returns the fallback if it is used for nothing else, and so occurs only once in `in_use`.
+    /// Returns the fallback, unless it is also the default provider or that of a family.
     pub fn standby(&self) -> Option<&'static str> {
         self.fallback
-            .filter(|fallback| self.in_use().filter(|used| used == fallback).count() == 1)
+            .filter(|fallback| *fallback != self.usual && self.of_families.values().all(|primary| primary != fallback))
     }
 
     /// Returns the pause scopes of all providers in use; empty without a fallback.
@@ -129,17 +129,18 @@ impl Providers {
     /// Whether a provider was paused for an ambiguous failure, such as a timeout, after which a mail may or may not
     /// have been accepted. A rate limit and an unavailable SMTP server are not ambiguous.
     pub fn is_for_ambiguous_failure(&self, pause: &Pause) -> bool {
-        let reason = pause.reason.as_str();
-        let account = pause
+        let Some(account) = pause
             .scope
             .strip_prefix(PAUSE_PREFIX)
-            .and_then(|name| self.account(name));
-        let is_down = ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason;
-        // `ends_by_itself` is true for transient failures, and false for those that need an operator, such as a bad
-        // key.
-        ends_by_itself(reason)
-            && Cause::ProviderRateLimited != reason
-            && account.is_some_and(|account| !(account.has_dialogue && is_down))
+            .and_then(|name| self.account(name))
+        else {
+            return false;
+        };
+        let reason = pause.reason.as_str();
+        let is_transient = ends_by_itself(reason);
+        let is_smtp_server_down =
+            account.has_dialogue && (ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason);
+        is_transient && !is_smtp_server_down && Cause::ProviderRateLimited != reason
     }
 
     /// The provider of this name.

@@ -1,8 +1,11 @@
 //! Derives the result for each recipient of a mail that has several.
 //!
-//! A mail's row stores one status and one delivery result, the worst among its recipients. If Ada's copy bounced and
-//! Bob's arrived, the row says `bounced`. This module uses the provider's events to report `bounced` for Ada and
-//! `delivered` for Bob.
+//! A mail's row stores only one delivery result, the worst among its recipients. The provider's events usually say whom
+//! they concern, but not always. For a mail to Ada and Bob:
+//!
+//! - If Ada's copy bounced and Bob's arrived, the row says `bounced`, and each gets the result of their own events.
+//! - If a `delivered` event names nobody, it is *unattributed*, and both inherit it.
+//! - If a bounce names nobody, neither inherits it, because it may concern only one. Both are marked as *unclear*.
 
 use serde::Deserialize;
 
@@ -24,8 +27,8 @@ pub struct RecipientResults {
     /// The hashes of the recipients that were omitted because they had already had too many mails
     /// (`max_per_recipient`).
     pub limited: Vec<String>,
-    /// Whether the mail went by SMTP. Its only bounces are then recipients whom the server refused during sending, and
-    /// who are in `left_out`. It is `None` in lists of mails, which do not load it.
+    /// Whether any bounce is known to belong to the recipients in `left_out`. That holds for SMTP, where a bounce is
+    /// the server's refusal of an address. It is `None` if the query did not load it.
     pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub provider_events: Vec<RecipientEvent>,
@@ -68,8 +71,7 @@ impl RecipientResults {
             .filter(|position| !self.left_out.contains(position))
             .count();
         let unattributed = self.unattributed_delivery();
-        // `failed` concerns the whole mail. Any other failure, such as a bounce, concerns one unidentified recipient,
-        // so it is reported as unclear instead of being applied to all.
+        // `failed` always concerns the whole mail, so it is the one failure that everybody inherits.
         let is_unclear = sent_to > 1 && unattributed.is_some_and(|kind| kind.is_failure() && kind != EventKind::Failed);
         let inherited = if is_unclear { None } else { unattributed };
         self.hashes.iter().enumerate().map(move |(position, hash)| {
@@ -117,31 +119,45 @@ impl RecipientResults {
         self.hashes.len() > 1 || !self.left_out.is_empty()
     }
 
-    /// Reduces one recipient's events to a result, by the rules of `provider_events/delivery.sql`: the worst failure
-    /// wins, and otherwise the latest event.
+    /// Reduces one recipient's events to a result: the worst failure, or else the latest event. The row's result
+    /// follows the same rules, in `provider_events/delivery.sql`.
     fn delivery_to(&self, hash: &str) -> Option<EventKind> {
-        let events = self.provider_events.iter().filter(|event| event.hash == hash);
-        let events = events.filter_map(|event| Some((EventKind::of(&event.event_type)?, event)));
-        let has = |kind| events.clone().any(|(other, _)| other == kind);
-        let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
-        // A non-permanent bounce is ignored if other events show that the mail arrived. If the mail's overall result is
-        // not a failure, SQL has already found that, perhaps from events that name no single recipient.
-        let mail_has_no_failure = self.delivery.is_some_and(|delivery| !delivery.is_failure());
-        let is_superseded = |event: &RecipientEvent| match event.detail.as_deref().and_then(BounceKind::of) {
-            Some(BounceKind::Transient | BounceKind::Undetermined) if mail_has_no_failure => true,
-            // This bounce may be an out-of-office reply, so a delivery disproves it. Otherwise only an open or click
-            // does.
-            Some(BounceKind::Transient) if event.is_refusal == 0 => was_read || has(EventKind::Delivered),
-            Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,
-            Some(BounceKind::Permanent) | None => false,
+        let events = self
+            .provider_events
+            .iter()
+            .filter(|event| event.hash == hash && !self.is_disproved_bounce(event))
+            .filter_map(|event| Some((EventKind::of(&event.event_type)?, event.at)));
+        let worst_failure = events
+            .clone()
+            .filter(|(kind, _)| kind.is_failure())
+            .max_by_key(|(kind, _)| kind.rank());
+        let latest = events.max_by_key(|(kind, at)| (*at, kind.rank()));
+        let (kind, _) = worst_failure.or(latest)?;
+        // These two say nothing about the delivery yet.
+        if matches!(kind, EventKind::Scheduled | EventKind::Sent) {
+            return None;
+        }
+        // An opened or clicked mail is reported as delivered.
+        EventKind::of(kind.delivery())
+    }
+
+    /// Whether this is a non-permanent bounce, and other events show that the mail arrived after all.
+    fn is_disproved_bounce(&self, event: &RecipientEvent) -> bool {
+        let may_be_out_of_office_reply = match event.detail.as_deref().and_then(BounceKind::of) {
+            Some(BounceKind::Transient) => event.is_refusal == 0,
+            Some(BounceKind::Undetermined) => false,
+            Some(BounceKind::Permanent) | None => return false,
         };
-        let counted = events.clone().filter(|(_, event)| !is_superseded(event));
-        // A higher `rank` is a worse failure. Other events have `None` there, so they lose to any failure.
-        let (kind, _) =
-            counted.max_by_key(|(kind, event)| (kind.is_failure().then_some(kind.rank()), event.at, kind.rank()))?;
-        // `delivery()` maps `opened` and `clicked` to `delivered`. `scheduled` and `sent` add nothing to the mail's
-        // status.
-        EventKind::of(kind.delivery()).filter(|kind| ![EventKind::Scheduled, EventKind::Sent].contains(kind))
+        let recipient_has = |kind: EventKind| {
+            self.provider_events
+                .iter()
+                .any(|other| other.hash == event.hash && other.event_type == kind.as_str())
+        };
+        // If even the mail's worst result is no failure, SQL has already disproved all its bounces.
+        self.delivery.is_some_and(|worst| !worst.is_failure())
+            || recipient_has(EventKind::Opened)
+            || recipient_has(EventKind::Clicked)
+            || (may_be_out_of_office_reply && recipient_has(EventKind::Delivered))
     }
 }
 

@@ -1,9 +1,16 @@
-//! Turns the JSON of an intent (an app's request for one mail) into a validated `Intent`, by the rules of its *family*:
-//! the configured kind of mail.
+//! Validates an *intent*, an app's request for one mail, by the rules of its *family* (the configured kind of mail).
+//! There are three outcomes:
 //!
-//! Each field is a `Member`: an unvalidated JSON value with its path (`place`). Validators add their errors to
-//! `Problems` and go on, so that the app gets all errors in one response. `Member::open` splits a JSON object into its
-//! fields; for a request from the Resend-compatible API, they are already in `Member::ready`.
+//! 1. The intent is valid.
+//! 2. No configuration could accept it, as with `"to": "a@@b"`. The request fails.
+//! 3. Only the current configuration rejects it, as with an unknown family. It may repeat a mail that was accepted
+//!    before the family was removed, and must then be reported as a duplicate. So its errors are *deferred* in
+//!    `Intent::refusal`, and the caller reports them only if the mail is new.
+//!
+//! To tell 2 from 3, a rejected intent is validated again with a configuration that allows everything.
+//!
+//! Each field is a `Member`: unvalidated JSON with its path (`place`). Validators add their errors to `Problems` and go
+//! on, so that the app gets all errors in one response.
 
 use serde_json::Value;
 
@@ -64,15 +71,13 @@ impl<'a> Checks<'a> {
         problems.into_value(intent, RefusalCode::IntentsInvalid)
     }
 
-    /// Validates an intent. Returns `None`, and adds errors to `problems`, only if no configuration could accept it.
-    ///
-    /// An intent that only the current configuration rejects may repeat a mail that was accepted earlier, and must then
-    /// be reported as a duplicate. So it is returned with its errors in `refusal`, and the caller looks up its key.
+    /// Returns a valid intent, or one with deferred errors. Otherwise adds the errors to `problems`.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut current_errors = Problems::default();
-        // Read the JSON object into its fields. A non-object or an unknown field is an error under any configuration.
+        // `open` splits the JSON object into its fields. Its errors, such as an unknown field, are never deferred.
         let opened = sent.open(&mut current_errors, IntentRequest::take);
         let is_well_formed = current_errors.found() == 0;
+        // The Resend-compatible API has no JSON in this format, and supplies the fields in `ready` instead.
         let request = sent.ready.as_ref().or(opened.as_ref());
         let intent = request.and_then(|request| self.check_fields(request, &sent.place, &mut current_errors));
         let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
@@ -105,43 +110,54 @@ impl<'a> Checks<'a> {
     fn check_fields(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
         let is_resend_api = self.emails_request.is_some();
+
+        // 1. The fields that identify the mail (`fact`), and its recipients.
         let (family, identity, revision) = request.fact.check(families, problems);
         // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
-        let has_link = family.is_some_and(|family| family.has_unsubscribe_link);
-        let limit = if has_link { recipients::ONE } else { recipients::MANY };
+        let has_unsubscribe_link = family.is_some_and(|family| family.has_unsubscribe_link);
+        let limit = if has_unsubscribe_link {
+            recipients::ONE
+        } else {
+            recipients::MANY
+        };
         let recipients = request.recipients.check(limit, problems);
 
+        // 2. The body, which is template data or finished `content`, with its sender, headers and subject.
         let parsed_content = match request.content.get() {
             Some(_) => request.content.open(problems, ContentRequest::take),
             None => None,
         };
         let content_fields = request.content.ready.as_ref().or(parsed_content.as_ref());
         let body = check_body(request, content_fields, family, problems);
-        let allowed_headers = match (is_resend_api, has_link) {
+        let allowed_headers = match (is_resend_api, has_unsubscribe_link) {
             (true, _) => headers::FOR_RESEND_API,
             (false, false) => headers::WITHOUT_UNSUBSCRIBE_LINK,
             (false, true) => headers::WITH_UNSUBSCRIBE_LINK,
         };
         // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
-        let inner_head = content_fields.map(|content_fields| &content_fields.head);
-        let head = request.head.check(inner_head, allowed_headers, problems);
+        let head_in_content = content_fields.map(|content_fields| &content_fields.head);
+        let head = request.head.check(head_in_content, allowed_headers, problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => ready_content::subject(value),
         });
 
-        let tag_spelling = if is_resend_api {
+        // 3. The options: tags, times, language, one-time codes and attachments.
+        let mut tag_spelling = if is_resend_api {
             Spelling::Plain
         } else {
             Spelling::Escaped
         };
         let tags = tags::check(&request.tags, tag_spelling, problems);
+        if tags.is_empty() {
+            // The default spelling adds nothing to the stored content.
+            tag_spelling = Spelling::Escaped;
+        }
         let schedule = schedule::check(&request.schedule, family, families, problems);
         let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
         });
         let send_id = request.send.id.optional(problems, send::id);
-        // One-time codes and links. The Resend-compatible API accepts them in any JSON shape.
         let secret = if is_resend_api {
             send::secrets_of_any_shape(request.send.secret.get().unwrap_or(&Value::Null))
         } else {
@@ -154,10 +170,12 @@ impl<'a> Checks<'a> {
         };
         let attachments = attachment::check::check(&request.attachments, file_rules, problems);
 
-        // The remaining checks concern the mail as a whole, and run only if all its fields are valid.
+        // 4. The mail as a whole: its sender and its size. These checks run only if all fields are valid.
         let family = family?;
         if problems.found() == 0 && !families.allows_sender(family, &head) {
-            let head_with_sender = inner_head.filter(|head| head.from.is_sent()).unwrap_or(&request.head);
+            let head_with_sender = head_in_content
+                .filter(|head| head.from.is_sent())
+                .unwrap_or(&request.head);
             problems.refuse(&head_with_sender.from.place, SENDER_NOT_ALLOWED);
         }
         let content = MailContent {
@@ -165,11 +183,7 @@ impl<'a> Checks<'a> {
             head,
             subject,
             body: body?,
-            tag_spelling: if tags.is_empty() {
-                Spelling::Escaped
-            } else {
-                tag_spelling
-            },
+            tag_spelling,
             tags,
             time_zone: schedule.time_zone,
             locale,
@@ -183,11 +197,11 @@ impl<'a> Checks<'a> {
             problems.refuse(&place.field(content.body.kind()), fault);
             return None;
         }
-        // Check that the template can render the data and that the provider can carry the mail. Both depend on the
-        // configuration, so an error is deferred in `refusal`.
+
+        // 5. Whether the template can render the data, and the provider can send the mail. An error is deferred.
         let refusal = families
             .invalid_data(family, &content, &attachments)
-            // A missing secret is no error in a later revision, which may reuse the secrets of an earlier one.
+            // A mail that is sent again (`revision` above 0) may omit its one-time codes, to reuse the earlier ones.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| refusal_for(error, request, place));
         let optional_members = content.optional_members();

@@ -1,8 +1,13 @@
 //! Parses and validates a request body into *intents*. An intent is an app's request for one mail. All validation
 //! happens here, once, before anything is recorded.
 //!
-//! A repeated request is recognised by its key. Its *fingerprint*, a hash of the content, then shows whether it is a
-//! harmless duplicate or conflicts with the recorded mail.
+//! Apps repeat requests, so each intent has a key. If the key is already recorded, a hash of the content, the
+//! *fingerprint*, shows whether the request is a harmless duplicate or a conflict.
+//!
+//! That is also why some errors are *deferred*. Suppose that an app submits a mail, its kind of mail is then removed
+//! from the configuration, and the app repeats the request. The right response is "duplicate", because the mail exists.
+//! So an error that depends on the configuration is kept in [`Intent::refusal`], and the caller reports it only if the
+//! key is new.
 
 use core::fmt;
 use core::time::Duration;
@@ -77,8 +82,8 @@ pub struct Intent {
     pub revision: u32,
     /// The recipients and the content.
     pub content: MailContent,
-    /// A substitute for the body in the fingerprint. It is set if Sealpost has added a value to the real body that
-    /// should not be compared, such as a date in the recipient's time zone.
+    /// The body to hash for the fingerprint, if not the real one. It lacks the values that Sealpost has added, such as
+    /// a date in the recipient's time zone.
     pub fingerprint_body: Option<Body>,
     /// The content's optional members, such as `cc`, as canonical JSON for the fingerprint; `None` if there are none.
     /// It is captured as the app sent it, so a reply address that Sealpost adds later is not included.
@@ -99,9 +104,7 @@ pub struct Intent {
     pub delay: Option<Duration>,
     /// The collapse key (`id`). While a mail of the family with this key waits, another intent with it records nothing.
     pub send_id: Option<String>,
-    /// Set if the current settings, families or templates reject the intent, which is then never recorded. The error is
-    /// deferred because the mail may have been accepted under earlier settings: if its key is known, the request is
-    /// reported as a duplicate instead.
+    /// The deferred error, if the current configuration rejects the intent. Such an intent is never recorded.
     pub refusal: Option<Problem>,
 }
 

@@ -8,7 +8,7 @@ use super::{
     BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, read_document, refuse_too_many_files, validate_entries,
 };
 use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::id::is_id_character_or_dot;
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::attachment::Upload;
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::recipients::{self, Recipients};
@@ -141,7 +141,7 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
 /// Checks a replay's name, which must be safe in a log, an event and a path.
 fn batch(value: &Value) -> Result<String, Fault> {
     fields::valid_text(value, BATCH_INVALID, |name| {
-        (1..=BATCH_CHARS_MAX).contains(&name.len()) && name.chars().all(is_id_character_or_dot)
+        name.len() <= BATCH_CHARS_MAX && is_ascii_word(name, b"_-.")
     })
 }
 

@@ -1,12 +1,21 @@
 //! A small framework for validating JSON requests. Unlike serde, it reports all errors at once, each with its path.
 //!
-//! `request!` declares an object as a struct whose fields are unvalidated `Member`s. For `struct Person<'a> { name:
-//! String, }`, `member.open(problems, Person::take)` fills the struct from a JSON object, and
-//! `person.name.required(problems, text)` validates the field. An invalid field gives `None`, and its `Fault` (an error
-//! code with advice) is added to `problems`.
+//! ```text
+//! request! {
+//!     struct Person<'a> { name: String, born_at: Option<String>, }
+//! }
 //!
-//! The same declaration generates the schema in `docs/openapi.json`. JSON Schema counts characters, so a limit in bytes
-//! is exact there only for ASCII.
+//! let person = Member::root(&json).open(problems, Person::take)?;
+//! let name = person.name.required(problems, text);
+//! let born_at = person.born_at.optional(problems, time);
+//! ```
+//!
+//! Each field of `Person` is a [`Member`]: unvalidated JSON with its path. `text` and `time` are validators, which
+//! return a value or a `Fault` (an error code with advice). For `{"name": 7, "age": 3}`, `name` is `None`, and
+//! `problems` gets two errors: `/age` is unknown, and `/name` is not a string.
+//!
+//! The types in the declaration only generate the schema in `docs/openapi.json`. JSON Schema counts characters, so a
+//! limit in bytes is exact there only for ASCII.
 
 use std::borrow::Cow;
 
@@ -51,29 +60,29 @@ macro_rules! request {
     };
     // The internal rule, which the other two call with the schema's attributes and the `Object` method that reads a
     // field.
-    (@ $rules:tt $take:ident, $(
+    (@ $schema_attributes:tt $take_method:ident, $(
         $(#[$meta:meta])*
         struct $name:ident<$life:lifetime> {
-            $(..$group:ident: $group_type:ident,)*
+            $(..$flattened:ident: $flattened_type:ident,)*
             $($(#[$member_meta:meta])* $member:ident: $type:ty $(=> $ready:ty)?,)*
         }
     )*) => {$(
         pub(crate) struct $name<$life> {
-            $(pub(crate) $group: $group_type<$life>,)*
+            $(pub(crate) $flattened: $flattened_type<$life>,)*
             $(pub(crate) $member: $crate::mail::message::fields::Member<$life $(, $ready)?>,)*
         }
 
         impl<$life> $name<$life> {
             pub(crate) fn take(object: &mut $crate::mail::message::fields::Object<$life>) -> Self {
                 Self {
-                    $($group: $group_type::take(object),)*
-                    $($member: object.$take(stringify!($member)),)*
+                    $($flattened: $flattened_type::take(object),)*
+                    $($member: object.$take_method(stringify!($member)),)*
                 }
             }
         }
 
-        $crate::mail::message::fields::documented!(self::$name<'_> as #[schemars $rules] $(#[$meta])* struct $name {
-            $(#[schemars(flatten)] $group: $group_type<'static>,)*
+        $crate::mail::message::fields::documented!(self::$name<'_> as #[schemars $schema_attributes] $(#[$meta])* struct $name {
+            $(#[schemars(flatten)] $flattened: $flattened_type<'static>,)*
             $($(#[$member_meta])* $member: $type,)*
         });
     )*};
@@ -119,7 +128,8 @@ pub(crate) struct Member<'a, T = ()> {
     /// The field's path, for error messages.
     pub(crate) place: Pointer,
     pub(crate) value: Option<Cow<'a, Value>>,
-    /// An already parsed value, set when the request was translated from the Resend-compatible API.
+    /// The field's parsed value, if it needs no parsing here. The Resend-compatible API sets this when it translates
+    /// its own format into ours.
     pub(crate) ready: Option<T>,
 }
 
@@ -198,13 +208,12 @@ impl<'a, T> Member<'a, T> {
         Some(taken)
     }
 
-    /// Returns a reader for this object's members, which treats values matching `is_left_out` as absent. A value that
-    /// is not an object has no members.
-    pub(crate) fn members(&self, is_left_out: fn(&Value) -> bool) -> Object<'_> {
+    /// Returns a reader for this object's members. A value that is not an object has none.
+    pub(crate) fn members(&self, counts_as_absent: fn(&Value) -> bool) -> Object<'_> {
         Object {
             members: self.get().and_then(Value::as_object),
             place: &self.place,
-            is_left_out,
+            counts_as_absent,
             taken: Vec::new(),
             declared: Vec::new(),
         }
@@ -215,7 +224,7 @@ impl<'a, T> Member<'a, T> {
 pub(crate) struct Object<'a> {
     members: Option<&'a Map<String, Value>>,
     place: &'a Pointer,
-    is_left_out: fn(&Value) -> bool,
+    counts_as_absent: fn(&Value) -> bool,
     taken: Vec<&'a String>,
     /// The names of all declared members in snake case, used to suggest a correction for an unknown name.
     declared: Vec<&'static str>,
@@ -226,7 +235,10 @@ impl<'a> Object<'a> {
     pub(crate) fn take<T>(&mut self, name: &str) -> Member<'a, T> {
         let (key, value) = self.members.and_then(|members| members.get_key_value(name)).unzip();
         self.taken.extend(key);
-        Member::new(self.place.field(name), value.filter(|value| !(self.is_left_out)(value)))
+        Member::new(
+            self.place.field(name),
+            value.filter(|value| !(self.counts_as_absent)(value)),
+        )
     }
 
     pub(crate) fn take_in_camel_case<T>(&mut self, name: &'static str) -> Member<'a, T> {
@@ -242,7 +254,7 @@ impl<'a> Object<'a> {
         }
         let wanted = suggest::normalise(name);
         let mut members = self.members.into_iter().flatten();
-        match members.find(|(other, value)| !(self.is_left_out)(value) && suggest::normalise(other) == wanted) {
+        match members.find(|(other, value)| !(self.counts_as_absent)(value) && suggest::normalise(other) == wanted) {
             Some((_, value)) => Member::new(exact.place, Some(value)),
             None => exact,
         }

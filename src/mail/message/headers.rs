@@ -2,6 +2,7 @@
 
 use super::address::breaks_a_header;
 use crate::mail::codes::FieldCode;
+use crate::mail::id::is_ascii_word;
 use crate::mail::problem::Fault;
 
 /// The maximum number of custom headers in one mail.
@@ -113,8 +114,7 @@ const RESERVED_PREFIXES: [&str; 8] = [
 /// Validates a header's name. It must not be reserved, unless it is in `exempt`. It must be a token (RFC 9110, section
 /// 5.6.2), because mail servers accept less than RFC 5322 allows.
 pub(crate) fn check_name(name: &str, exempt: &[&str]) -> Result<(), Fault> {
-    let token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
-    if name.is_empty() || name.len() > HEADER_NAME_BYTES_MAX || !name.bytes().all(token) {
+    if name.len() > HEADER_NAME_BYTES_MAX || !is_ascii_word(name, b"!#$%&'*+-.^_`|~") {
         return Err(NAME_INVALID);
     }
     if is_reserved(name, exempt) {

@@ -21,38 +21,42 @@ const COMMON: &str = "a able accept accepted access account address after again 
 /// the mail is assumed to contain every word.
 pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> String {
     let mail = mail.map(str::to_lowercase);
-    let is_safe_word = |part: &str| {
-        let lower_case = part.to_lowercase();
-        COMMON.split(' ').any(|common| common == lower_case)
-            || ((is_plain(part) || is_reply_code(part))
-                && mail.as_ref().is_some_and(|mail| !mail.contains(&lower_case)))
-    };
-    let lines = reply.lines().map(|line| {
-        let (mut words, mut shown) = (line.split_whitespace().peekable(), Vec::new());
-        while let Some(word) = words.next() {
-            let text = trim_punctuation(word);
-            let parts = || text.split(['-', '_', ';', '\'', '\u{2019}']);
-            // Three digits could be part of a secret. They count as a status only at the start of a line, or beside an
-            // enhanced status code.
-            let is_status = matches!(shown.as_slice(), [] | ["smtp;"])
-                || parts()
-                    .chain(words.peek().map(|next| trim_punctuation(next)))
-                    .any(is_enhanced_code);
-            let is_safe = recipients
-                .iter()
-                .any(|recipient| trim_punctuation(recipient).eq_ignore_ascii_case(text))
-                || parts()
-                    .all(|part| is_enhanced_code(part) || (is_status && is_reply_code(part)) || is_safe_word(part));
-            if is_safe {
-                shown.push(word);
-            } else if shown.last() != Some(&HIDDEN_CODE) {
-                // Consecutive redacted words share one placeholder.
-                shown.push(HIDDEN_CODE);
-            }
+    Vec::from_iter(reply.lines().map(|line| redact_line(line, mail.as_deref(), recipients))).join("\n")
+}
+
+fn redact_line(line: &str, mail: Option<&str>, recipients: &[&str]) -> String {
+    let mut words = line.split_whitespace().peekable();
+    let mut shown = Vec::new();
+    while let Some(word) = words.next() {
+        let text = trim_punctuation(word);
+        let is_recipient = recipients
+            .iter()
+            .any(|recipient| trim_punctuation(recipient).eq_ignore_ascii_case(text));
+        // A word such as `550-5.2.2` or `validation_error` is kept if all its parts are safe.
+        let mut parts = text.split(['-', '_', ';', '\'', '\u{2019}']);
+        // `450` could be half of a one-time code, so it is trusted only at the start of a line, or beside a code such
+        // as `4.2.0`.
+        let expects_reply_code = matches!(shown.as_slice(), [] | ["smtp;"])
+            || parts.clone().any(is_enhanced_code)
+            || words
+                .peek()
+                .is_some_and(|next| is_enhanced_code(trim_punctuation(next)));
+        if is_recipient || parts.all(|part| is_safe(part, mail) || (expects_reply_code && is_reply_code(part))) {
+            shown.push(word);
+        } else if shown.last() != Some(&HIDDEN_CODE) {
+            // Consecutive redacted words share one placeholder.
+            shown.push(HIDDEN_CODE);
         }
-        shown.join(" ")
-    });
-    Vec::from_iter(lines).join("\n")
+    }
+    shown.join(" ")
+}
+
+/// Whether a word reveals nothing of the mail, whose text is given in lower case.
+fn is_safe(word: &str, mail: Option<&str>) -> bool {
+    let lower_case = word.to_lowercase();
+    is_enhanced_code(word)
+        || COMMON.split(' ').any(|common| common == lower_case)
+        || ((is_plain(word) || is_reply_code(word)) && mail.is_some_and(|mail| !mail.contains(&lower_case)))
 }
 
 fn trim_punctuation(word: &str) -> &str {

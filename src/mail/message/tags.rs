@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::mail::id::is_id_character;
+use crate::mail::id::is_ascii_word;
 use crate::mail::sorting::StableSort;
 
 /// Longest tag name or value, in characters (Resend's limit).
@@ -110,7 +110,7 @@ pub fn restore(cleaned: &str) -> Option<String> {
 /// Checks and cleans a caller's tags, ordered by cleaned name.
 pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, TagError> {
     let clean = |text: &str| {
-        let is_legal = (1..=TAG_CHARS_MAX).contains(&text.len()) && text.chars().all(is_id_character);
+        let is_legal = text.len() <= TAG_CHARS_MAX && is_ascii_word(text, b"_-");
         if spelling == Spelling::Plain && is_legal {
             Ok(text.to_owned())
         } else {

@@ -1,5 +1,10 @@
-//! Parses an operator's search query into mail ids, a recipient or words. Queries are often pasted from a mail program
-//! or a ticket, so *labels* such as `Re:` or `To:` and surrounding punctuation are removed.
+//! Parses an operator's search query. Queries are often pasted from a mail program or a ticket, so *labels* such as
+//! `Re:` or `To:` and surrounding punctuation are removed. Each public function reads the query in one way:
+//!
+//! - [`ids_in`] finds mail ids, as in a dashboard link.
+//! - [`bare`] gives a key: `4711` for `Re: #4711.`
+//! - [`recipient_in`] gives an address: `ada@example.org` for `To: Ada <ada@example.org>`.
+//! - [`words_of`] gives search terms: `ada` and `invoice` for `Fwd: Ada's invoice`.
 
 use percent_encoding::percent_decode_str;
 
@@ -37,21 +42,14 @@ fn is_label(text: &str) -> bool {
     // `fold` removes case and accents.
     let name = fold(text.trim_matches(|character: char| !character.is_alphabetic()));
     let is_short = (1..=SHORT_LABEL_CHARS_MAX).contains(&name.chars().count());
-    // A label has no digits, except for one in brackets, with which some programs count replies: `Re[2]`.
-    text.matches(char::is_numeric).count() <= usize::from(text.ends_with([']', ')']))
-        && (is_short || LABELS.split('|').any(|label| label == name))
+    // Some programs count replies, as in `Re[2]`. Otherwise a label has no digits.
+    let digits_max = usize::from(text.ends_with([']', ')']));
+    text.matches(char::is_numeric).count() <= digits_max && (is_short || LABELS.split('|').any(|label| label == name))
 }
 
 /// Strips one leading label or bracketed tag, and returns the rest. An unknown tag is stripped only if a label follows
 /// it, as in `[Ticket 7] Re:`.
 fn after_label(text: &str) -> Option<&str> {
-    fn after_colon(text: &str) -> Option<&str> {
-        let (label, rest) = text.split_once([':', '：'])?;
-        // A label needs a space after its colon, because `inv:4711` may be an idempotency key. A full-width colon
-        // includes the space.
-        let has_space = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
-        (has_space && is_label(label)).then_some(rest)
-    }
     let text = text.trim_start_matches(|character: char| !character.is_alphanumeric() && character != '[');
     match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((tag, rest)) if is_label(tag) => Some(rest),
@@ -60,6 +58,16 @@ fn after_label(text: &str) -> Option<&str> {
     }
 }
 
+/// If the text begins with a label and a colon, returns the rest.
+fn after_colon(text: &str) -> Option<&str> {
+    let (label, rest) = text.split_once([':', '：'])?;
+    // A label needs a space after its colon, because `inv:4711` may be an idempotency key. A full-width colon
+    // includes the space.
+    let has_space = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
+    (has_space && is_label(label)).then_some(rest)
+}
+
+/// Strips all leading labels, as long as something is left to search for.
 fn without_labels(text: &str) -> String {
     let text = visible_text(text);
     let mut rest = text.as_str();
@@ -69,27 +77,32 @@ fn without_labels(text: &str) -> String {
     rest.to_owned()
 }
 
-/// Splits a query into words, without labels, punctuation or a possessive `'s`. A `mailto:` link, or `rfc822;` and an
-/// address from a bounce report, is reduced to the address.
+/// Splits a query into words, without labels, punctuation or a possessive `'s`.
 fn query_words(text: &str) -> Vec<String> {
-    let unwrap_address = |piece: &str| match trimmed(piece).split_once(':') {
+    let ends_word = |character: char| character == ' ' || SEPARATORS.contains(character);
+    let text: String = visible_text(text)
+        .split_inclusive(ends_word)
+        .map(unwrap_address)
+        .collect();
+    without_labels(&text)
+        .split(ends_word)
+        .map(|word| trimmed(word).trim_end_matches("'s").trim_end_matches("’s"))
+        .filter(|word| !word.is_empty())
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Turns `mailto:ada@example.org?subject=Hi` into `<ada@example.org>`, and drops the `rfc822;` that bounce reports put
+/// before an address. Any other word is unchanged.
+fn unwrap_address(word: &str) -> String {
+    match trimmed(word).split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
             let address = link.split('?').next().unwrap_or_default();
             format!("<{}>", percent_decode_str(address).decode_utf8_lossy())
         }
-        None if piece.eq_ignore_ascii_case("rfc822;") => String::new(),
-        _ => piece.to_owned(),
-    };
-    let ends_word = |character: char| character == ' ' || SEPARATORS.contains(character);
-    let text = without_labels(&String::from_iter(
-        visible_text(text).split_inclusive(ends_word).map(unwrap_address),
-    ));
-    let query_words = text.split(ends_word).map(trimmed);
-    let query_words = query_words.map(|piece| piece.trim_end_matches("'s").trim_end_matches("’s"));
-    query_words
-        .filter(|piece| !piece.is_empty())
-        .map(str::to_owned)
-        .collect()
+        None if word.eq_ignore_ascii_case("rfc822;") => String::new(),
+        _ => word.to_owned(),
+    }
 }
 
 /// Strips labels and punctuation, for looking the query up as a key or a provider's id: `Re: #4711.` becomes `4711`.
@@ -112,6 +125,7 @@ pub fn recipient_in(query: &str) -> Option<Address> {
     if ends_plainly && let Ok(address) = address::parse(query) {
         return Some(address);
     }
+    // Otherwise look for one address among the words. If it is in brackets, the other words are its display name.
     let (addresses, others): (Vec<_>, Vec<_>) = query_words(query).into_iter().partition(|piece| piece.contains('@'));
     let first = addresses.first()?;
     let openings = ["<", "(", "[", "mailto:"];

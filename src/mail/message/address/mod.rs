@@ -11,6 +11,7 @@ mod refusal;
 mod request;
 
 use super::invisible::{has_needless, is_hidden};
+use crate::mail::id::is_ascii_word;
 pub use refusal::AddressError;
 pub(crate) use request::ADDRESS_EXPECTED;
 #[cfg(feature = "schemas")]
@@ -205,8 +206,7 @@ fn check_local(local: &str) -> Result<(), AddressError> {
     if local.split('.').any(str::is_empty) {
         return Err(AddressError::LocalDots);
     }
-    let allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".!#$%&'*+-/=?^_`{|}~".contains(&byte);
-    if !local.bytes().all(allowed) {
+    if !is_ascii_word(local, b".!#$%&'*+-/=?^_`{|}~") {
         return Err(AddressError::LocalCharacter);
     }
     Ok(())

@@ -8,6 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
+use crate::mail::id::is_ascii_word;
+
 /// The size of every piece but the last. It is a multiple of three, so that each piece can be encoded in base64
 /// separately.
 const PIECE_BYTES: usize = 3 * 64 * 1024;
@@ -125,20 +127,17 @@ const LINE_DIGITS_MIN: usize = 60;
 /// A single word with fewer characters, such as `Yes` or a code, is more likely text than base64.
 const WORD_BYTES_MAX: usize = 12;
 
-/// Interprets an attachment string that is not canonical base64.
+/// Interprets an attachment string that is not canonical base64. Returns `None` if its meaning is uncertain.
 ///
-/// It may be base64 without padding, in the URL-safe alphabet or in a `data:` URL. For a text file, it may also be the
-/// literal content. Returns `None` if the input is ambiguous, as damaged base64 is.
+/// - Other forms of base64 are decoded: unpadded (`aGk`), URL-safe, or in a `data:` URL.
+/// - For a text file, a string that does not look like base64 (`Hello, Ada`) is the literal content.
+/// - So is a short word (`Yes`) that does not decode to UTF-8. A long one may be damaged base64, and is rejected.
 pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
     let data_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
     let may_be_literal = is_text_file && data_url.is_none();
     let text = data_url.map_or(text.as_str(), |(_, digits)| digits).trim();
-    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"+/-_=".contains(&byte);
-    let mut lines = text.lines();
-    let is_last_base64 = lines.next_back().is_some_and(|last| last.bytes().all(is_digit));
-    // Unless it looks like base64, where all lines but the last are long, it can only be a text file's literal content.
-    if !is_last_base64 || !lines.all(|line| line.len() >= LINE_DIGITS_MIN && line.bytes().all(is_digit)) {
+    if !looks_like_base64(text) {
         return may_be_literal.then(|| bytes.clone());
     }
     // Convert it to the standard alphabet, with padding.
@@ -148,11 +147,18 @@ pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
         .replace('_', "/")
         .into_bytes();
     digits.resize(digits.len().next_multiple_of(4), b'=');
-    let decoded = STANDARD.decode(digits).ok();
-    // A text file must decode to UTF-8, unless a `data:` URL declares it as base64. Failing that, a short word is taken
-    // literally.
-    match decoded.filter(|decoded| !may_be_literal || str::from_utf8(decoded).is_ok()) {
-        Some(decoded) => Some(decoded.as_slice().into()),
-        None => (is_text_file && text.len() < WORD_BYTES_MAX && !text.contains('=')).then(|| bytes.clone()),
+    if let Ok(decoded) = STANDARD.decode(digits)
+        && (!may_be_literal || str::from_utf8(&decoded).is_ok())
+    {
+        return Some(decoded.as_slice().into());
     }
+    let is_short_word = text.len() < WORD_BYTES_MAX && !text.contains('=');
+    (is_text_file && is_short_word).then(|| bytes.clone())
+}
+
+/// Whether a trimmed text has only base64 characters, and all its lines but the last are long.
+fn looks_like_base64(text: &str) -> bool {
+    let is_base64 = |line| is_ascii_word(line, b"+/-_=");
+    let mut lines = text.lines();
+    lines.next_back().is_some_and(is_base64) && lines.all(|line| line.len() >= LINE_DIGITS_MIN && is_base64(line))
 }

@@ -1,4 +1,10 @@
 //! Validates the `attachments` of a mail request: names, types, content and total size.
+//!
+//! To save memory, files are usually decoded while the request streams in. Their `content` in the JSON is then only a
+//! placeholder for an `Upload`, which holds the bytes or says why there are none.
+//!
+//! The methods `required` and `optional` run a validator on a field. If it fails, they add the error to `problems` and
+//! return `None`.
 
 use serde_json::Value;
 
@@ -6,6 +12,7 @@ use super::bytes::{from_base64, from_text};
 use super::file_types::{is_refused, is_text};
 use super::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, DATABASE_BYTES_MAX, FileContent, Upload, total_bytes};
 use crate::mail::codes::FieldCode;
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::address::breaks_a_header;
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::invisible::{has_needless, is_hidden, is_right_to_left};
@@ -110,10 +117,9 @@ pub(crate) fn check(
         problems.refuse(&list.place, UNEXPECTED);
         return attachments;
     }
-    // `list.ready` has the entries already parsed if the request came through the Resend-compatible API. Otherwise
-    // `open` reads each JSON object into its fields.
+    // The Resend-compatible API supplies each entry's fields in `ready`. Otherwise `open` reads them from the JSON.
     let mut ready = list.ready.iter().flatten();
-    let mut has_discarded_file = false;
+    let mut has_oversized_file = false;
     for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
         let opened = if list.ready.is_none() {
             entry.open(problems, AttachmentRequest::take)
@@ -126,18 +132,22 @@ pub(crate) fn check(
         let file_name = file.filename.required(problems, file_name);
         let content_type = file.content_type.optional(problems, content_type);
         let content_id = file.content_id.optional(problems, content_id);
+        let upload = file
+            .content
+            .get()
+            .and_then(|value| Upload::named_by(value.as_str()?, rules.uploads));
         let content = match (file.content.is_sent(), file.path.is_sent()) {
             // Both are present: report the conflict at `path`.
             (true, true) => file.path.optional(problems, |_| Err(CONTENT_AND_PATH)),
             (false, true) => file.path.optional(problems, path),
+            // This is reported below, once for the whole list.
+            (_, false) if upload == Some(&Upload::TooLarge) => {
+                has_oversized_file = true;
+                None
+            }
             (_, false) => {
                 let is_text = is_text(file_name.as_deref().unwrap_or_default(), content_type.as_deref());
-                let read = file
-                    .content
-                    .required(problems, |value| content(value, rules.uploads, is_text));
-                // `Some(None)` is a file that was discarded for its size. That is reported once, for the list, below.
-                has_discarded_file |= read == Some(None);
-                read.flatten()
+                file.content.required(problems, |value| content(value, upload, is_text))
             }
         };
         if let (Some(file_name), Some(content)) = (file_name, content) {
@@ -153,28 +163,26 @@ pub(crate) fn check(
         true => (ATTACHMENT_BYTES_MAX, TOO_LARGE),
         false => (DATABASE_BYTES_MAX, NEEDS_STORE),
     };
-    if has_discarded_file || total_bytes(&attachments) > bytes_max {
+    if has_oversized_file || total_bytes(&attachments) > bytes_max {
         problems.refuse(&list.place, fault);
     }
     attachments
 }
 
-/// Returns a file's bytes; `Ok(None)` if they were discarded for exceeding the size limit.
-fn content(value: &Value, uploads: &[Upload], is_text_file: bool) -> Result<Option<FileContent>, Fault> {
-    let text = fields::text(value)?;
-    // `text` is usually a placeholder for a file that was extracted while the body arrived: decoded (`Read`), or kept
-    // as a string that is not standard base64 (`Text`). Otherwise `text` is the base64 itself.
-    let bytes = match Upload::named_by(text, uploads) {
-        Some(Upload::Read(bytes)) => bytes.clone(),
-        Some(Upload::Text(text)) => from_text(text, is_text_file).ok_or(BASE64_INVALID)?,
-        Some(Upload::Invalid) => return Err(BASE64_INVALID),
-        Some(Upload::TooLarge) => return Ok(None),
-        None => from_base64(text).ok_or(BASE64_INVALID)?,
+/// Returns a file's bytes, from its upload if it has one, and otherwise from the base64 in `value`.
+fn content(value: &Value, upload: Option<&Upload>, is_text_file: bool) -> Result<FileContent, Fault> {
+    let decoded = match upload {
+        Some(Upload::Read(bytes)) => Some(bytes.clone()),
+        // The string was not standard base64, but may be another variant of it, or a text file's literal content.
+        Some(Upload::Text(text)) => from_text(text, is_text_file),
+        Some(Upload::Invalid | Upload::TooLarge) => None,
+        None => from_base64(fields::text(value)?),
     };
+    let bytes = decoded.ok_or(BASE64_INVALID)?;
     if bytes.is_empty() {
         Err(EMPTY)
     } else {
-        Ok(Some(FileContent::Bytes(bytes)))
+        Ok(FileContent::Bytes(bytes))
     }
 }
 
@@ -209,14 +217,10 @@ pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
         // The name ends in a dot or a space.
         _ if trimmed_name.len() < visible_name.len() => Err(NAME_INVALID),
-        // An invisible joiner or mark could disguise the extension.
-        Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
+        // The visible name ends in an extension such as `.pdf`, but the real one has an invisible character there.
+        Some((_, ending)) if is_ascii_word(ending, &[]) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
         _ => Ok(name.to_owned()),
     }
-}
-
-fn is_extension(ending: &str) -> bool {
-    ending.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
 /// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`,
@@ -233,12 +237,7 @@ fn is_reordered(name: &str) -> bool {
 /// Validates a content type: `type/subtype`, each a token (RFC 9110, section 5.6.2), with optional parameters in
 /// printable ASCII.
 pub(crate) fn content_type(value: &Value) -> Result<String, Fault> {
-    let is_token = |part: &str| {
-        !part.is_empty()
-            && part
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"!#$&^_.+-".contains(&byte))
-    };
+    let is_token = |part: &str| is_ascii_word(part, b"!#$&^_.+-");
     fields::valid_text(value, CONTENT_TYPE_INVALID, |text| {
         let media_type = text
             .split_once(';')

@@ -1,8 +1,17 @@
-//! A mail's content (recipients, template data or ready text, tags and secrets) and the JSON in which it is stored. It
-//! is personal data, so it has its own table, `letters`, and is deleted earlier than the mail's row.
+//! A mail's content and the JSON in which it is stored. It is personal data, so it has its own table, `letters`, and is
+//! deleted earlier than the mail's row.
 //!
-//! Some fields are not part of the *fingerprint*, the hash that checks whether a repeated request has the same content.
-//! A repeated request may differ in those.
+//! There are two layouts: one for template data, and one for *ready* content, which the app wrote itself. They differ
+//! in where the *head* (`from`, `replyTo` and `headers`) goes:
+//!
+//! ```text
+//! {"v": 1, "to": {…}, "from": {…}, "data": {"name": "Ada"}}
+//! {"v": 1, "to": {…}, "content": {"from": {…}, "subject": "Hi", "text": "Hello"}}
+//! ```
+//!
+//! `to` is the first recipient, and any others are in `moreTo`, `cc` and `bcc`. Unused members are omitted.
+//!
+//! The *fingerprint* is the hash that checks whether a repeated request has the same content.
 
 use core::fmt;
 use std::collections::BTreeMap;
@@ -108,8 +117,8 @@ impl MailContent {
         canonical(&Value::Object(members))
     }
 
-    /// Returns the optional JSON members: all recipients but the first and, for a template, the sender, reply
-    /// addresses, headers and subject. It is empty for a mail that sets none of them.
+    /// Returns the top-level members for further recipients, and for a template's head and subject. They are built
+    /// separately because the fingerprint hashes them as one group.
     pub(crate) fn optional_members(&self) -> Map<String, Value> {
         let mut members = match self.body {
             Body::Data(_) => self.head.to_members(),

@@ -5,6 +5,7 @@
 //! that the clock repeats is quiet both times.
 
 use super::{DAY_MS, MINUTE_MS, Millis};
+use crate::mail::id::is_ascii_word;
 
 /// The maximum length of a time zone's name. The longest in the IANA database has 32 bytes.
 pub const ZONE_BYTES_MAX: usize = 64;
@@ -21,11 +22,10 @@ const CHANGES_MAX: u32 = 4;
 /// Whether a text has the form of an IANA zone name or alias, and is no offset. The platform decides whether the zone
 /// exists. Names that only some platforms accept are refused here.
 pub fn is_zone_name(text: &str) -> bool {
-    let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'_' | b'-' | b'+');
     let equals_text = |name: &&str| text.eq_ignore_ascii_case(name);
     text.len() <= ZONE_BYTES_MAX
         && text.starts_with(|first: char| first.is_ascii_alphabetic())
-        && text.bytes().all(is_name_byte)
+        && is_ascii_word(text, b"/_-+")
         && !["Etc/Unknown", "Factory"].iter().any(equals_text)
         && !text.to_ascii_lowercase().starts_with("systemv/")
         && (text.len() != 3 || THREE_LETTER_ZONES.iter().any(equals_text))
