@@ -5,6 +5,7 @@
 //! <https://developers.cloudflare.com/email-service/platform/limits/>.
 
 use crate::mail::codes::FieldCode;
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::{HEADER_NAME_BYTES_MAX, MESSAGE_ID};
@@ -192,9 +193,8 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
 
 /// Validates one header, whose name is in lower case.
 fn fault_of(name: &str, value: &str) -> Option<Fault> {
-    let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
     let is_allowed = match name.strip_prefix("x-") {
-        Some(rest) => !rest.is_empty() && rest.bytes().all(legal),
+        Some(rest) => is_ascii_word(rest, b"-_"),
         None => HEADERS_ALLOWED.contains(&name),
     };
     if !is_allowed {

@@ -106,13 +106,12 @@ impl<'a> AttachmentJson<'a> {
 
 impl Mailbox {
     fn parse(text: &str) -> Self {
-        match address::parse(text) {
-            Ok(address::Address {
-                email,
-                name: Some(name),
-            }) => Self::Named { email, name },
-            Ok(address::Address { email, name: None }) => Self::Bare(email),
-            Err(_) => Self::Bare(text.to_owned()),
+        let Ok(address::Address { email, name }) = address::parse(text) else {
+            return Self::Bare(text.to_owned());
+        };
+        match name {
+            Some(name) => Self::Named { email, name },
+            None => Self::Bare(email),
         }
     }
 }

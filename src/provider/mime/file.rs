@@ -11,6 +11,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 
 use super::header::{LINE_BYTES_MAX, fold_header, parameter};
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::address::unquote;
 use crate::mail::message::attachment::{Attachment, Bytes};
 use crate::provider::file_types::{TYPE_DEFAULT, charset_of, type_of};
@@ -62,7 +63,7 @@ impl FileMetadata {
 
     /// Writes the headers of a base64 attachment and the empty line after them. `detected` has parameters derived from
     /// the bytes, which are added unless the app gave them.
-    pub(super) fn head(&self, detected: &[(&str, Option<&str>)]) -> String {
+    pub(super) fn base64_headers(&self, detected: &[(&str, Option<&str>)]) -> String {
         // Composite types must not be base64-encoded (RFC 2045, section 6.4), so they are sent as a generic binary
         // file.
         let is_composite = self.type_starts_with("multipart/") || self.type_starts_with("message/");
@@ -99,7 +100,7 @@ impl FileMetadata {
         } else {
             None
         };
-        let head = self.head(&[("charset", charset), ("method", method.as_deref())]);
+        let head = self.base64_headers(&[("charset", charset), ("method", method.as_deref())]);
         [Segment::Text(head), Segment::Base64(bytes)]
     }
 
@@ -109,17 +110,21 @@ impl FileMetadata {
 
     /// Writes `Content-Disposition` and `Content-Type`. The app's parameters take precedence over detected ones.
     fn headers(&self, name: &str, media_type: &str, detected: &[(&str, Option<&str>)]) -> String {
-        let mut line = media_type.to_owned();
-        line.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
-        let missing = detected
-            .iter()
-            .filter(|(key, _)| self.parameters.iter().all(|(given, _)| given != key));
-        line.extend(missing.filter_map(|(key, value)| Some(parameter(key, (*value)?))));
+        let mut content_type = media_type.to_owned();
+        content_type.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
+        for (key, value) in detected {
+            if let Some(value) = value
+                && self.parameters.iter().all(|(given, _)| given != key)
+            {
+                content_type += &parameter(key, value);
+            }
+        }
+        content_type += &parameter("name", name);
         let disposition = if self.is_inline { "inline" } else { "attachment" };
         fold_header(
             "Content-Disposition",
             &format!("{disposition}{}", parameter("filename", name)),
-        ) + &fold_header("Content-Type", &(line + &parameter("name", name)))
+        ) + &fold_header("Content-Type", &content_type)
     }
 }
 
@@ -131,20 +136,26 @@ impl<'a> Segment<'a> {
             Self::Base64(bytes) => {
                 Box::new((0..).map_while(move |at| Some(wrap_base64(&STANDARD.encode(bytes.pieces().nth(at)?)))))
             }
-            Self::Mail(bytes) => {
-                // Convert line endings to CRLF. The last line of each chunk is held back, so that every output chunk
-                // begins with a line break and the SMTP client can find each dot at the start of a line. The range has
-                // one extra index, which flushes the last line.
-                let mut held_back = "\n".to_owned();
-                Box::new((0..=bytes.pieces().count()).map(move |at| {
-                    let piece = bytes.pieces().nth(at);
-                    held_back += &String::from_utf8_lossy(piece.unwrap_or_default()).replace('\r', "");
-                    let end = piece.and(held_back.rfind('\n')).unwrap_or(held_back.len());
-                    held_back.drain(..end).as_str().replace('\n', "\r\n")
-                }))
-            }
+            Self::Mail(bytes) => Box::new(attached_mail_chunks(bytes)),
         }
     }
+}
+
+/// Yields an empty line and then an attached mail, with CRLF line endings.
+///
+/// The SMTP client escapes dots by searching each chunk for `\n.`, so a line must stay in one chunk with the line break
+/// before it. Each chunk therefore ends before its last line break, and the rest is held back for the next.
+fn attached_mail_chunks(bytes: Cow<'_, Bytes>) -> impl Iterator<Item = String> {
+    let mut held_back = "\n".to_owned();
+    (0..=bytes.pieces().count()).map(move |index| {
+        let Some(piece) = bytes.pieces().nth(index) else {
+            // After the last piece, flush the rest.
+            return held_back.replace('\n', "\r\n");
+        };
+        held_back += &String::from_utf8_lossy(piece).replace('\r', "");
+        let end = held_back.rfind('\n').unwrap_or(held_back.len());
+        held_back.drain(..end).as_str().replace('\n', "\r\n")
+    })
 }
 
 /// Parses the parameters of a content type. Malformed and repeated ones are dropped, as is `name`, which would compete
@@ -163,11 +174,11 @@ fn parse_parameters(mut rest: &str) -> Vec<(String, String)> {
         let (bare, after) = after.split_once(';').unwrap_or((after, ""));
         let (value, after) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after));
         rest = after;
-        let is_key = !key.is_empty()
-            && key
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-        if is_key && !value.is_empty() && key != "name" && parameters.iter().all(|(other, _)| *other != key) {
+        if is_ascii_word(&key, b"-_.")
+            && !value.is_empty()
+            && key != "name"
+            && parameters.iter().all(|(other, _)| *other != key)
+        {
             parameters.push((key, value));
         }
     }

@@ -1,14 +1,24 @@
-//! Encodes MIME header values as ASCII and folds them into short lines, so that mail clients decode exactly the
-//! original text.
+//! Writes MIME headers, which must be ASCII in short lines, so that mail clients decode exactly the original text.
 //!
-//! Non-ASCII text becomes RFC 2047 *encoded words* (`=?utf-8?B?…?=`). A subject or display name is encoded as a whole,
-//! because some clients drop the spaces beside an encoded word. Elsewhere only the words that need it are encoded, so
-//! that ids, links and addresses stay readable, even in unknown headers.
+//! A value is first *encoded*: non-ASCII text becomes RFC 2047 *encoded words*. How much of it depends on the header:
+//!
+//! ```text
+//! Subject: Hi Zoë          Subject: =?utf-8?B?SGkgWm/Dqw==?=
+//! X-Note: Hi Zoë           X-Note: Hi =?utf-8?B?Wm/Dqw==?=
+//! To: Zoë <z@example.org>  To: =?utf-8?B?Wm/Dqw==?= <z@example.org>
+//! ```
+//!
+//! A subject or display name is encoded as a whole, because some clients drop the spaces beside an encoded word. Other
+//! text is encoded word by word, so that ids and links stay readable. In a *structured* header, which is a list of
+//! addresses, ids or links, the brackets and commas must stay as they are.
+//!
+//! The result is then *folded*: broken into lines at its spaces.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
 use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
 
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::headers::{MESSAGE_ID, is_of_ids_or_links};
 
@@ -25,11 +35,12 @@ const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'
 /// Writes the subject or a custom header, choosing the encoding by the header's name.
 pub(super) fn encode_header(name: &str, value: &str) -> String {
     let lower = name.to_ascii_lowercase();
-    // For example `Disposition-Notification-To`.
+    // Standard headers such as `Disposition-Notification-To` hold addresses.
     let has_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
         encode_structured(name, &format!("<{}>", value.trim()))
-    } else if let ("list-id", Some((phrase, id))) = (lower.as_str(), value.rsplit_once('<'))
+    } else if lower == "list-id"
+        && let Some((phrase, id)) = value.rsplit_once('<')
         && !phrase.is_ascii()
         && !phrase.starts_with('"')
     {
@@ -110,12 +121,17 @@ const fn word_bytes_max(name: &str) -> usize {
 }
 
 /// Splits at single spaces between words, the only places where all mail clients unfold a line in the same way.
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    // Find each space between two visible bytes. Counting from 1 gives the index of a window's middle byte.
-    let triples = text.as_bytes().windows(3).zip(1..);
-    let gaps = triples.filter(|(bytes, _)| matches!(bytes, [b'!'..=u8::MAX, b' ', b'!'..=u8::MAX]));
-    let ends = gaps.map(|(_, at)| at).chain([text.len()]);
-    ends.scan(0, |start, end| text.get(core::mem::replace(start, end + 1)..end))
+fn words(text: &str) -> Vec<&str> {
+    let (mut words, mut start) = (Vec::new(), 0);
+    for (window, middle) in text.as_bytes().windows(3).zip(1..) {
+        // Look for a space between two visible bytes.
+        if let [b'!'..=u8::MAX, b' ', b'!'..=u8::MAX] = window {
+            words.extend(text.get(start..middle));
+            start = middle + 1;
+        }
+    }
+    words.extend(text.get(start..));
+    words
 }
 
 /// Pieces of whole characters, of at most this many bytes each.
@@ -152,10 +168,6 @@ fn needs_no_encoding(mut text: &str) -> bool {
 fn after_encoded_word(opened: &str) -> Option<&str> {
     let mut parts = opened.splitn(4, '?');
     let (charset, encoding, text) = (parts.next()?, parts.next()?, parts.next()?);
-    let is_charset = !charset.is_empty()
-        && charset
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || b"-_*".contains(&byte));
     let is_escape = |after: &str| after.get(..2).is_some_and(|digits| hex::decode(digits).is_ok());
     let is_text = match encoding {
         "B" | "b" => STANDARD_NO_PAD.decode(text.trim_end_matches('=')).is_ok(),
@@ -163,21 +175,22 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
         _ => false,
     };
     let rest = parts.next()?.strip_prefix('=')?;
-    (is_charset && is_text).then_some(rest)
+    (is_ascii_word(charset, b"-_*") && is_text).then_some(rest)
 }
 
 /// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
 fn encode_unstructured(name: &str, text: &str) -> String {
     let is_encoded = text.contains("=?") && needs_no_encoding(text);
-    let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
-    let fits = |word: &str| word.is_ascii() && word.len() <= word_bytes_max(name) && word.trim() == word;
-    // A stray `=?` is harmless unless a `?=` could close it, which would make it look like an encoded word.
-    if words.iter().copied().all(fits) && (needs_no_encoding(text) || !text.contains("?=")) {
+    let words = words(if is_encoded { text.trim() } else { text });
+    let is_plain_ascii = |word: &str| word.is_ascii() && word.len() <= word_bytes_max(name) && word.trim() == word;
+    // A client would try to decode whatever lies between `=?` and `?=`, so such text must itself be encoded.
+    let resembles_encoded_word = !needs_no_encoding(text) && text.contains("?=");
+    if words.iter().copied().all(is_plain_ascii) && !resembles_encoded_word {
         return words.join(" ");
     }
     // Services that read JSON from a header are only known to accept it when it is encoded as a whole.
     let encodes_whole_text = name == "Subject" || text.starts_with('{');
-    let stays_plain = |word: &str| !encodes_whole_text && fits(word) && !word.contains("=?");
+    let stays_plain = |word: &str| !encodes_whole_text && is_plain_ascii(word) && !word.contains("=?");
     // Adjacent words are encoded together, because decoders drop the space between two encoded words.
     let runs = words.chunk_by(|one, next| !stays_plain(one) && !stays_plain(next));
     let runs = runs.map(|run| match run {
@@ -192,7 +205,7 @@ fn encode_unstructured(name: &str, text: &str) -> String {
 fn encode_structured(name: &str, text: &str) -> String {
     let (mut ascii, mut rest) = (String::new(), text);
     while !rest.is_empty() {
-        let (token, after) = rest.split_at_checked(token_bytes(rest)).unwrap_or((rest, ""));
+        let (token, after) = rest.split_at_checked(first_token_length(rest)).unwrap_or((rest, ""));
         rest = after;
         let within = |open, close| token.strip_prefix(open)?.strip_suffix(close);
         ascii += &if token.is_ascii() {
@@ -215,22 +228,23 @@ fn encode_structured(name: &str, text: &str) -> String {
     ascii.trim().to_owned()
 }
 
-/// The length of the first token: a comma, something in brackets or quotation marks, or the text before one of them.
-fn token_bytes(text: &str) -> usize {
+/// Returns the length of a structured value's first token. A token is a comma, `<an id>`, `(a comment)`, `"a name"`, or
+/// the text up to the next of these.
+fn first_token_length(text: &str) -> usize {
     let through = |close| text.find(close).map(|at| at + 1);
-    let bytes = match text.split_at_checked(1) {
+    let delimited_length = match text.split_at_checked(1) {
         Some((",", _)) => Some(1),
         Some(("<", _)) => through('>'),
         Some(("(", _)) => through(')'),
         Some(("\"", rest)) => address::unquote(rest).map(|(_, after)| text.len() - after.len()),
         _ => None,
     };
-    let next = || {
+    let start_of_next_token = || {
         text.match_indices([',', '<', '(', '"'])
             .map(|(at, _)| at)
             .find(|at| *at > 0)
     };
-    bytes.or_else(next).unwrap_or(text.len())
+    delimited_length.or_else(start_of_next_token).unwrap_or(text.len())
 }
 
 /// Converts a link, address or id to ASCII: Punycode for the domain, and percent-encoding for the rest.

@@ -1,8 +1,16 @@
-//! Builds raw MIME messages for SES and SMTP.
+//! Builds raw MIME messages for SES and SMTP, in two stages.
 //!
-//! A request is *frozen* (stored) before the first call, so that retries send the same message. The frozen body is JSON
-//! with the envelope and a list of `parts`, each either MIME text or a file's base64. Files are separate parts so that
-//! a large one can be a reference to R2. They are broken into lines only when the message is sent.
+//! First, `encode` *freezes* a message: it writes JSON that is stored, so that every retry sends the same mail. The
+//! JSON has the envelope, and the message as a list of parts:
+//!
+//! ```text
+//! "parts": [{"text": "Date: …"}, …, {"text": "<the file's headers>"}, {"file": "<base64>"}, …]
+//! ```
+//!
+//! Each file is a part of its own, because a large one stays in R2, and its part is then only a reference.
+//!
+//! Second, for each attempt, `Mime::of` joins the parts and inserts the files. Only now are the bytes of all files at
+//! hand, so it also rewrites the headers that depend on them, such as a text file's charset.
 
 mod file;
 mod header;
@@ -53,11 +61,8 @@ pub(super) struct Frozen {
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
-    /// One entry for each file; `Some` if its MIME headers depend on its bytes, as the charset of a text file does.
-    ///
-    /// A file in R2 is loaded only at send time, so `parts` has provisional headers, in the text part before the file.
-    /// `Mime::of` replaces them with headers written from this metadata and the bytes. The provisional headers are
-    /// valid too, so bodies without this member and older Worker versions still work.
+    /// One entry for each file; `Some` if its headers are to be rewritten. The headers in `parts` are valid too, so
+    /// bodies without this member and older Worker versions still work.
     #[serde(rename = "labels", default, skip_serializing_if = "Vec::is_empty")]
     file_metadata: Vec<Option<FileMetadata>>,
 }
@@ -107,31 +112,29 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
 
 /// Returns an error if an attachment is given as a URL, or if the frozen body would be too large.
 pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
-    // Estimate the shorter of base64 and quoted-printable, with JSON escapes. A fourteenth is added for line breaks.
-    let encoded = |text: &str| {
-        let escaped = text
-            .bytes()
-            .filter(|byte| !byte.is_ascii() || b"=\n\"\\".contains(byte))
-            .count();
-        let bytes = text
-            .len()
-            .saturating_add(escaped.saturating_mul(2))
-            .min(base64_len(text.len()));
-        bytes.saturating_add(bytes / 14)
-    };
-    // Larger attachments are kept in R2, so they add nothing to the body.
-    let files = Some(total_bytes(mail.attachments)).filter(|bytes| *bytes <= DATABASE_BYTES_MAX);
+    if let Some(error) = mail.reject_url_attachments() {
+        return Some(error);
+    }
     // `mail.parts` is the HTML and the plain text, or `None` if the template is not rendered yet.
-    let bytes: usize = mail
-        .parts
-        .into_iter()
-        .flatten()
-        .map(encoded)
-        .chain(files.map(base64_len))
-        .sum();
-    let is_too_large = bytes > REQUEST_BYTES_MAX - OVERHEAD_BYTES;
-    mail.reject_url_attachments()
-        .or_else(|| is_too_large.then(|| TOO_LARGE.at(&Pointer::default().field("content"))))
+    let mut bytes: usize = mail.parts.into_iter().flatten().map(encoded_text_bytes).sum();
+    // Larger attachments are kept in R2, so they add nothing to the body.
+    let file_bytes = total_bytes(mail.attachments);
+    if file_bytes <= DATABASE_BYTES_MAX {
+        bytes += base64_len(file_bytes);
+    }
+    (bytes > REQUEST_BYTES_MAX - OVERHEAD_BYTES).then(|| TOO_LARGE.at(&Pointer::default().field("content")))
+}
+
+/// Estimates a text's size in a frozen body: the shorter of quoted-printable and base64, with JSON escapes.
+fn encoded_text_bytes(text: &str) -> usize {
+    let escaped = text
+        .bytes()
+        .filter(|byte| !byte.is_ascii() || b"=\n\"\\".contains(byte))
+        .count();
+    let quoted_printable = text.len().saturating_add(escaped.saturating_mul(2));
+    let bytes = quoted_printable.min(base64_len(text.len()));
+    // Line breaks add about a fourteenth.
+    bytes.saturating_add(bytes / 14)
 }
 
 /// The body of a health check: a message that names no recipient, in its envelope or its headers.
@@ -198,12 +201,14 @@ impl<'a> Mime<'a> {
                 None
             };
             if let Some(Some(metadata)) = file_metadata.next() {
-                // Replace the file's provisional headers, which are the previous segment, with headers based on its
-                // bytes.
+                let bytes = stored_bytes.or_else(|| from_base64(&content).map(Cow::Owned))?;
+                // Drop the file's frozen headers. `to_segments` writes new ones, followed by the content.
                 segments.pop();
-                segments.extend(metadata.to_segments(stored_bytes.or_else(|| from_base64(&content).map(Cow::Owned))?));
+                segments.extend(metadata.to_segments(bytes));
+            } else if let Some(bytes) = stored_bytes {
+                segments.push(Segment::Base64(bytes));
             } else {
-                segments.push(stored_bytes.map_or_else(|| Segment::Text(file::wrap_base64(&content)), Segment::Base64));
+                segments.push(Segment::Text(file::wrap_base64(&content)));
             }
         }
         // Merge adjacent text segments, because each segment costs a write to the socket.

@@ -157,7 +157,7 @@ fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
     vec![
         Part::Text(id_header),
         // The empty list means that no parameters have been detected from the file's bytes yet.
-        Part::Text(FileMetadata::new(file, is_shown).head(&[])),
+        Part::Text(FileMetadata::new(file, is_shown).base64_headers(&[])),
         Part::File(file.content.base64().unwrap_or_default()),
     ]
 }

@@ -224,8 +224,11 @@ fn broken_rule(setting: &str, value: &str, region: &str) -> Option<&'static str>
     })
 }
 
-/// Generates the request's JSON in chunks. SES replaces the message's `From` with `FromEmailAddress`, so that field
-/// includes the display name.
+/// Generates the request's JSON in chunks, so that the message is never in memory as a whole:
+///
+/// ```text
+/// {"Destination":…,"Content":{"Raw":{"Data":"<the message in base64>"}}}
+/// ```
 fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
     // `frozen` is the stored request, with the mail's envelope, id and environment.
     let frozen = &mail.frozen;
@@ -233,18 +236,19 @@ fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = Str
     let mut head = json!({
         "Destination": { "ToAddresses": frozen.to, "CcAddresses": frozen.cc, "BccAddresses": frozen.bcc },
         "EmailTags": [tag(ENVIRONMENT_TAG, &frozen.environment)?, tag(OUTBOX_ID_TAG, &frozen.id)?],
+        // SES replaces the message's `From` with this, so it includes the display name.
         "FromEmailAddress": frozen.sender,
     });
-    let set = access
-        .other(CONFIGURATION_SET)
-        .map(|name| ("ConfigurationSetName".to_owned(), name.into()));
-    head.as_object_mut()?.extend(set);
-    // Reopen the JSON object, to stream the message's base64 into `Content.Raw.Data`. The `None` after the last chunk
-    // flushes the remaining bytes and closes the JSON.
+    if let Some(name) = access.other(CONFIGURATION_SET) {
+        head.as_object_mut()?
+            .insert("ConfigurationSetName".to_owned(), name.into());
+    }
+    // The first chunk is everything before the base64: `head` without its closing brace, and the start of `Content`.
     let start = format!(
         r#"{},"Content":{{"Raw":{{"Data":""#,
         head.to_string().strip_suffix('}')?
     );
+    // The appended `None` marks the end of the message, where the last bytes are flushed and the JSON is closed.
     let mut remainder = Vec::new();
     let data = mail.pieces().map(Some).chain([None]).map(move |piece| {
         let Some(piece) = piece else {

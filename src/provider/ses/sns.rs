@@ -17,7 +17,7 @@ use x509_cert::der::DecodePem as _;
 
 use super::{REGION, TOPIC, URL};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::is_message_id;
+use crate::mail::id::{is_ascii_word, is_message_id};
 use crate::provider::Access;
 use crate::provider::webhook::{Trust, Verified, WebhookRefusal};
 
@@ -62,12 +62,7 @@ impl<'a> Envelope<'a> {
         let topic = access.other(TOPIC).ok_or(CLOSED)?;
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
         // Allow no query string: with one, an attacker could make the SNS API echo a certificate of their choice.
-        let is_file = |path: &str| {
-            path.ends_with(".pem")
-                && path
-                    .bytes()
-                    .all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte))
-        };
+        let is_file = |path: &str| path.ends_with(".pem") && is_ascii_word(path, b"-_./");
         let is_ours = envelope.topic_arn == topic
             && is_message_id(envelope.message_id)
             && path_at_sns(access, &envelope.signing_cert_url).is_some_and(is_file)

@@ -1,8 +1,14 @@
-//! The SMTP client. It gets a pooled connection for each mail, runs the SMTP dialogue, and applies the timeouts.
+//! The SMTP client. It sends a mail in three steps:
 //!
-//! A server can accept a mail only after the final dot that ends the message. Just before writing that dot, the client
-//! calls the caller's `Handover`, which records the attempt in the database or cancels it. After a crash before that
-//! point, the mail can safely be retried.
+//! 1. Get a connection from the pool, and write everything but the *final dot* that ends the message. The server cannot
+//!    accept the mail yet, so after a failure or crash it can safely be retried.
+//! 2. Call the caller's `Handover`, which records in the database that the mail may now go out, or cancels it.
+//! 3. Write the final dot, and wait for the reply.
+//!
+//! The result is a `Report` of the step reached and the last reply, which `responses.rs` classifies.
+//!
+//! Servers limit concurrent connections without announcing the limit. So if a new connection fails or hangs while
+//! others work, the pool's limit is lowered, and the mail waits for one of those.
 
 use core::cell::Cell;
 use core::pin::pin;
@@ -75,48 +81,43 @@ impl<S: Sockets> Client<S> {
         timeout: Duration,
         handover: &impl Handover,
     ) -> CallResult {
-        // The report tracks the step reached and the last reply. It is returned as the result, for `responses.rs` to
-        // classify.
         let mut report = Report {
             id: mail.frozen.id.clone(),
             ..Report::default()
         };
         let mut lease = None;
-        // Send everything but the last chunk with the final dot, which is returned. If the server refuses some
-        // recipients, `waited` (how long the mail has been retried) decides whether to send without them or to retry
-        // later.
-        let send_message = async {
-            let (_, connection) = lease.insert(self.begin(server, mail, clock, &mut report).await?);
-            connection
-                .send_until_final_dot(mail, handover.waited(), &mut report)
-                .await
-        };
-        // The outcome is `None` after a timeout.
-        let outcome = match run_until(clock.sleep(timeout), send_message).await {
-            Some(Ok(last_chunk)) => match (handover.begin().await, &mut lease) {
-                (Some(reply_timeout), Some((_, connection))) => {
-                    report.step = Step::End;
-                    run_until(clock.sleep(reply_timeout), connection.finish(&last_chunk)).await
-                }
-                // The handover canceled the attempt. The connection is dropped below, so the server discards the
-                // message.
-                _ => Some(Err(Stop::Broken)),
-            },
-            Some(Err(stop)) => Some(Err(stop)),
-            None => {
-                // If a new connection hung while others work, report the server as busy rather than unreachable.
+        let dialogue = async {
+            let send_message = async {
+                let (_, connection) = lease.insert(self.start_mail(server, mail, clock, &mut report).await?);
+                // `waited` is how long the mail has been retried, which decides whether refused recipients are skipped.
+                connection
+                    .send_until_final_dot(mail, handover.waited(), &mut report)
+                    .await
+            };
+            let Some(sent) = run_until(clock.sleep(timeout), send_message).await else {
+                // A new connection that hangs while others work counts as waiting: the server is busy, not down.
                 report.has_waited |= report.step == Step::Greeting && self.has_connected.get() && self.pool.size() > 0;
-                None
-            }
+                return Err(Stop::TimedOut);
+            };
+            let last_chunk = sent?;
+
+            // If the handover cancels the mail, the connection is dropped below, and the server discards the message.
+            let reply_timeout = handover.begin().await.ok_or(Stop::Broken)?;
+
+            let (_, connection) = lease.as_mut().ok_or(Stop::Broken)?;
+            report.step = Step::End;
+            run_until(clock.sleep(reply_timeout), connection.finish(&last_chunk))
+                .await
+                .ok_or(Stop::TimedOut)?
         };
+        let outcome = dialogue.await;
         match outcome {
-            Some(Ok(reply) | Err(Stop::Reply(reply))) => report.reply = reply,
-            Some(Err(Stop::Insecure)) => report.step = Step::Tls,
-            Some(Err(Stop::Broken)) => {}
-            None => report.has_timed_out = true,
+            Ok(reply) | Err(Stop::Reply(reply)) => report.reply = reply,
+            Err(Stop::Insecure) => report.step = Step::Tls,
+            Err(Stop::Broken) => {}
+            Err(Stop::TimedOut) => report.has_timed_out = true,
         }
-        // After "too many connections", lower the pool's limit. Otherwise return the connection to the pool, or drop
-        // it.
+        // After "too many connections", lower the pool's limit. Otherwise reuse the connection, or drop it.
         match lease {
             Some((slot, _)) if limits_connections(&report.reply) => slot.release_and_lower_limit(),
             Some((slot, connection)) if report.is_connection_reusable() => slot.return_connection(connection),
@@ -125,11 +126,8 @@ impl<S: Sockets> Client<S> {
         report.into_response()
     }
 
-    /// Returns a connection on which `MAIL FROM` has succeeded.
-    ///
-    /// If a new connection fails while others are open, the server probably limits connections. The pool then shrinks,
-    /// and the mail waits for one of the others.
-    async fn begin(
+    /// Returns an idle or new connection on which `MAIL FROM` has succeeded.
+    async fn start_mail(
         &self,
         server: &Server,
         mail: &Mime<'_>,
@@ -172,7 +170,8 @@ impl<S: Sockets> Client<S> {
                 Some(Err(stop)) => stop,
                 None => Stop::Broken,
             };
-            // Lower the pool's limit. Retry once any connection has logged in, or fail if no connection is left.
+            // The server is either at its connection limit or down. The other connections show which: retry once one
+            // has logged in, and fail if none is left.
             slot.release_and_lower_limit();
             report.has_waited = true;
             pool.wait_until(|| self.has_connected.get() || pool.size() == 0).await;

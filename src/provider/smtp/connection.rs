@@ -41,6 +41,8 @@ pub(super) enum Stop {
     Broken,
     /// The server is reachable, but TLS is not offered or has failed.
     Insecure,
+    /// The client's timeout ran out.
+    TimedOut,
 }
 
 impl From<Broken> for Stop {

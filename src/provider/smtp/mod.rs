@@ -7,6 +7,7 @@
 mod client;
 mod connection;
 mod pool;
+mod recipient_fault;
 mod recipients;
 mod refusal;
 mod reply;

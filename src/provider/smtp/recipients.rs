@@ -11,7 +11,8 @@
 //! - `Minutes`: 8 minutes, which outlasts most greylisting.
 //! - `ToTheEnd`: 80 minutes, which outlasts an hourly limit, or until just before the mail's deadline.
 
-use super::refusal::{account_or_server_fault, is_final_for_the_recipient, may_be_account_or_server_fault};
+use super::recipient_fault::may_be_account_or_server_fault;
+use super::refusal::{account_or_server_fault, is_final_for_the_recipient};
 use super::reply::Reply;
 use super::responses::Step;
 use crate::ports::handover::Waited;

@@ -3,7 +3,7 @@
 //!
 //! Codes alone are unreliable: servers also use 552 for sending quotas, and 5.2.2 (mailbox full) for the sender's
 //! mailbox. So the reply's text is searched for keywords too. They are written as `|`-separated word prefixes; a
-//! trailing space requires the whole word. `Words::without` removes words that are harmless in a given context.
+//! trailing space requires the whole word.
 //!
 //! The results are:
 //!
@@ -15,10 +15,11 @@
 
 use core::time::Duration;
 
+use super::recipient_fault::{GREYLISTING, NO_SUCH_USER, US_OR_THE_SERVER, is_about_the_recipient};
 use super::reply::Reply;
 use super::responses::Step;
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::provider::keywords::{LIMIT, Words};
+use crate::provider::keywords::LIMIT;
 use crate::provider::response::{
     OVER_DAILY_QUOTA, ProviderResponse, ThrottleKind, UNEXPLAINED, misconfigured, refused,
 };
@@ -29,26 +30,19 @@ pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
     wait: Duration::from_secs(1),
 };
 
-// Reply codes (RFC 5321, RFC 4954 and RFC 7504).
+// Reply codes (RFC 5321 and RFC 4954).
 const CLOSING: u16 = 421;
 const NO_STORAGE: u16 = 452;
 const LOGIN_REQUIRED: u16 = 530;
 const LOGIN_INVALID: u16 = 535;
-const DOMAIN_ACCEPTS_NO_MAIL: u16 = 556;
 /// The enhanced status code with which Gmail reports its daily limit.
 const GMAIL_DAILY_LIMIT: &str = "5.4.5";
 
-/// SMTP-specific keywords which suggest that our side or the server is at fault.
-const US_OR_THE_SERVER: &str =
-    "you|from |relay|helo|ptr |reverse|spf |dkim|dmarc|rbl |login|logged|activity|suspicion|temporar|later|internal";
-/// Punctuation in a reply becomes a space before the search, hence "doesn t".
-const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
-    not found|invalid recipient|invalid mailbox|no mailbox|mailbox unavailable";
-const GREYLISTING: &str = "greylist|graylist";
 const SENDER_KEYWORDS: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
-/// Classifies the refusal that ended the dialogue at `step`.
+/// Classifies the refusal that ended the dialogue at `step`. Faults of our account or the server are ruled out first,
+/// and only then can the recipient or the mail be blamed.
 pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     if let Some(response) = account_or_server_fault(step, reply) {
         return response;
@@ -67,6 +61,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
             UNEXPLAINED
         };
     }
+    // "Rejected as spam: SPF failed" blames the content, but its real cause is our set-up.
     let may_have_other_cause = words.contains_any(US_OR_THE_SERVER)
         || words.contains_any("user |mailbox|domain |host |network|unavailable|disabled|locked|spoof");
     if is_recipient_fault {
@@ -117,32 +112,32 @@ fn configuration_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     if step == Step::Recipient && denies_relay {
         return Some(misconfigured(Code::TestingRecipient));
     }
-    // The remaining rules apply only to permanent refusals. The first three match the wording of Amazon SES.
+    // The remaining rules apply only to permanent refusals.
     if reply.code < 500 {
         return None;
     }
-    let requires_login = words.contains_any("authenticat");
-    Some(
-        if words.contains_any("identities failed") || reply.text.contains("identity/") {
-            misconfigured(Code::TestingRecipient)
-        } else if words.contains_any("not authorized to perform") {
-            misconfigured(Code::Unauthorized)
-        } else if words.contains_any("sending paused|sending suspended") {
-            misconfigured(Code::AccountSuspended)
-        } else if words.contains_any("client host rejected|helo command rejected") {
-            misconfigured(Code::Unauthorized)
-        } else if is_about_the_sender(reply) && !words.contains_any("this recipient") {
-            misconfigured(Code::DomainNotVerified)
-        } else if step == Step::Sender && requires_login {
-            unexplained(Code::Unauthorized)
-        } else if step == Step::Sender && (denies_relay || words.contains_any("sender|domain|from ")) {
-            misconfigured(Code::DomainNotVerified)
-        } else if step == Step::Recipient && requires_login && !is_about_the_recipient(reply) {
-            unexplained(Code::Unauthorized)
-        } else {
-            return None;
-        },
-    )
+    let may_require_login = step == Step::Sender || (step == Step::Recipient && !is_about_the_recipient(reply));
+    // The first match wins. The first three are the wording of Amazon SES.
+    let code = if words.contains_any("identities failed") || reply.text.contains("identity/") {
+        Code::TestingRecipient
+    } else if words.contains_any("not authorized to perform") {
+        Code::Unauthorized
+    } else if words.contains_any("sending paused|sending suspended") {
+        Code::AccountSuspended
+    } else if words.contains_any("client host rejected|helo command rejected") {
+        Code::Unauthorized
+    } else if is_about_the_sender(reply) && !words.contains_any("this recipient") {
+        Code::DomainNotVerified
+    } else if may_require_login && words.contains_any("authenticat") {
+        // The server asks for a login, but perhaps only for this sender or recipient.
+        return Some(unexplained(Code::Unauthorized));
+    } else if step == Step::Sender && (denies_relay || words.contains_any("sender|domain|from ")) {
+        // In a reply to MAIL FROM, even a vague word points to the sender.
+        Code::DomainNotVerified
+    } else {
+        return None;
+    };
+    Some(misconfigured(code))
 }
 
 /// Whether a reply is about the sender's address, by its keywords or the enhanced status codes x.1.7 and x.1.8.
@@ -157,73 +152,6 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
     reply.code >= 400
         && words.contains_any("connections|connection limit|connection count|sessions|concurrent|thread limit")
         && words.contains_any("too many|limit|exceed|maximum")
-}
-
-/// What an enhanced status code (RFC 3463) says about a recipient.
-enum RecipientStatus {
-    BadAddress,
-    MailboxDisabled,
-    MailboxFull,
-}
-
-fn recipient_status(reply: &Reply) -> Option<RecipientStatus> {
-    // Skip the first digit, which only tells a temporary refusal from a permanent one.
-    match reply.status()?.get(2..)? {
-        "1.1" | "1.2" | "1.3" | "1.6" | "1.10" => Some(RecipientStatus::BadAddress),
-        "2.1" => Some(RecipientStatus::MailboxDisabled),
-        "2.2" => Some(RecipientStatus::MailboxFull),
-        _ => None,
-    }
-}
-
-/// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
-fn is_about_the_recipient(reply: &Reply) -> bool {
-    let words = cause_words(reply);
-    // Exchange replies `RESOLVER.RST.AuthRequired` for a group that accepts no outside mail.
-    if reply.code == DOMAIN_ACCEPTS_NO_MAIL || words.contains_any("resolver rst") {
-        return true;
-    }
-    let is_unknown_user = words.contains_any(NO_SUCH_USER);
-    let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
-    // First find evidence against the recipient, and drop the words that are normal in such a reply.
-    let other_words = match recipient_status(reply) {
-        // "User unknown, check your spelling" does not blame us, despite the "your".
-        Some(RecipientStatus::BadAddress) if is_unknown_user => words.without("you|account|verif"),
-        Some(RecipientStatus::BadAddress) => words,
-        Some(RecipientStatus::MailboxFull)
-            if is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota") =>
-        {
-            words.without("quota|exceed")
-        }
-        _ if is_unknown_user || (is_full_or_disabled && words.contains_any("mailbox")) => words,
-        _ => return false,
-    };
-    // Then make sure that the other words suggest no different cause.
-    !other_words.may_blame_our_account()
-        && !other_words.contains_any(US_OR_THE_SERVER)
-        && !other_words.contains_any("send|spam|block|polic|denied")
-}
-
-/// Whether a reply to `RCPT TO` suggests that our side or the server is the cause, so that a later attempt may succeed.
-pub(super) fn may_be_account_or_server_fault(reply: &Reply) -> bool {
-    let words = match recipient_status(reply) {
-        // Ignore keywords that are normal in a reply about the recipient's address or mailbox.
-        Some(RecipientStatus::BadAddress) => cause_words(reply).without("you|from|account|verif"),
-        Some(RecipientStatus::MailboxDisabled | RecipientStatus::MailboxFull) => {
-            cause_words(reply).without("quota|exceed")
-        }
-        None => reply.words(),
-    };
-    words.may_blame_our_account() || words.contains_any(US_OR_THE_SERVER) || words.contains_any(GREYLISTING)
-}
-
-/// Returns a reply's words. For a 4xx, "temporary" and "later" are removed, because they do not indicate a cause.
-fn cause_words(reply: &Reply) -> Words {
-    if reply.is_permanent() {
-        reply.words()
-    } else {
-        reply.words().without("temporar|later")
-    }
 }
 
 /// Whether a reply to `RCPT TO` proves that this recipient can never get the mail.

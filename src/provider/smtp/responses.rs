@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::refusal::{self, BUSY, is_final_for_the_recipient, is_unknown_recipient};
 use super::reply::Reply;
 use crate::mail::codes::provider::ProviderCode as Code;
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::address;
 use crate::ports::CallResult;
 use crate::provider::mime::HEALTH_CHECK_ID;
@@ -174,8 +175,7 @@ pub(super) fn refusing_replies(response: &CallResult) -> Option<String> {
 /// not unique.
 fn message_id(id: &str, reply: &Reply) -> String {
     let word = reply.text.split([' ', '=', '\n']).next_back().unwrap_or_default();
-    let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
-    if (1..=QUEUE_ID_CHARS_MAX).contains(&word.len()) && word.bytes().all(is_legal) {
+    if word.len() <= QUEUE_ID_CHARS_MAX && is_ascii_word(word, b"_-") {
         format!("{id}.{word}")
     } else {
         id.to_owned()

@@ -183,10 +183,7 @@ fn event_type_of(word: &str) -> Option<EventKind> {
 /// A bounce counts as permanent only if Resend states it, because a permanent bounce suppresses the recipient.
 fn bounce_kind(data: &Json) -> BounceKind {
     let kind = text_at(data, "/bounce/type").unwrap_or_default();
-    BounceKind::ALL
-        .into_iter()
-        .find(|candidate| kind.eq_ignore_ascii_case(candidate.as_str()))
-        .unwrap_or(BounceKind::Undetermined)
+    BounceKind::of(&kind.to_ascii_lowercase()).unwrap_or(BounceKind::Undetermined)
 }
 
 /// Whether a bounce is a real rejection. An out-of-office reply also arrives as a bounce, with the subtype `General`
