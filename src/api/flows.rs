@@ -35,6 +35,7 @@ pub(super) async fn respond<W: World>(
 ) -> Result<Response, Failure> {
     // An app can be restricted to certain families (kinds of mail).
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
+    let json_body = || read_json(request).map_err(Response::uncached);
     let response = match flow {
         // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
         // data, so it may not access them.
@@ -51,9 +52,9 @@ pub(super) async fn respond<W: World>(
         Flow::ShowApplication(id) => show_application(world, id).await,
         Flow::ListInvitations => list_invitations(world, config, request).await,
         Flow::ShowInvitation(id) => show_invitation(world, config, id).await,
-        Flow::Decide(id) => with_json(request, async |body| decide(world, config, id, body).await).await,
-        Flow::Invite => with_json(request, async |body| invite(world, config, body).await).await,
-        Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
+        Flow::Decide(id) => decide(world, config, id, &json_body()?).await,
+        Flow::Invite => invite(world, config, &json_body()?).await,
+        Flow::RenewalNotices => renewal_notices(world, config, &json_body()?).await,
     };
     Ok(response?.uncached())
 }
@@ -68,17 +69,6 @@ async fn public_form<W: World>(
     let form = receive(world, config, request).await?;
     let done = record(world, config, &form.fields).await;
     Ok(form.respond(world, done))
-}
-
-/// Parses the request's body and passes it to `handle`.
-async fn with_json(
-    request: &Request<'_>,
-    handle: impl AsyncFnOnce(&Value) -> Result<Response, IntakeError>,
-) -> Result<Response, IntakeError> {
-    match read_json(request) {
-        Ok(body) => handle(&body).await,
-        Err(refusal) => Ok(refusal),
-    }
 }
 
 fn read_json(request: &Request<'_>) -> Result<Value, Response> {

@@ -1,8 +1,15 @@
 //! Receives a request's body without exhausting the memory that all requests of an isolate share.
 //!
-//! Once a body grows large, it must reserve memory, called a *share*, from one of three budgets: for text, for files,
-//! and for the copies made while writing to the database. The request is refused if it gets no share in time, or if it
-//! holds one and uploads too slowly. Nothing is recorded until the whole body has arrived, so the app can safely retry.
+//! A large body must reserve memory, called a *share*, from up to three budgets. Take a batch with 1 MiB of HTML,
+//! followed by a 10 MiB attachment:
+//!
+//! 1. Its first 256 KiB need no share.
+//! 2. When the text grows beyond that, the request waits for a share of `Budget::Text`.
+//! 3. When the attachment does too, it exchanges that share for one of `Budget::Files`.
+//! 4. Once the body is complete, it adds a share of `Budget::Copies` for writing to the database.
+//!
+//! The request is refused if it gets no share in time, or if it holds one and uploads too slowly. Nothing is recorded
+//! until the whole body has arrived, so the app can safely retry.
 
 use core::pin::pin;
 use core::time::Duration;
@@ -32,14 +39,12 @@ const POLL: Duration = Duration::from_millis(50);
 /// Elapsed time is counted in these steps instead of being read from the clock, so that an upload is not blamed for
 /// time in which other requests kept the isolate busy.
 const STEP: Duration = Duration::from_millis(250);
-/// The minimum speeds of an upload that holds a share, as (who is waiting for the share, bytes, period).
-///
-/// For example, an upload must deliver 16 KiB every 10 s if nobody is waiting, but 1 MiB every 2 s if another app or a
-/// queue consumer is. At that speed, the largest request arrives before the waiting one times out.
-const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
-    (Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
-    (Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
-    (Waiter::OtherApp, 1024 * 1024, Duration::from_secs(2)),
+/// The minimum speeds of an upload that holds a share, depending on who waits for that share. At the highest, the
+/// largest request arrives before the waiting one times out.
+const SPEED_CHECKS: [SpeedCheck; 3] = [
+    SpeedCheck::new(Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
+    SpeedCheck::new(Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
+    SpeedCheck::new(Waiter::OtherApp, 1024 * 1024, Duration::from_secs(2)),
 ];
 
 /// Why a body was not received.
@@ -88,9 +93,9 @@ impl<W: World> Upload<'_, W> {
     async fn receive(&mut self, mut parts: impl BodyParts) -> Result<Body, Refusal> {
         let clock = self.world.clock();
         let mut reader = BodyReader::new(self.config, self.request);
-        let mut progress = Progress::default();
+        let mut speed_checks = SPEED_CHECKS;
         // The timer starts only when it is first polled, so a small body never starts it.
-        let mut step = pin!(clock.sleep(STEP));
+        let mut timer = pin!(clock.sleep(STEP));
         loop {
             let mut next = pin!(parts.next());
             // Wait for the next chunk. While a share is held, wake up every `STEP` to renew it and to check the speed.
@@ -99,16 +104,21 @@ impl<W: World> Upload<'_, W> {
                     break next.await;
                 };
                 holder.renew(clock.now());
-                if let Either::Left((part, _)) = select(next.as_mut(), step.as_mut()).await {
+                if let Either::Left((part, _)) = select(next.as_mut(), timer.as_mut()).await {
                     break part;
                 }
-                step.set(clock.sleep(STEP));
-                if progress.is_too_slow_after_step(holder.waiter(budget, clock.now())) {
-                    return Err(Refusal::TooSlow);
+                timer.set(clock.sleep(STEP));
+                let waiter = holder.waiter(budget, clock.now());
+                for check in &mut speed_checks {
+                    check.add_step(waiter)?;
                 }
             };
             match part {
-                Ok(Some(part)) if reader.push(&part) => progress.add(part.len()),
+                Ok(Some(part)) if reader.push(&part) => {
+                    for check in &mut speed_checks {
+                        check.add_bytes(part.len());
+                    }
+                }
                 // The body has ended, or is too long to read any further.
                 Ok(_) => break,
                 Err(BrokeOff) => return Ok(Body::default()),
@@ -116,6 +126,12 @@ impl<W: World> Upload<'_, W> {
             self.reserve_for_rest(&reader).await?;
         }
         let body = reader.finish();
+        self.reserve_for_copies(&body).await?;
+        Ok(body)
+    }
+
+    /// Reserves memory for writing a large body to the database.
+    async fn reserve_for_copies(&mut self, body: &Body) -> Result<(), Refusal> {
         let bytes = body.database_bytes(self.world.file_store());
         if bytes > UNRESERVED_BYTES_MAX {
             let bytes = bytes.saturating_mul(COPIES);
@@ -127,7 +143,7 @@ impl<W: World> Upload<'_, W> {
             }
             self.wait_for(Budget::Copies, bytes, None).await?;
         }
-        Ok(body)
+        Ok(())
     }
 
     /// Reserves memory for the whole body once it has grown large: from the files' budget if its files are large, and
@@ -159,14 +175,8 @@ impl<W: World> Upload<'_, W> {
         Ok(())
     }
 
-    /// Waits for a share of `budget`. Gives up at once if another request is waiting for the budget `needed_by_others`,
-    /// of which this request holds a share.
-    async fn wait_for(
-        &mut self,
-        budget: Budget,
-        bytes: usize,
-        needed_by_others: Option<Budget>,
-    ) -> Result<(), Refusal> {
+    /// Waits for a share of `budget`. Gives up early if another request is waiting for our share of `held_budget`.
+    async fn wait_for(&mut self, budget: Budget, bytes: usize, held_budget: Option<Budget>) -> Result<(), Refusal> {
         let Some(memory) = self.world.memory() else {
             return Ok(());
         };
@@ -174,7 +184,7 @@ impl<W: World> Upload<'_, W> {
         let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
         let gives_up_at = clock.now().plus(WAIT_MAX);
         while !holder.ask(budget, bytes, clock.now()) {
-            let blocks_others = needed_by_others.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
+            let blocks_others = held_budget.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
             if blocks_others || clock.now() >= gives_up_at {
                 return Err(Refusal::Busy);
             }
@@ -215,30 +225,42 @@ impl<W: World> Upload<'_, W> {
     }
 }
 
-/// For each entry of [`SPEEDS_MIN`], the bytes received and the time elapsed since the upload last reached the entry's
-/// number of bytes.
-#[derive(Default)]
-struct Progress([(usize, Duration); SPEEDS_MIN.len()]);
+/// Checks that an upload delivers another `bytes_min` within each `period`.
+struct SpeedCheck {
+    /// The check applies to this waiter and all higher ones: `Nobody < SameApp < OtherApp`.
+    applies_from: Waiter,
+    bytes_min: usize,
+    period: Duration,
+    /// This count and `elapsed` restart whenever `bytes_min` is reached.
+    bytes: usize,
+    elapsed: Duration,
+}
 
-impl Progress {
-    fn add(&mut self, arrived: usize) {
-        for ((bytes, time), (_, bytes_min, _)) in self.0.iter_mut().zip(SPEEDS_MIN) {
-            *bytes = bytes.saturating_add(arrived);
-            if *bytes >= bytes_min {
-                (*bytes, *time) = (0, Duration::ZERO);
-            }
+impl SpeedCheck {
+    const fn new(applies_from: Waiter, bytes_min: usize, period: Duration) -> Self {
+        Self {
+            applies_from,
+            bytes_min,
+            period,
+            bytes: 0,
+            elapsed: Duration::ZERO,
         }
     }
 
-    /// Adds one `STEP` to the elapsed times, and returns whether the upload has missed a speed that applies to
-    /// `waiter`.
-    fn is_too_slow_after_step(&mut self, waiter: Waiter) -> bool {
-        let mut is_too_slow = false;
-        for ((_, time), (applies_from, _, time_max)) in self.0.iter_mut().zip(SPEEDS_MIN) {
-            *time = time.saturating_add(STEP);
-            // Waiters are ordered as in `SPEEDS_MIN`, so the earlier entries apply too.
-            is_too_slow |= waiter >= applies_from && *time >= time_max;
+    fn add_bytes(&mut self, arrived: usize) {
+        self.bytes = self.bytes.saturating_add(arrived);
+        if self.bytes >= self.bytes_min {
+            self.bytes = 0;
+            self.elapsed = Duration::ZERO;
         }
-        is_too_slow
+    }
+
+    /// Counts one more `STEP`, and refuses the upload if its period is over.
+    fn add_step(&mut self, waiter: Waiter) -> Result<(), Refusal> {
+        self.elapsed = self.elapsed.saturating_add(STEP);
+        if waiter >= self.applies_from && self.elapsed >= self.period {
+            return Err(Refusal::TooSlow);
+        }
+        Ok(())
     }
 }

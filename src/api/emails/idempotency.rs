@@ -32,7 +32,7 @@ pub(super) struct KeyedRequest {
     key: String,
     /// The hash of the whole request. It is empty if the key is random, because such a request is never repeated.
     pub(super) hash: String,
-    /// The hash as earlier releases computed it, which is needed to recognise the requests that they recorded.
+    /// The hash as releases up to 0.3.0 computed it, which is needed to recognise the requests that they recorded.
     former_hash: String,
     /// The length of the batch, or 1 for a single mail.
     pub(super) mail_count: usize,
@@ -163,15 +163,15 @@ impl KeyedRequest {
     }
 }
 
-/// Hashes a request and its files twice: in the current way, and as earlier releases did. A time such as `in 5 minutes`
-/// is hashed as written, so a later repetition has the same hash.
+/// Hashes a request and its files twice: in the current way, and as releases up to 0.3.0 did. A time such as
+/// `in 5 minutes` is hashed as written, so a later repetition has the same hash.
 fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
     let mut former = hash.clone();
     for upload in uploads {
         let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
         hash.update(&file);
-        // Earlier releases hashed only decoded files, and not those sent as plain text.
+        // Releases up to 0.3.0 hashed only decoded files, and not those sent as plain text.
         if let Upload::Read(_) = upload {
             former.update(&file);
         }

@@ -1,6 +1,10 @@
-//! `POST /emails` and `POST /emails/batch` of the Resend-compatible API. Each mail is translated into an intent,
-//! Sealpost's own request for a mail, and recorded. A request that repeats an `Idempotency-Key` gets the ids of the
-//! first request, even if the settings have changed in between.
+//! `POST /emails` and `POST /emails/batch` of the Resend-compatible API. Each mail is translated into an *intent*,
+//! Sealpost's own request for a mail, and recorded.
+//!
+//! A request that repeats an `Idempotency-Key` must get the ids of the first request, even if the settings have changed
+//! in between. For example, a mail is accepted, its response is lost, and its sender is then disallowed. The app's
+//! retry now fails validation, but an error would be false, because the mail is recorded. So before mails are refused,
+//! `record_or_find_earlier` looks for those of an earlier request.
 
 use serde_json::Value;
 
@@ -37,8 +41,16 @@ const KEY_INVALID: Fault = Fault::new(
 /// The error that a repeated batch gets for a mail that is valid now, but that the first request did not record.
 const REFUSED_BEFORE: &str = "This mail was refused when the key was first used. Send it again under a new key.";
 
-/// Records one mail, or a batch. A strict batch is recorded whole or not at all; a permissive one without its invalid
-/// mails.
+#[derive(Clone, Copy, PartialEq)]
+enum Mode {
+    Single,
+    /// One invalid mail refuses the whole batch.
+    StrictBatch,
+    /// The valid mails are recorded, and the response lists an error for each of the others.
+    PermissiveBatch,
+}
+
+/// Records one mail or a batch, and counts the refused mails so that operators notice them.
 pub(super) async fn send<W: World>(
     world: &W,
     config: &Config,
@@ -68,13 +80,16 @@ async fn record_request<W: World>(
     endpoint: Emails<'_>,
     left_out_codes: &mut Vec<(usize, &'static str)>,
 ) -> Result<Response, Failure> {
-    let is_batch = matches!(endpoint, Emails::SendBatch);
-    let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
-    let (keyed_request, mails) = read_request(world, request, is_batch)?;
-    // A strict batch has a single error message, which must therefore name the mail's position.
-    let errors_name_position = is_batch && !is_permissive;
-    let mut mails = translate(world, config, request, &keyed_request, mails, errors_name_position);
-    let (recorded, to_publish) = record_or_find(world, config, &keyed_request, &mut mails, is_permissive).await?;
+    let mode = if matches!(endpoint, Emails::Send) {
+        Mode::Single
+    } else if request.header("x-batch-validation") == Some("permissive") {
+        Mode::PermissiveBatch
+    } else {
+        Mode::StrictBatch
+    };
+    let (keyed_request, mails) = read_request(world, request, mode)?;
+    let mut mails = translate(world, config, request, &keyed_request, mails, mode);
+    let (recorded, to_publish) = record_or_find_earlier(world, config, &keyed_request, &mut mails, mode).await?;
 
     let mut errors = Vec::new();
     let is_left_out = |index: &usize| recorded.iter().all(|mail| mail.position != *index);
@@ -89,21 +104,17 @@ async fn record_request<W: World>(
         errors.push(RefusedEmail { index, message });
     }
     let data: Vec<_> = recorded.into_iter().map(|mail| mail.value).collect();
-    let response = if is_batch {
-        let errors = is_permissive.then_some(errors);
-        Response::json(200, EmailBatch { data, errors })
-    } else {
+    let response = if mode == Mode::Single {
         Response::json(200, data.first())
+    } else {
+        let errors = (mode == Mode::PermissiveBatch).then_some(errors);
+        Response::json(200, EmailBatch { data, errors })
     };
     Ok(response.then_publish(to_publish))
 }
 
 /// Reads the request's idempotency key, and the JSON of each of its mails.
-fn read_request<W: World>(
-    world: &W,
-    request: &Request<'_>,
-    is_batch: bool,
-) -> Result<(KeyedRequest, Vec<Value>), Failure> {
+fn read_request<W: World>(world: &W, request: &Request<'_>, mode: Mode) -> Result<(KeyedRequest, Vec<Value>), Failure> {
     let refusal = |fault: Fault| invalid(vec![fault.at(&Pointer::default())]).into();
     let key = request.header("idempotency-key");
     if key.is_some_and(|key| !(1..=CALLER_KEY_BYTES_MAX).contains(&key.chars().count())) {
@@ -112,14 +123,14 @@ fn read_request<W: World>(
     let body = request.require_body("Send at most 8 MiB, and 20 MiB of files beside that.")?;
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mail_count = match document.as_array() {
-        Some(mails) if is_batch => mails.len(),
+        Some(mails) if mode != Mode::Single => mails.len(),
         _ => 1,
     };
     let keyed_request = KeyedRequest::new(key, &document, request.uploads, mail_count, world.random());
-    match (is_batch, document) {
-        (false, mail) => Ok((keyed_request, vec![mail])),
-        (true, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mail_count) => Ok((keyed_request, mails)),
-        (true, _) => Err(refusal(LIST_EXPECTED)),
+    match (mode, document) {
+        (Mode::Single, mail) => Ok((keyed_request, vec![mail])),
+        (_, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mail_count) => Ok((keyed_request, mails)),
+        _ => Err(refusal(LIST_EXPECTED)),
     }
 }
 
@@ -139,7 +150,7 @@ fn translate<W: World>(
     request: &Request<'_>,
     keyed_request: &KeyedRequest,
     mails: Vec<Value>,
-    errors_name_position: bool,
+    mode: Mode,
 ) -> Translated {
     let now = world.clock().now();
     let checks = Checks {
@@ -155,22 +166,21 @@ fn translate<W: World>(
                     // This special prefix gives the mail a UUID as its id, like Resend's.
                     UUID.clone_into(&mut intent.prefix);
                 }
-                let Some(refusal) = intent.refusal.take() else {
-                    translated.accepted.push(AtPosition {
-                        position,
-                        value: intent,
-                    });
-                    continue;
-                };
-                translated.refused_by_settings.push(AtPosition {
+                let refusal = intent.refusal.take();
+                let mail = AtPosition {
                     position,
                     value: intent,
-                });
+                };
+                let Some(refusal) = refusal else {
+                    translated.accepted.push(mail);
+                    continue;
+                };
+                translated.refused_by_settings.push(mail);
                 refusal
             }
             Err(problem) => problem,
         };
-        let value = with_resend_paths(problem, errors_name_position.then_some(position));
+        let value = with_resend_paths(problem, position, mode);
         translated.problems.push(AtPosition { position, value });
     }
     translated
@@ -181,13 +191,16 @@ fn translate<W: World>(
 ///
 /// If nothing can be recorded, the same request may still have been accepted under earlier settings. Its ids are then
 /// returned instead of a refusal.
-async fn record_or_find<W: World>(
+async fn record_or_find_earlier<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,
     mails: &mut Translated,
-    is_permissive: bool,
+    mode: Mode,
 ) -> Result<(Vec<AtPosition<EmailId>>, Vec<Reservation>), IntakeError> {
+    let is_permissive = mode == Mode::PermissiveBatch;
+    // An earlier request's mails may have to be matched to their positions by recipient. Accepted mails come first, so
+    // they are preferred if several have the same recipient.
     let well_formed = mails.accepted.iter().chain(&mails.refused_by_settings);
     let recipient_hashes = Vec::from_iter(well_formed.map(|mail| AtPosition {
         position: mail.position,
@@ -196,15 +209,12 @@ async fn record_or_find<W: World>(
     let result = match mails.problems.first() {
         Some(problem) if !is_permissive => Err(problem.value.clone().into()),
         _ => {
-            record(
-                world,
-                config,
-                keyed_request.identify(core::mem::take(&mut mails.accepted)),
-            )
-            .await
+            let intents = keyed_request.identify(core::mem::take(&mut mails.accepted));
+            record(world, config, intents).await
         }
     };
     let refusal = match result {
+        // A permissive batch without any valid mail is not refused as a whole.
         Ok(accepted) if accepted.mails.is_empty() => None,
         Ok(accepted) => {
             // `recipient_hashes` begins with the accepted mails, in the order in which they were recorded.
@@ -223,6 +233,7 @@ async fn record_or_find<W: World>(
         Err(IntakeError::Request(problem)) => Some(problem),
         Err(error) => return Err(error),
     };
+    // Nothing was recorded now. An earlier request with this key takes precedence over the refusal.
     let earlier = keyed_request.recorded_earlier(world, config, &recipient_hashes).await?;
     let was_accepted = earlier.len() == keyed_request.mail_count || (is_permissive && !earlier.is_empty());
     match refusal {
@@ -245,11 +256,11 @@ async fn record<W: World>(world: &W, config: &Config, mut intents: Vec<Intent>) 
     }
 }
 
-/// Rewrites a problem's paths with Resend's field names, and prefixes them with the mail's position in a batch, if
-/// given.
-fn with_resend_paths(mut problem: Problem, position: Option<usize>) -> Problem {
+/// Rewrites a problem's paths with Resend's field names. A strict batch has a single error message, so its paths also
+/// name the mail: `emails[2].from`.
+fn with_resend_paths(mut problem: Problem, position: usize, mode: Mode) -> Problem {
     problem.errors = problem.errors.into_iter().map(with_resend_field_names).collect();
-    if let Some(position) = position {
+    if mode == Mode::StrictBatch {
         for error in &mut problem.errors {
             error.path = format!("emails[{position}].{}", error.path)
                 .trim_end_matches('.')

@@ -15,6 +15,12 @@ pub(super) const AT: [char; 2] = ['@', '\u{ff20}'];
 /// The separators of an address list. Mail programs on Windows write semicolons.
 const SEPARATORS: [char; 2] = [',', ';'];
 
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    Sender,
+    Recipient,
+}
+
 /// Returns a list of mailboxes. The input is one mailbox, several in one string, or a list of such strings.
 pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
     let mut found = Vec::new();
@@ -22,10 +28,10 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
         match entry.as_str().map(unfolded) {
             // A string that is not one valid mailbox may be a list.
             Some(text) if address::parse(&text).is_err() => {
-                found.extend(split(&text).map(|part_text| mailbox(part_text.into(), may_hide_recipient)));
+                found.extend(split(&text).map(|part_text| mailbox(part_text.into(), Role::Recipient)));
             }
             _ if is_empty_value(&entry) => {}
-            _ => found.push(mailbox(entry, may_hide_recipient)),
+            _ => found.push(mailbox(entry, Role::Recipient)),
         }
     }
     found.into()
@@ -33,7 +39,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
 
 /// Normalises the sender. Its display name may contain an address, because no recipient can be lost that way.
 pub(in crate::api::emails) fn sender(value: Value) -> Value {
-    mailbox(value, contains_list_entry)
+    mailbox(value, Role::Sender)
 }
 
 /// Splits a list at each unquoted separator that follows an address. The comma in `Lovelace, Ada <a@b.example>` comes
@@ -50,24 +56,21 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Normalises one mailbox. Apps often fail to quote display names such as `Ada (via Example)` or `"Acme" status`.
-///
-/// `may_contain_mailbox` gets the supposed display name and the parse error. If it returns true, the name may contain another
-/// mailbox, and is not fixed.
-fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) -> Value {
+fn mailbox(value: Value, role: Role) -> Value {
     match value {
         Value::String(text) => {
             let text = unfolded(&text);
             // A valid mailbox stays as it is. An invalid one is split into name and address, which then need no
             // quoting.
             if let Err(error) = address::parse(&text)
-                && let Some((display_name, email)) = parts(&text)
-                && !may_contain_mailbox(display_name, error)
+                && let Some((display_name, email)) = split_name_and_address(&text)
+                && !may_contain_mailbox(display_name, error, role)
             {
-                return json!({ "name": name(unquoted(display_name)), "email": email });
+                return json!({ "name": normalise_name(unquoted(display_name)), "email": email });
             }
             text.into()
         }
-        Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), may_contain_mailbox),
+        Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), role),
         Value::Object(mut members) => {
             // Nodemailer calls this member `address`.
             if !members.contains_key("email")
@@ -76,7 +79,7 @@ fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) ->
                 members.insert("email".to_owned(), email);
             }
             if let Some(Value::String(text)) = members.get_mut("name") {
-                *text = name(text);
+                *text = normalise_name(text);
             }
             members.into()
         }
@@ -93,7 +96,7 @@ pub(in crate::api::emails) fn parsed(mailbox: &Value) -> Option<Address> {
 }
 
 /// The name and the address of `name <address>` or of `address (name)`.
-fn parts(text: &str) -> Option<(&str, &str)> {
+fn split_name_and_address(text: &str) -> Option<(&str, &str)> {
     match text.strip_suffix('>') {
         Some(rest) => rest.trim_end_matches('>').rsplit_once('<'),
         None => text
@@ -103,24 +106,18 @@ fn parts(text: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// Whether a supposed display name may contain another recipient, who would be lost if it were treated as a name.
-///
-/// `error` is why the whole mailbox failed to parse. It is `NameNeedsQuotes` if the text before the first `<` has a
-/// special character, but does not look like a list.
-fn may_hide_recipient(name: &str, error: AddressError) -> bool {
-    // An at sign in the name is harmless only in a case like `ada@example.org <ada@example.org>`: the name merely needs
-    // quotes, and has no `<` that could open another address.
-    contains_list_entry(name, error)
-        || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
-}
-
-/// Whether a supposed display name contains a complete list entry, perhaps a mistyped one: `<…>` and then a separator,
-/// as in `Ada <ada>, Bob`.
-///
-/// After the error `NameNeedsQuotes`, the brackets count as more special characters of the name, and not as an entry.
-fn contains_list_entry(name: &str, error: AddressError) -> bool {
-    let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
-    error != AddressError::NameNeedsQuotes && after.is_some_and(|(_, after)| after.contains(SEPARATORS))
+/// Whether the supposed display name of an invalid mailbox may really be another mailbox, which a fix would lose.
+/// `error` is why parsing failed.
+fn may_contain_mailbox(name: &str, error: AddressError, role: Role) -> bool {
+    let may_name_recipient = role == Role::Recipient && name.contains(AT);
+    if error == AddressError::NameNeedsQuotes {
+        // The parser saw special characters, but no list. `ada@example.org <ada@example.org>` is one mailbox, whereas
+        // `(A) <a@example.org> B <b@example.org>` may be two.
+        return may_name_recipient && name.contains('<');
+    }
+    // Brackets before a separator suggest a list with a mistyped address: `Ada <ada>, Bob <b@example.org>`.
+    let after_brackets = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
+    may_name_recipient || after_brackets.is_some_and(|(_, rest)| rest.contains(SEPARATORS))
 }
 
 fn unquoted(name: &str) -> &str {
@@ -129,7 +126,7 @@ fn unquoted(name: &str) -> &str {
 }
 
 /// Puts a display name on one line, removes needless invisible characters, and truncates it.
-fn name(text: &str) -> String {
+fn normalise_name(text: &str) -> String {
     let name = without_needless(&one_line(text));
     cut(name.chars().take(NAME_CHARS_MAX).collect(), NAME_BYTES_MAX)
 }
@@ -145,16 +142,13 @@ fn unfolded(text: &str) -> String {
     } else {
         text.trim_matches(|character| is_blank(character) || is_hidden(character))
     };
-    let is_list_unclear = text.matches(AT).count() > 1 && {
-        let mut lines = text
-            .split(breaks_a_header)
-            .map(str::trim)
-            .filter(|line| !line.is_empty());
-        // Each line but the last must end with a separator, or with the closing quote of a display name.
-        lines.next_back();
-        lines.any(|line| !line.ends_with(SEPARATORS) && !line.ends_with('"'))
-    };
-    if is_list_unclear {
+    // In a list, each line but the last must end with a separator, or with the closing quote of a display name.
+    let lines = text
+        .split(breaks_a_header)
+        .map(str::trim)
+        .filter(|line| !line.is_empty());
+    let lacks_separator = |line: &str| !line.ends_with(SEPARATORS) && !line.ends_with('"');
+    if text.matches(AT).count() > 1 && lines.rev().skip(1).any(lacks_separator) {
         text.to_owned()
     } else {
         one_line(text)

@@ -17,7 +17,8 @@ const ADDRESS_HEADERS: [&str; 4] = ["from", "to", "cc", "bcc"];
 const MESSAGE_ID_HEADERS: [&str; 2] = ["references", "in-reply-to"];
 
 /// Converts headers into an object with one line for each name, and drops empty ones. Several values of one name are
-/// joined, because providers accept each name only once.
+/// joined, because providers accept each name only once: `{"X-A": ["a", "b"], "x-a": "c"}` becomes
+/// `{"X-A": "a, b, c"}`.
 pub(in crate::api::emails) fn headers(value: Value) -> Value {
     // The loop below takes quadratic time. Twice the limit of `/emails` allows for headers that are merged or dropped;
     // anything longer is left for validation to refuse.
@@ -58,47 +59,55 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
 /// Removes the reserved headers, which the mail's fields or the mail system set, and moves the addresses of `Reply-To`
 /// into `reply_to`.
 ///
-/// `people` holds the normalised fields `from`, `to`, `cc` and `bcc`.
+/// `address_fields` are the mail's `from`, `to`, `cc` and `bcc`. If a header such as `Bcc` names somebody who is in
+/// none of them, it is unclear who should get the mail. That header is kept, so that validation refuses it.
 pub(in crate::api::emails) fn remove_reserved_headers(
     headers: &mut Map<String, Value>,
-    people: [Option<&Value>; 4],
+    address_fields: [Option<&Value>; 4],
     reply_to: &mut Vec<Value>,
 ) {
-    // `hash_input` is the canonical form of an address, which is suitable for comparing. `gather` works like `collect`.
-    let email_of = |mailbox: &Value| parsed(mailbox).map(|address| address.hash_input());
-    let field_addresses = people.into_iter().flatten().cloned().flat_map(list);
-    let field_addresses: BTreeSet<_> = field_addresses.filter_map(|mailbox| email_of(&mailbox)).gather();
+    let field_mailboxes = address_fields.into_iter().flatten().cloned().flat_map(list);
+    let field_addresses: BTreeSet<_> = field_mailboxes
+        .filter_map(|mailbox| canonical_address(&mailbox))
+        .gather();
+    let is_in_fields =
+        |mailbox: &Value| canonical_address(mailbox).is_some_and(|email| field_addresses.contains(&email));
     headers.retain(|name, value| {
-        let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
+        let name = name.to_ascii_lowercase();
         if ADDRESS_HEADERS.contains(&name.as_str()) {
-            let is_in_fields =
-                |mailbox: &Value| email_of(mailbox).is_some_and(|email| field_addresses.contains(&email));
-            // If the header has an address that the fields lack, it is unclear who should get the mail. The header is
-            // then kept, so that validation refuses it. One without an at sign (`AT`), such as
-            // `undisclosed-recipients:;`, has no address and is removed.
-            return value.to_string().contains(AT) && !addresses().iter().all(is_in_fields);
+            // A value without an at sign, such as `undisclosed-recipients:;`, names nobody.
+            return value.to_string().contains(AT) && !list(mailboxes(value.clone())).iter().all(is_in_fields);
         }
         if name == "reply-to" {
-            // Both `take` calls only bound the work on a huge list. Validation enforces the real limit.
-            for mailbox in addresses().into_iter().take(2 * REPLY_TO_MAX) {
-                let email = email_of(&mailbox);
-                let is_duplicate = reply_to
-                    .iter()
-                    .take(2 * REPLY_TO_MAX)
-                    .any(|existing| email_of(existing) == email);
-                // An invalid address is dropped if there is already a reply address. Otherwise validation refuses it.
-                if is_duplicate || (email.is_none() && !reply_to.is_empty()) {
-                    continue;
-                }
-                reply_to.push(match parsed(&mailbox) {
-                    // Drop a display name that is already encoded (RFC 2047), because the recipient would see the
-                    // encoded text.
-                    Some(address) if mailbox.to_string().contains("=?") => address.email.into(),
-                    _ => mailbox,
-                });
-            }
+            add_reply_addresses(value.clone(), reply_to);
         }
         // `exempt` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
         !is_reserved(&name, FOR_RESEND_API.exempt)
     });
+}
+
+/// Appends the mailboxes of a `Reply-To` header that `reply_to` does not have yet.
+fn add_reply_addresses(header: Value, reply_to: &mut Vec<Value>) {
+    // Both `take` calls only bound the work on a huge list. Validation enforces the real limit.
+    for mailbox in list(mailboxes(header)).into_iter().take(2 * REPLY_TO_MAX) {
+        let email = canonical_address(&mailbox);
+        let is_duplicate = reply_to
+            .iter()
+            .take(2 * REPLY_TO_MAX)
+            .any(|existing| canonical_address(existing) == email);
+        // An invalid address is dropped if there is already a reply address. Otherwise validation refuses it.
+        if is_duplicate || (email.is_none() && !reply_to.is_empty()) {
+            continue;
+        }
+        reply_to.push(match parsed(&mailbox) {
+            // Drop a display name that is already encoded (RFC 2047), because the recipient would see the encoded text.
+            Some(address) if mailbox.to_string().contains("=?") => address.email.into(),
+            _ => mailbox,
+        });
+    }
+}
+
+/// A mailbox's address in a form that can be compared, or `None` if it is invalid.
+fn canonical_address(mailbox: &Value) -> Option<String> {
+    Some(parsed(mailbox)?.hash_input())
 }

@@ -1,12 +1,16 @@
-//! Translates a mail in Resend's format into an intent, Sealpost's own request for a mail. Validation errors are
-//! translated back to Resend's field names.
+//! Translates a mail in Resend's format into an *intent*, Sealpost's own request for a mail, which is then validated
+//! like any other. Errors are translated back to Resend's field names. These fields differ:
 //!
-//! This module maps the fields, and `normalise` fixes their values. The result is validated like any other intent. A
-//! *family* is a configured kind of mail, which may have a template.
+//! | Resend | Intent |
+//! |---|---|
+//! | `template.id`, or the tag `sealpost_family` | `family`, a configured kind of mail |
+//! | `template.variables` | `data` |
+//! | `subject`, `html`, `text` | `content`; with a template, `subject` stays at the top level |
+//! | `scheduled_at` | `notBefore` |
+//! | the tag `sealpost_locale` | `locale` |
 //!
-//! A `Member` is an optional JSON value together with its path in the request (`place`), which errors refer to.
-//! `Member::default()` is an omitted member, and `Member::ready` holds a value that is already parsed.
-//! `take(&mut object.members(is_omitted))` fills a struct of members from a JSON object.
+//! Each field is a `Member`: an optional JSON value, and its path in the request (`place`) for error messages.
+//! `Member::default()` is an omitted field, and `Member::ready` holds a value that is already parsed.
 
 pub(in crate::api) mod bodies;
 pub(in crate::api) mod outline;
@@ -48,6 +52,7 @@ const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or i
 /// Translates and validates one mail. The intent has a placeholder as its idempotency key, which the caller must
 /// replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
+    // Read Resend's fields. `take` picks them out of the JSON object, and treats empty values as omitted.
     let root = Member::<()>::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
     let mail = normalised(EmailRequest::take(&mut root.members(is_empty_value)));
@@ -73,23 +78,21 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let (placeholder_key, no_variables) = (json!("-"), json!({}));
     // Content that is sent together with a template is passed on too, so that validation sees the conflict.
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
-    let no_subject = Member::new(mail.subject.place.clone(), None);
-    // An intent has its subject at the top level if it uses a template, and otherwise inside `content`.
-    let (subject, content_subject) = if has_template {
-        (mail.subject, no_subject)
-    } else {
-        (no_subject, mail.subject)
-    };
-    let content = ContentRequest {
-        // `|_| true` omits every member, because sender, reply addresses and headers are set on the intent below.
+    let mut content = ContentRequest {
+        // `|_| true` leaves this `head` empty. Sender, reply addresses and headers go into the intent's own, below.
         head: HeadRequest::take(&mut root.members(|_| true)),
-        subject: content_subject,
+        subject: Member::new(mail.subject.place.clone(), None),
         html,
         text: mail.text,
     };
+    let mut subject = mail.subject;
+    if !has_template {
+        // Move the subject from the top level into the content.
+        content.subject.value = subject.value.take();
+    }
 
     let request = IntentRequest {
-        // These members identify the mail, for recognising duplicates.
+        // The `fact` is what identifies a mail when duplicates are detected.
         fact: FactRequest {
             identity: IdentityRequest {
                 key: Member::default(),
@@ -219,8 +222,8 @@ fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     // Remove the custom headers that the mail's own fields set. The addresses of a `Reply-To` header join `reply_to`.
     if let Some(Value::Object(headers)) = mail.headers.value.as_mut().map(Cow::to_mut) {
         let mut reply_to = mail.reply_to.get().cloned().map(normalise::list).unwrap_or_default();
-        let people = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);
-        normalise::remove_reserved_headers(headers, people, &mut reply_to);
+        let address_fields = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);
+        normalise::remove_reserved_headers(headers, address_fields, &mut reply_to);
         mail.reply_to.value = Some(Cow::Owned(reply_to.into()));
     }
     mail
