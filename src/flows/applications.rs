@@ -14,7 +14,7 @@ use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds, requi
 use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};
-use crate::db::flows::forms::{Fact, Submission};
+use crate::db::flows::forms::{BusinessRecord, Submission};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
@@ -88,11 +88,11 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
         fields: &fields,
         request: &request_id(world.random()),
     };
-    let fact = Fact::Application {
+    let record = BusinessRecord::Application {
         programme: &programme,
         message: message.as_deref(),
     };
-    record_form(world, config, &submission, &fact, &[], now).await
+    record_form(world, config, &submission, &record, &[], now).await
 }
 
 /// The result of a request to decide.

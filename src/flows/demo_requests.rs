@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::request::{Form, Kind, Line, Message, flow_request};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
-use crate::db::flows::forms::{Fact, Submission};
+use crate::db::flows::forms::{BusinessRecord, Submission};
 use crate::mail::id::request_id;
 use crate::mail::json::without_nulls;
 use crate::mail::message::address::Address;
@@ -73,7 +73,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         fields: &fields,
         request: &request_id(world.random()),
     };
-    let fact = Fact::Lead {
+    let record = BusinessRecord::Lead {
         organisation: request.organisation.as_deref(),
         phone: request.phone.as_deref(),
     };
@@ -85,7 +85,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
             ..email.clone()
         });
     }
-    record_form(world, config, &submission, &fact, &intents, now).await
+    record_form(world, config, &submission, &record, &intents, now).await
 }
 
 /// The moment as the team reads it: `17 December 2026, 09:30 UTC`.

@@ -1,8 +1,11 @@
 //! The invitation flow: an app invites up to a hundred colleagues to a programme, and gets a result for each.
 //!
-//! An invitation's id is a hash of the programme and the address, so inviting somebody twice sends one mail. The hash
-//! also depends on the app's namespace (its *key space*), which changes if the app is renamed or its access rules
-//! change. So that nobody is invited again after such a change, the ids from former key spaces are checked too.
+//! An invitation's id is a hash of the programme, the address and the app's namespace (its *key space*), so inviting
+//! somebody twice gives the same id and sends one mail.
+//!
+//! The key space changes if the app is renamed or its access rules change. Ada, who was invited under the id A, would
+//! then get the id B and a second mail. So her ids in the former key spaces are computed too, and if A is stored, it is
+//! used in place of B.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -128,19 +131,12 @@ struct Colleague {
     former: Vec<FormerInvitation>,
 }
 
-/// A valid entry of the request's list, which may name a colleague more than once.
-struct Mention {
-    /// The position among the distinct colleagues.
-    position: usize,
-    is_first: bool,
-}
-
 /// The data to record. Each list has one entry for each colleague, in the same order.
 struct Rows {
     /// The validated mail requests.
     intents: Vec<Intent>,
     /// The same mails as database rows.
-    new: Vec<NewIntent>,
+    mails: Vec<NewIntent>,
     /// The invitations' rows.
     invited: Vec<Invited>,
 }
@@ -155,8 +151,8 @@ impl Rows {
     ) -> Result<Self, IntakeError> {
         let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(request, colleague)).collect();
         let intents = parse_drafts(world, config, &drafts)?;
-        let new = new_intents(world, config, &intents, now);
-        let invited = colleagues.iter().zip(&new).map(|(colleague, intent)| Invited {
+        let mails = new_intents(world, config, &intents, now);
+        let invited = colleagues.iter().zip(&mails).map(|(colleague, intent)| Invited {
             id: colleague.invitation_id.clone(),
             email: colleague.address.email.to_ascii_lowercase(),
             name: colleague.address.name.clone(),
@@ -166,7 +162,7 @@ impl Rows {
         Ok(Self {
             invited: invited.collect(),
             intents,
-            new,
+            mails,
         })
     }
 }
@@ -179,24 +175,22 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     // The programme's id within the app's current key space.
     let scoped_programme_id = owners.key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
-    let mut mentions = Vec::new();
+    // The request may list somebody twice. Each entry becomes a position in `colleagues`, or its validation error.
+    let mut positions = Vec::new();
     for entry in &request.colleagues {
-        mentions.push(entry.clone().map(|address| {
+        positions.push(entry.clone().map(|address| {
             let invitation_id = invitation_id(&config.recipient_secret, &scoped_programme_id, &address);
-            let earlier = colleagues.iter().position(|other| other.invitation_id == invitation_id);
-            let mention = Mention {
-                position: earlier.unwrap_or(colleagues.len()),
-                is_first: earlier.is_none(),
-            };
-            if mention.is_first {
-                let former = former_invitations(config, &owners, &request, &address);
-                colleagues.push(Colleague {
-                    invitation_id,
-                    address,
-                    former,
-                });
+            if let Some(position) = colleagues.iter().position(|other| other.invitation_id == invitation_id) {
+                return position;
             }
-            mention
+            let position = colleagues.len();
+            let former = former_invitations(config, &owners, &request, &address);
+            colleagues.push(Colleague {
+                invitation_id,
+                address,
+                former,
+            });
+            position
         }));
     }
     let programme = Programme {
@@ -206,21 +200,23 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
         inviter: &request.inviter_name,
     };
     let (new, recorded) = record(world, config, &request, programme, &mut colleagues, now).await?;
-    let (mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
-    let items = mentions.into_iter().filter_map(|entry| {
-        let Mention { position, is_first } = match entry {
-            Ok(mention) => mention,
+    let (mut mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
+    let items = positions.into_iter().filter_map(|entry| {
+        let position = match entry {
+            Ok(position) => position,
             Err(error) => return Some(Item::Refused { error }),
         };
-        let mut invitation = Invitation {
+        let mail = &mut mails.get_mut(position)?.accepted_intent;
+        let invitation = Invitation {
             invitation_id: colleagues.get(position)?.invitation_id.clone(),
-            accepted_intent: mails.get(position)?.accepted_intent.clone(),
+            accepted_intent: mail.clone(),
         };
-        if is_first && !invitation.accepted_intent.duplicate {
-            return Some(Item::Invited(invitation));
+        if mail.duplicate {
+            return Some(Item::AlreadyInvited(invitation));
         }
-        invitation.accepted_intent.duplicate = true;
-        Some(Item::AlreadyInvited(invitation))
+        // Any later entry for this colleague is a duplicate.
+        mail.duplicate = true;
+        Some(Item::Invited(invitation))
     });
     Ok(Done {
         items: items.collect(),
@@ -242,24 +238,26 @@ async fn record<W: World>(
 ) -> Result<(Vec<NewIntent>, Vec<RecordedIntent>), IntakeError> {
     let database = world.database();
     let mut rows = Rows::of(world, config, request, colleagues, now)?;
-    if rows.new.is_empty() {
+    if rows.mails.is_empty() {
         return Ok(Default::default());
     }
-    // Usually the settings refuse no mail, and nobody has a former id (for which `invite` returns `None`).
+    // Try the current ids first. `invite` writes nothing and returns `None` if somebody has a former id.
     if rows.intents.iter().all(|intent| intent.refusal.is_none())
-        && let Some(recorded) = invite(database, programme, &rows.invited, &rows.new, now).await?
+        && let Some(recorded) = invite(database, programme, &rows.invited, &rows.mails, now).await?
     {
-        return Ok((rows.new, recorded));
+        return Ok((rows.mails, recorded));
     }
-    let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
+    // Rebuild the rows with the stored ids. Only then is it known which mails are duplicates, and those are accepted
+    // even if the current settings would refuse them.
+    let ids = ids_in_use(database, programme, &rows.invited, &rows.mails).await?;
     for (colleague, id) in colleagues.iter_mut().zip(ids) {
         colleague.invitation_id = id;
     }
     rows = Rows::of(world, config, request, colleagues, now)?;
-    refuse_unless_duplicate(world, &rows.intents, &rows.new).await?;
-    let recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
+    refuse_unless_duplicate(world, &rows.intents, &rows.mails).await?;
+    let recorded = invite(database, programme, &rows.invited, &rows.mails, now).await?;
     // `None` now means that a concurrent request has changed the ids in use. The caller may retry.
-    Ok((rows.new, recorded.ok_or(DatabaseError::Busy)?))
+    Ok((rows.mails, recorded.ok_or(DatabaseError::Busy)?))
 }
 
 /// Returns the id that a colleague's invitation would have in each former key space, with the deduplication keys of its

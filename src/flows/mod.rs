@@ -26,7 +26,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::config::{Config, Owners};
-use crate::db::flows::forms::{Fact, OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
+use crate::db::flows::forms::{BusinessRecord, OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
@@ -111,7 +111,7 @@ async fn record_form<W: World>(
     world: &W,
     config: &Config,
     submission: &Submission<'_>,
-    fact: &Fact<'_>,
+    record: &BusinessRecord<'_>,
     intents: &[Intent],
     now: Millis,
 ) -> Result<Done, IntakeError> {
@@ -126,7 +126,7 @@ async fn record_form<W: World>(
         .iter()
         .map(|intent| other_submitters_keys(config, intent))
         .collect();
-    let result = submit(world.database(), submission, fact, &new, &all_keys, now).await;
+    let result = submit(world.database(), submission, record, &new, &all_keys, now).await;
     let submitted = result.map_err(|error| match error.refused_by() {
         Some(TOO_MANY) => Problem::new(RefusalCode::TooManyForAddress).into(),
         // The form's id was submitted before with different field values.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::request::{Form, Kind, Name, flow_request, kinds, required};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
-use crate::db::flows::forms::{Fact, Submission};
+use crate::db::flows::forms::{BusinessRecord, Submission};
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Member};
@@ -100,13 +100,13 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         fields: &fields,
         request: &request,
     };
-    let fact = Fact::Pledge {
+    let record = BusinessRecord::Pledge {
         amount: &amount,
         currency: &currency,
         beneficiary: &beneficiary,
     };
     let intents = parse_drafts(world, config, &[draft])?;
-    record_form(world, config, &submission, &fact, &intents, now).await
+    record_form(world, config, &submission, &record, &intents, now).await
 }
 
 /// Validates the field `amount`. An ambiguous amount is an error that suggests both readings.

@@ -2,8 +2,15 @@
 //! for one mail), which is sent within a configured period before the charge.
 //!
 //! An app corrects a notice by submitting it with a higher *revision*. If revision 0 says EUR 12 and is still waiting,
-//! revision 1 with EUR 15 cancels it. Earlier revisions are found by two kinds of hash: a *business key* identifies one
-//! revision, and a *fact key* identifies the notice across all revisions.
+//! revision 1 with EUR 15 cancels it. The database finds the earlier mail by one of two hashes:
+//!
+//! | Hash | Covers | Stored for |
+//! |---|---|---|
+//! | *fact key* | subscription, period and kind | the notices of this flow |
+//! | *business key* | the same, and the revision | every mail |
+//!
+//! The fact key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has none,
+//! so the business keys of the likely revisions are tried too.
 
 use serde_json::{Value, json};
 
@@ -33,8 +40,7 @@ const KIND: &str = "renewal";
 /// The template variable for the date of the charge.
 const RENEWS_ON: &str = "renewsOn";
 
-/// How many lower revisions, besides revision 0, a correction looks up by business key. This finds notices that have no
-/// fact key, because `/v1/intents` or an earlier release recorded them.
+/// How many lower revisions, besides revision 0, a correction looks up by business key.
 const REVISIONS_BELOW_MAX: u32 = 16;
 
 const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
@@ -119,18 +125,18 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
-    let mut notice_keys = Vec::new();
+    let mut earlier_fact_keys = Vec::new();
     for intent in intents {
         let spaces = owners.key_spaces(&intent.family);
-        let notice_key = facts_for(&config.keys, &spaces.current, &intent.identity)
+        let fact_key = facts_for(&config.keys, &spaces.current, &intent.identity)
             .into_iter()
             .next();
         // Revisions of the same notice share a number: the position of the first in the request.
-        let notice_number = notice_keys
+        let notice_number = earlier_fact_keys
             .iter()
-            .position(|other| *other == notice_key)
-            .unwrap_or(notice_keys.len());
-        notice_keys.push(notice_key);
+            .position(|other| *other == fact_key)
+            .unwrap_or(earlier_fact_keys.len());
+        earlier_fact_keys.push(fact_key);
         for space in spaces.former().chain([spaces.current.as_str()]) {
             keys.extend(keys_in_space(config, intent, notice_number, &spaces, space));
         }
@@ -159,7 +165,8 @@ fn keys_in_space(
     let mut fact_keys = facts_for(&config.keys, space, &intent.identity).into_iter();
     for secret in config.keys.accepted() {
         let keys_of_revision = |revision| business_keys(secret, space, &intent.identity, revision);
-        // Each secret has as many fact keys as business keys: one for each spelling of the notice's identifying fields.
+        // `fact_keys` is ordered by secret, and the `zip` takes this secret's part. Both kinds of key come once for the
+        // normalised fields, and once more if the app spelt them differently.
         for (business_key, fact_key) in keys_of_revision(0).into_iter().zip(&mut fact_keys) {
             keys.push(revision_key(business_key, None));
             keys.push(revision_key(fact_key, stores_fact_keys.then(|| secret.id().to_owned())));

@@ -1,9 +1,16 @@
-//! Macros that declare the request bodies of the form endpoints (flows). One declaration, such as `struct Form { name:
-//! Name, }`, yields the struct, its validation and its OpenAPI schema. Each member's type is a `Kind`, which names a
-//! validation rule.
+//! Two macros that declare the request bodies of the form endpoints (flows), so that a body's struct, validation and
+//! OpenAPI schema cannot drift apart. `kinds!` names a validation rule, and `flow_request!` uses rules as field types:
 //!
-//! A `Member` is an unvalidated JSON field with its path. Validators add their errors to `Problems`, so that one
-//! response can list them all.
+//! ```text
+//! kinds! { Link(String) -> String = required(text::link); }
+//! flow_request! { struct Notice { manage_url: Link, cancel_url: Option<Link>, } }
+//! ```
+//!
+//! This generates `struct Notice { manage_url: String, cancel_url: Option<String> }`. `Notice::parse(json)` fills it by
+//! passing `manageUrl` and `cancelUrl` through `text::link`.
+//!
+//! A `Member` is an unvalidated JSON field with its path. Rules add their errors to `Problems`, so that one response
+//! can list them all.
 
 use serde_json::Value;
 
@@ -105,7 +112,7 @@ macro_rules! flow_request {
                 $(let $group = $group_type::take(object, problems);)*
                 $(
                     // The explicit JSON name if there is one, and otherwise the Rust name in camel case.
-                    let name = None$(.or(Some($sent_as.to_owned())))?.unwrap_or_else(|| fields::camel_case(stringify!($member)));
+                    let [name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
                     let $member = <$kind>::check(&object.take(&name), problems);
                 )*
                 Some(Self { $($group: $group?,)* $($member: $member?,)* })

@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use super::links::has_link;
 use crate::mail::codes::FieldCode;
-use crate::mail::id::is_outbox_id;
 use crate::mail::message::address::{breaks_a_header, check_name};
 use crate::mail::message::fields;
 use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
@@ -128,10 +127,11 @@ pub(super) fn message(value: &Value) -> Result<String, Fault> {
     Ok(text.to_owned())
 }
 
-/// Validates an id that the caller has chosen, such as that of a form submission. It has the syntax of a mail's id.
+/// Validates an id that the caller has chosen, such as that of a form submission.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
-    if is_outbox_id(text) {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
+    if (ID_CHARS_MIN..=ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(is_allowed) {
         Ok(text.to_owned())
     } else {
         Err(ID_INVALID)

@@ -36,7 +36,7 @@ pub struct Submission<'a> {
 }
 
 /// The business record that a form creates.
-pub enum Fact<'a> {
+pub enum BusinessRecord<'a> {
     /// Somebody wants to see a demo.
     Lead {
         /// Where they work.
@@ -72,23 +72,28 @@ pub struct Submitted {
 
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
-/// The first intent (request for a mail) is the mail to the address in the form. Mails are deduplicated by keys that
-/// can depend on the submitting app. `other_submitters_keys` therefore lists, for each intent, the keys that it would
-/// have if another app or page had submitted the same form.
+/// The first intent (request for a mail) must be the mail to the address in the form. `link_existing_mails` explains
+/// `other_submitters_keys`.
 ///
 /// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
+///
+/// # Errors
+/// [`DatabaseError`]. Two guards can refuse the transaction, which then writes nothing:
+///
+/// - [`OTHER_SUBMISSION`], if the id is already stored with another kind of form or with other fields;
+/// - [`TOO_MANY`], if this is a new form with mails, and its address has reached the hourly limit.
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
-    fact: &Fact<'_>,
+    record: &BusinessRecord<'_>,
     intents: &[NewIntent],
     other_submitters_keys: &[Vec<String>],
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
-    let form = match fact {
-        Fact::Lead { .. } => "demo_request",
-        Fact::Application { .. } => "application",
-        Fact::Pledge { .. } => "pledge",
+    let form = match record {
+        BusinessRecord::Lead { .. } => "demo_request",
+        BusinessRecord::Application { .. } => "application",
+        BusinessRecord::Pledge { .. } => "pledge",
     };
     let id = submission.id;
     // Only mails can flood somebody, so a form without mails has no limit.
@@ -117,26 +122,10 @@ pub async fn submit(
             most = forms_max
         ),
     );
-    // If another app or page has submitted this form, map this request's deduplication keys to the existing mails, so
-    // that they are not sent twice. The SQL finds those mails by `anybodys`, and recognises the calling app's mails by
-    // `owners`. `secret_id` names the secret with which `key` was hashed.
-    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, other_keys)| {
-        serde_json::json!({
-            "key": intent.key(),
-            "secret_id": intent.fingerprint_secret_id,
-            "recipient_hash": intent.recipient_hash,
-            "anybodys": other_keys,
-        })
-    });
-    transaction.add(query!(
-        "flows/link_form_keys",
-        id = id,
-        mails = json(&mails.collect::<Vec<_>>()),
-        owners = owners(intents)
-    ));
+    transaction.add(link_existing_mails(id, intents, other_submitters_keys));
     recording.insert(&mut transaction);
     // The lead is written first, because its statement checks that the submission does not exist yet.
-    transaction.add(lead(submission, fact, now));
+    transaction.add(insert_lead(submission, record, now));
     transaction.add(query!(
         "flows/submission",
         id = id,
@@ -147,7 +136,7 @@ pub async fn submit(
         request = submission.request
     ));
     let duplicate = transaction.fetch(query!("flows/submission_seen", id = id, request = submission.request));
-    if let Some(row) = insert_business_record(submission, fact, intents, now) {
+    if let Some(row) = insert_application_or_pledge(submission, record, intents, now) {
         transaction.add(row);
     }
     let (mails, results) = recording.commit(transaction, database).await?;
@@ -155,6 +144,27 @@ pub async fn submit(
         duplicate: results.first(&duplicate)?.unwrap_or(false),
         mails,
     })
+}
+
+/// The statement that prevents a second mail if one form arrives first from a web page, and then through an app.
+///
+/// Submitters may derive different deduplication keys for the same mail. `other_submitters_keys` lists those keys for
+/// each intent. If a mail is stored under one of them, the intent's own key is linked to it, and becomes a duplicate.
+fn link_existing_mails(id: &str, intents: &[NewIntent], other_submitters_keys: &[Vec<String>]) -> Statement {
+    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, other_keys)| {
+        serde_json::json!({
+            "key": intent.key(),
+            "secret_id": intent.fingerprint_secret_id,
+            "recipient_hash": intent.recipient_hash,
+            "anybodys": other_keys,
+        })
+    });
+    query!(
+        "flows/link_form_keys",
+        id = id,
+        mails = json(&mails.collect::<Vec<_>>()),
+        owners = owners(intents)
+    )
 }
 
 /// Whether a form was recorded under this id.
@@ -166,10 +176,10 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
 
 /// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
 /// `hash_input` is the address in lower case.
-fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement {
-    let (is_lead, organisation, phone) = match fact {
-        Fact::Lead { organisation, phone } => (true, *organisation, *phone),
-        Fact::Application { .. } | Fact::Pledge { .. } => (false, None, None),
+fn insert_lead(submission: &Submission<'_>, record: &BusinessRecord<'_>, now: Millis) -> Statement {
+    let (is_lead, organisation, phone) = match record {
+        BusinessRecord::Lead { organisation, phone } => (true, *organisation, *phone),
+        BusinessRecord::Application { .. } | BusinessRecord::Pledge { .. } => (false, None, None),
     };
     query!(
         "flows/lead",
@@ -184,16 +194,16 @@ fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement 
 }
 
 /// The statement that stores the form's application or pledge. A pledge finds its mail by the deduplication key.
-fn insert_business_record(
+fn insert_application_or_pledge(
     submission: &Submission<'_>,
-    fact: &Fact<'_>,
+    record: &BusinessRecord<'_>,
     intents: &[NewIntent],
     now: Millis,
 ) -> Option<Statement> {
     let (id, email, name) = (submission.id, submission.email.hash_input(), submission.name);
-    match fact {
-        Fact::Lead { .. } => None,
-        Fact::Application { programme, message } => Some(query!(
+    match record {
+        BusinessRecord::Lead { .. } => None,
+        BusinessRecord::Application { programme, message } => Some(query!(
             "flows/apply",
             id = id,
             email = email,
@@ -202,7 +212,7 @@ fn insert_business_record(
             programme = *programme,
             message = *message
         )),
-        Fact::Pledge {
+        BusinessRecord::Pledge {
             amount,
             currency,
             beneficiary,
