@@ -1,8 +1,15 @@
 //! `POST /v1/intents/{id}/cancel`: an app or an operator cancels a mail.
 //!
+//! | The mail | Response |
+//! |---|---|
+//! | is stopped, and has certainly not gone out | `canceled: true` |
+//! | is stopped, but an earlier attempt may have succeeded (state `unknown`) | `canceled: false` |
+//! | is being sent on its own right now | the error `being_sent` |
+//! | has finished, or is in a batch request to the provider, which cannot be changed | the error `too_late` |
+//!
 //! An operator may have sent the mail again, which creates a *copy* with its own id. One transaction cancels the mail
-//! and all its copies. If the Worker crashes afterwards, a repeated request reports the mail as canceled. The mail's
-//! queue message is left alone: the queue consumer will find a finished mail and acknowledge it.
+//! and all its copies, so the request can be repeated after a crash. The queue message is left alone: its consumer will
+//! find a finished mail and acknowledge it.
 
 use super::handler::{Context, Failure};
 use super::story::no_such_intent;
@@ -29,10 +36,11 @@ pub(crate) async fn cancel<W: World>(
 ) -> Result<Canceled, Failure> {
     let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
     let rows = cancel_with_copies(world.database(), id, now, attribution).await?;
-    // The rows are the mail and its copies. The last decides the response: an unfinished one if there is any, or else a
-    // canceled one, or else the newest. Its `status` is its own, whereas `id_status` is the combined state that the API
-    // reports for the requested id.
-    let deciding_row = rows.last().ok_or_else(no_such_intent)?;
+    // Of the mail and its copies, the most relevant comes last: an unfinished one, or else a canceled one, or else the
+    // newest.
+    let mail = rows.last().ok_or_else(no_such_intent)?;
+    // The state that the API reports for the requested id, which may be that of another of these rows.
+    let status = mail.id_status;
     // Log the mails whose state this request changed.
     for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
@@ -42,23 +50,19 @@ pub(crate) async fn cancel<W: World>(
             world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    // If the provider may have accepted an earlier attempt, canceling puts the mail into the state `unknown` (possibly
-    // sent). That also stops all further attempts, so the request succeeds. But the response's `canceled` is true only
-    // for a final (`Settled`) state in which neither Sealpost nor another system (`External`) has sent the mail.
-    if deciding_row.status == Status::Canceled
-        || (deciding_row.status == Status::Unknown && is_canceled_on_request(&deciding_row.cause))
-    {
+    let is_stopped =
+        mail.status == Status::Canceled || (mail.status == Status::Unknown && is_canceled_on_request(&mail.cause));
+    if is_stopped {
         return Ok(Canceled {
             id: id.to_owned(),
-            canceled: deciding_row.id_status.phase() == Phase::Settled
-                && !matches!(deciding_row.id_status, Status::Sent | Status::External),
-            status: deciding_row.id_status,
+            // `Settled` states are final. `External` means that another system has sent the mail.
+            canceled: status.phase() == Phase::Settled && !matches!(status, Status::Sent | Status::External),
+            status,
         });
     }
-    let problem = match deciding_row.status.phase() {
-        // A mail that is still unfinished is being sent right now, and may be cancelable later. The exception is one
-        // that is `together` with others in a stored batch request to the provider, which cannot be changed.
-        Phase::Open if !deciding_row.together => ProblemDocument::new(
+    let is_in_batch = mail.together;
+    let problem = match mail.status.phase() {
+        Phase::Open if !is_in_batch => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
@@ -67,7 +71,7 @@ pub(crate) async fn cancel<W: World>(
             "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
         ),
     };
-    Err(problem.of_mail(deciding_row.id_status, &deciding_row.id_cause).into())
+    Err(problem.of_mail(status, &mail.id_cause).into())
 }
 
 responses! {

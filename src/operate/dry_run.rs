@@ -22,16 +22,9 @@ use crate::ports::{Clock as _, Field, Level, Log, World};
 /// The allowed length of an operation's id.
 const OPERATION_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 
-/// The Worker's `World`, with a database and a log that honour the request's options.
-pub(crate) struct OperationWorld<'a, W: World> {
+/// Wraps the Worker's `World`, and acts as its database and log in order to apply the request's options.
+pub(crate) struct OperationWorld<'a, W> {
     world: &'a W,
-    database: OperationDatabase<'a, W::Database>,
-    log: OperationLog<'a, W::Log>,
-}
-
-/// A database that rolls back a dry run, and runs an operation with an id at most once.
-pub(crate) struct OperationDatabase<'a, D> {
-    database: &'a D,
     dry: bool,
     now: Millis,
     /// The request's `orderId`. The first write transaction consumes it, and leaves `None`.
@@ -40,76 +33,67 @@ pub(crate) struct OperationDatabase<'a, D> {
     was_id_reused: Cell<bool>,
 }
 
-/// A log that drops the lines of a dry run, because nothing has happened.
-pub(crate) struct OperationLog<'a, L> {
-    log: &'a L,
-    dry: bool,
-}
-
 impl<'a, W: World> OperationWorld<'a, W> {
     /// The id is used only for an operation that writes in one transaction. An operation with several transactions must
     /// be repeatable until it is complete, so its id is ignored.
     pub(crate) fn new(world: &'a W, options: &Options, operation: &Operation) -> Self {
-        let dry = options.dry;
         Self {
             world,
-            database: OperationDatabase {
-                database: world.database(),
-                dry,
-                now: world.clock().now(),
-                id: Cell::new(if operation.is_one_write {
-                    options.id.clone()
-                } else {
-                    None
-                }),
-                was_id_reused: Cell::new(false),
-            },
-            log: OperationLog { log: world.log(), dry },
+            dry: options.dry,
+            now: world.clock().now(),
+            id: Cell::new(if operation.is_one_write {
+                options.id.clone()
+            } else {
+                None
+            }),
+            was_id_reused: Cell::new(false),
         }
     }
 
     /// Whether the operation failed because it was carried out before.
     pub(crate) fn was_id_reused(&self) -> bool {
-        self.database.was_id_reused.get()
+        self.was_id_reused.get()
     }
 }
 
-impl<D: Database> Database for OperationDatabase<'_, D> {
+impl<W: World> Database for OperationWorld<'_, W> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
+        let database = self.world.database();
         if self.dry {
-            return self.database.run(transaction.as_dry_run()).await;
+            return database.run(transaction.as_dry_run()).await;
         }
         if transaction.mode == Mode::Write
             && let Some(id) = self.id.take()
         {
             // `run_once` stores the id in the same transaction, which its guard `OPERATION_ID` aborts if the id exists.
-            return run_once(self.database, transaction, &id, self.now)
+            return run_once(database, transaction, &id, self.now)
                 .await
                 .inspect_err(|error| self.was_id_reused.set(error.refused_by() == Some(OPERATION_ID)));
         }
-        self.database.run(transaction).await
+        database.run(transaction).await
     }
 }
 
-impl<L: Log> Log for OperationLog<'_, L> {
+/// A dry run logs nothing, because nothing has happened.
+impl<W: World> Log for OperationWorld<'_, W> {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         if !self.dry {
-            self.log.write(level, code, fields);
+            self.world.log().write(level, code, fields);
         }
     }
 }
 
-impl<'a, W: World> World for OperationWorld<'a, W> {
-    type Database = OperationDatabase<'a, W::Database>;
+impl<W: World> World for OperationWorld<'_, W> {
+    type Database = Self;
     type Mailer = W::Mailer;
     type Clock = W::Clock;
     type Random = W::Random;
-    type Log = OperationLog<'a, W::Log>;
+    type Log = Self;
     type Zones = W::Zones;
     type Gate = W::Gate;
 
     fn database(&self) -> &Self::Database {
-        &self.database
+        self
     }
     fn mailer(&self) -> &Self::Mailer {
         self.world.mailer()
@@ -121,7 +105,7 @@ impl<'a, W: World> World for OperationWorld<'a, W> {
         self.world.random()
     }
     fn log(&self) -> &Self::Log {
-        &self.log
+        self
     }
     fn zones(&self) -> &Self::Zones {
         self.world.zones()
@@ -133,7 +117,7 @@ impl<'a, W: World> World for OperationWorld<'a, W> {
         self.world.file_store()
     }
     fn is_dry_run(&self) -> bool {
-        self.database.dry
+        self.dry
     }
 }
 

@@ -4,11 +4,12 @@
 use super::handler::{Context, Failure};
 use super::story::{SecondCopy, no_such_intent, second_copy, time};
 use crate::db::operate::explain::explanation_data;
-use crate::db::operate::inspect::effective_row;
+use crate::db::operate::inspect::{AttemptRow, effective_row};
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;
 use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
+use crate::mail::facts::Mail;
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
 use crate::mail::problem::FieldError;
@@ -31,29 +32,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         .await?
         .ok_or_else(no_such_intent)?;
     let (mail, conditions, row) = (stored.mail, stored.conditions, stored.row);
-    // `content` is loaded only for a dead letter (a mail that was given up), to list the errors in its template data.
-    // They are checked against the current template of its family (kind of mail), which may differ from the one that
-    // failed. The empty slice leaves attachments out of the check.
+    // Only a dead letter (a mail that was given up) is loaded with its content. Check its data, without attachments,
+    // against the current template of its family (kind of mail).
     let invalid_data = stored.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
         families.invalid_data(families.shape(&mail.family)?, &content, &[])
     });
     let explanation = explain(&mail, &conditions, now);
-    let attempts = stored
-        .attempts
-        .into_iter()
-        .map(|attempt| ExplainedAttempt {
-            opened_at: time(attempt.opened_at),
-            outcome: attempt.outcome,
-            code: attempt.error,
-            provider: attempt.provider,
-            // An unfinished or ambiguous attempt may have succeeded. `was_offered` is false only if an SMTP session
-            // ended before the server could accept the mail.
-            may_have_gone_out: attempt.outcome == Some(Outcome::Accepted)
-                || attempt.was_offered && attempt.outcome.is_none_or(Outcome::is_ambiguous),
-        })
-        .collect();
     let text = match explanation.why.text_if_maybe_accepted() {
         // `state_of` is the id of the mail's replacement.
         _ if row.state_of.is_some() => SENT_AGAIN,
@@ -61,14 +47,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         Some(text) if row.doubts > 0 => text,
         _ => explanation.why.text_for(mail.recipients.len()),
     };
-    // `last_wait` is set only for an expired mail, and is the reason code of its last wait. `Wait` has a past-tense
-    // sentence (`history`) for each code, except for those of an ordinary retry backoff.
-    let wait_advice = match &stored.last_wait {
-        Some(cause) => Some(Wait::entry_of(cause).map_or("It waited for another attempt.", |entry| entry.history)),
-        // A mail whose deadline (`not_after`) had already passed at its creation never waited at all.
-        None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(row.created_at))
-            .then_some(NEVER_QUEUED),
-    };
+    let expiry_advice = expiry_advice(&mail, row.created_at, stored.last_wait.as_deref());
     // If the mail was sent again as a new one, the response reports the state of that replacement.
     let effective = effective_row(world.database(), &row).await?;
     Ok(Explained {
@@ -82,7 +61,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         text,
         advice: explanation
             .advice(&mail)
-            .or(wait_advice)
+            .or(expiry_advice)
             .or((row.recipients_limited > 0).then_some(SOME_LIMITED)),
         held_by: stored.last_wait,
         second_copy: second_copy(&row),
@@ -97,9 +76,32 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
             .suppression_of(&mail, now)
             .map(|suppression| suppression.family.clone()),
         may: explanation.may,
-        attempts,
+        attempts: stored.attempts.into_iter().map(describe_attempt).collect(),
         errors: invalid_data.into_iter().collect(),
     })
+}
+
+/// Says what held an expired mail back. `last_wait` is the reason code of its last wait, and `None` for other mails.
+fn expiry_advice(mail: &Mail, created_at: i64, last_wait: Option<&str>) -> Option<&'static str> {
+    if let Some(cause) = last_wait {
+        // `Wait` has a sentence for each reason, except for an ordinary retry backoff.
+        return Some(Wait::entry_of(cause).map_or("It waited for another attempt.", |entry| entry.history));
+    }
+    // A mail whose deadline (`not_after`) had already passed at its creation never waited at all.
+    (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(created_at)).then_some(NEVER_QUEUED)
+}
+
+fn describe_attempt(attempt: AttemptRow) -> ExplainedAttempt {
+    ExplainedAttempt {
+        opened_at: time(attempt.opened_at),
+        outcome: attempt.outcome,
+        code: attempt.error,
+        provider: attempt.provider,
+        // An unfinished or ambiguous attempt may have succeeded. `was_offered` is false only if an SMTP session
+        // ended before the server could accept the mail.
+        may_have_gone_out: attempt.outcome == Some(Outcome::Accepted)
+            || attempt.was_offered && attempt.outcome.is_none_or(Outcome::is_ambiguous),
+    }
 }
 
 responses! {

@@ -44,7 +44,7 @@ fn is_wide(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
             .any(|other| other.scope == pause_scope(provider) && !other.is_lifted())
     };
     // A provider's pause counts if it leaves some family without a working provider. Without a fallback, such a pause
-    // has no effect.
+    // is a leftover, which the relay's next run deletes.
     config.providers.fallback.is_some()
         && config.policy.families().any(|family| {
             let providers = || config.providers.candidates_for(family.name);

@@ -2,7 +2,11 @@
 //! them, or a corrected address.
 //!
 //! The copy is a new mail with the original's content, attachments and family (kind of mail). If the original is a dead
-//! letter (it could not be sent, and waits for an operator), the copy replaces it.
+//! letter (it could not be sent, and waits for an operator), the copy replaces it. The steps are:
+//!
+//! 1. If the request repeats an `orderId` (the operator's idempotency key), return the copy that was made for it.
+//! 2. Check that the original may still be sent, and build the copy as if its app had submitted it.
+//! 3. Record the copy. That transaction fails if the original has changed since it was read.
 
 use serde::Deserialize;
 
@@ -40,7 +44,7 @@ const UNFINISHED: Obstacle = (
     RefusalCode::NotFinished,
     "This mail is still on its way. Wait for it, or cancel it first.",
 );
-const UNKNOWN: Obstacle = (
+const OUTCOME_UNKNOWN: Obstacle = (
     RefusalCode::NotFinished,
     "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
 );
@@ -52,7 +56,7 @@ const REPLACED: Obstacle = (
     RefusalCode::AlreadySentAgain,
     "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
 );
-const GONE: Obstacle = (
+const CONTENT_GONE: Obstacle = (
     RefusalCode::ContentGone,
     "The text of this mail is no longer stored. The app has to send it anew.",
 );
@@ -80,7 +84,7 @@ const SUPPRESSED: Obstacle = (
     RefusalCode::RecipientSuppressed,
     "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
 );
-const OTHER_ADDRESS: Obstacle = (
+const ORDER_ID_REUSED: Obstacle = (
     RefusalCode::OperationKnown,
     "With this orderId the mail was sent to other recipients. Nothing was changed now; choose a new orderId.",
 );
@@ -97,7 +101,7 @@ struct SendAgainArguments {
 }
 
 /// The one person whom the operator has chosen to get the copy.
-struct Choice {
+struct SoleRecipient {
     hash: String,
     /// `None` if the operator gave only the hash.
     address: Option<Address>,
@@ -120,14 +124,15 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         let problem = ProblemDocument::new(code, detail);
         problem.of_mail(source_mail.status, &source_mail.cause).into()
     };
+
     let identity = copy_key(&context, id);
-    let choice = match (to, arguments.recipient_hash) {
+    let sole_recipient = match (to, arguments.recipient_hash) {
         (Some(_), Some(_)) => return Err(refused(NO_RECIPIENT)),
-        (Some(to), None) => Some(Choice {
+        (Some(to), None) => Some(SoleRecipient {
             hash: recipient_hash(&config.recipient_secret, &to),
             address: Some(to),
         }),
-        (None, hash) => hash.map(|hash| Choice {
+        (None, hash) => hash.map(|hash| SoleRecipient {
             hash: hash.to_ascii_lowercase(),
             address: None,
         }),
@@ -135,8 +140,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     let replaces_dead_letter =
         source_mail.status == Status::DeadLetter || Cause::ReplacedByCopy == source_mail.cause.as_str();
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
-        if !has_requested_recipients(copy, &source_mail, choice.as_ref()) {
-            return Err(refused(OTHER_ADDRESS));
+        if !has_requested_recipients(copy, &source_mail, sole_recipient.as_ref()) {
+            return Err(refused(ORDER_ID_REUSED));
         }
         return Ok(Done::from(NewCopy {
             id: Some(copy.id.clone()),
@@ -150,13 +155,13 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     }
 
     let now = world.clock().now();
-    let (family, mut content) = sendable(world, config, &source_mail, now).map_err(refused)?;
-    let logged_result = match choice {
-        Some(choice) => readdress(&mut content, choice, family, config).map_err(refused)?,
+    let (family, mut content) = check_sendable(world, config, &source_mail, now).map_err(refused)?;
+    let logged_result = match sole_recipient {
+        Some(sole_recipient) => readdress(&mut content, sole_recipient, family, config).map_err(refused)?,
         None => "same_address",
     };
     let recipients = predict_recipients(world, config, id, &content, now).await?;
-    let intent = intent(&source_mail, family, identity, content, now);
+    let intent = copy_intent(&source_mail, family, identity, content, now);
     let copy_row = new_row(world, config, &source_mail, intent, now)?;
     let attribution = context.operator.attribution(note.as_deref(), now);
     let recorded = record_copy(
@@ -169,15 +174,15 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     )
     .await
     .map_err(|error| match error.refused_by() {
+        // Each of these names a precondition of the transaction that did not hold.
         Some(ORIGINAL_UNCHANGED) => refused(CHANGED),
         Some(ONE_COPY_EACH) => refused(REPLACED),
-        Some(CONTENT_EXISTS) => refused(GONE),
+        Some(CONTENT_EXISTS) => refused(CONTENT_GONE),
         Some(NOT_SUPPRESSED) => refused(SUPPRESSED),
         _ => error.into(),
     })?;
 
-    // Reuse the code for apps' batches to get the copy's state and queue message. It takes all submitted mails, the
-    // distinct ones, and each mail's index among the distinct ones. Here both lists are just the copy.
+    // Get the copy's state and queue message in the same way as for an app's batch, here of one mail without repeats.
     let copy_row = [copy_row];
     let accepted = build_response(&copy_row, &copy_row, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
@@ -209,10 +214,10 @@ fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
 }
 
 /// Whether an earlier copy went to those whom this request names: the chosen person alone, or else everybody.
-fn has_requested_recipients(copy: &CopyRow, source_mail: &Original, choice: Option<&Choice>) -> bool {
+fn has_requested_recipients(copy: &CopyRow, source_mail: &Original, sole_recipient: Option<&SoleRecipient>) -> bool {
     // `further_recipients` counts those after the first, and is `None` if even the original has only one.
-    match choice {
-        Some(choice) => copy.recipient_hash == choice.hash && copy.further_recipients.unwrap_or(0) == 0,
+    match sole_recipient {
+        Some(sole_recipient) => copy.recipient_hash == sole_recipient.hash && copy.further_recipients.unwrap_or(0) == 0,
         None => copy.recipient_hash == source_mail.recipient_hash && copy.further_recipients != Some(0),
     }
 }
@@ -221,7 +226,7 @@ fn has_requested_recipients(copy: &CopyRow, source_mail: &Original, choice: Opti
 /// recipient before.
 fn readdress(
     content: &mut MailContent,
-    choice: Choice,
+    sole_recipient: SoleRecipient,
     family: &Family,
     config: &Config,
 ) -> Result<&'static str, Obstacle> {
@@ -229,14 +234,14 @@ fn readdress(
         .recipients
         .iter()
         .map(|(_, address)| address)
-        .find(|address| recipient_hash(&config.recipient_secret, address) == choice.hash)
+        .find(|address| recipient_hash(&config.recipient_secret, address) == sole_recipient.hash)
         .cloned();
     let logged_result = if stored_address.is_some() {
         "same_address"
     } else {
         "other_address"
     };
-    let address = match choice.address {
+    let address = match sole_recipient.address {
         // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
         // with the same hash could be another mailbox.
         Some(_) if config.policy.has_secrets(family.name, content) => stored_address.ok_or(HAS_SECRET)?,
@@ -274,7 +279,7 @@ pub(crate) enum CanSendAgain {
 
 impl CanSendAgain {
     pub(crate) fn of<W: World>(world: &W, config: &Config, mail: &Original, now: Millis) -> Self {
-        match sendable(world, config, mail, now) {
+        match check_sendable(world, config, mail, now) {
             Ok((family, content)) if config.policy.has_secrets(family.name, &content) => Self::ToItsRecipients,
             Ok(_) => Self::ToAnybody,
             Err((_, why)) => Self::No(why),
@@ -284,7 +289,7 @@ impl CanSendAgain {
 
 /// Checks that a mail can be sent again, and returns its family's settings and its content. Suppressions are not
 /// checked here.
-fn sendable<'a, W: World>(
+fn check_sendable<'a, W: World>(
     world: &W,
     config: &'a Config,
     source_mail: &Original,
@@ -294,9 +299,10 @@ fn sendable<'a, W: World>(
         return Err(UNFINISHED);
     }
     if source_mail.status == Status::Unknown {
-        return Err(UNKNOWN);
+        return Err(OUTCOME_UNKNOWN);
     }
-    let content = MailContent::from_json(source_mail.stored.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
+    let content =
+        MailContent::from_json(source_mail.stored.content.as_deref().ok_or(CONTENT_GONE)?).map_err(|_| UNREADABLE)?;
     if source_mail.not_after.is_some_and(|end| end <= now.get()) {
         return Err(TOO_LATE);
     }
@@ -327,7 +333,7 @@ async fn predict_recipients<W: World>(
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
     // Load the suppressions (part of `conditions`). A single recipient needs no query here, because `record_copy`
     // refuses the copy if they are suppressed.
-    let loaded = if content.recipients.are_several() {
+    let mails_and_conditions = if content.recipients.are_several() {
         Some(about(world.database(), &[id], config.program()).await?)
     } else {
         None
@@ -335,7 +341,7 @@ async fn predict_recipients<W: World>(
     let (mut predictions, mut suppressed) = (Vec::new(), Vec::new());
     for (position, (_, address)) in content.recipients.iter().enumerate() {
         let hash = recipient_hash(&config.recipient_secret, address);
-        let suppression = loaded
+        let suppression = mails_and_conditions
             .as_ref()
             .and_then(|(mails, conditions)| conditions.suppression_of_one(&hash, mails.first()?, now));
         suppressed.extend(suppression.map(|_| position));
@@ -355,7 +361,7 @@ async fn predict_recipients<W: World>(
 }
 
 /// Builds the mail request (*intent*) for the copy, as an app would have submitted it.
-fn intent(
+fn copy_intent(
     source_mail: &Original,
     family: &Family,
     identity: Identity,

@@ -145,16 +145,15 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Records the marker `left_behind` as if it were the id of a restored backup, unless the database is closed.
+/// Stores a deployment's marker in `restored`, unless the database is closed.
 ///
-/// A move normally makes the deployment wait until a named backup is restored. `deploy --leave-mails` switches
-/// databases without a backup, and names a marker instead. Nothing is ever restored under that name, so the marker is
-/// added to `restored` here, which lets the database reopen if it is closed later.
-fn record_open_since(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
-    if let Some(mark) = left_behind
+/// `deploy --leave-mails` switches databases without a backup, and gives the Worker a marker. That Worker reopens only
+/// a database that has the marker. One without it was closed before the switch, and its mails may have been sent since.
+fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
+    if let Some(marker) = marker
         && !state.is_closed
     {
-        let restored = Vec::from_iter(state.restored.iter().chain([mark]));
+        let restored = Vec::from_iter(state.restored.iter().chain([marker]));
         transaction.add(query!("backup/opened", restored = json(&restored)));
     }
 }

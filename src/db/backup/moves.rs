@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::load::IN_USE;
-use super::{CLOSED, State, close_database, record_open_since, while_unchanged};
+use super::{CLOSED, State, close_database, store_marker, while_unchanged};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::json_lists;
@@ -34,22 +34,21 @@ json_lists!(Move);
 /// It fails if another backup, restore or move has changed `state` since the caller read it. With `needs_empty`, it
 /// also fails if the database is open and has data.
 ///
-/// An earlier `deploy --leave-mails` may have switched to this database without a backup, using a marker in place of a
-/// backup's id. `left_behind` is that marker, if it is not stored yet. It is stored as if that backup had been
-/// restored, so that the database can be reopened later.
+/// A Worker that was deployed with `--leave-mails` has a `marker`, and reopens only a database that stored it while it
+/// was open. So the marker is stored before closing.
 pub async fn retire(
     database: &impl Database,
     state: &State,
     new_move: &Move,
     needs_empty: bool,
-    left_behind: Option<&String>,
+    marker: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
-    record_open_since(&mut transaction, state, left_behind);
+    store_marker(&mut transaction, state, marker);
     if !state.is_closed {
         close_database(&mut transaction, NO_BACKUP, by);
     }

@@ -13,8 +13,7 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::{
-    Job, REPLACED, State, TABLES, Table, close_database, read_as_stored, record_open_since, while_running,
-    while_unchanged,
+    Job, REPLACED, State, TABLES, Table, close_database, read_as_stored, store_marker, while_running, while_unchanged,
 };
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
@@ -37,18 +36,18 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// `left_behind` is a marker that the Worker has if it was deployed with `--leave-mails`, which switches databases
+/// The Worker has a `marker` if it was deployed with `--leave-mails`, which switches databases
 /// without moving the mails. Such a Worker may reopen only a database that stored the marker while it was open. So the
 /// marker is stored here, before this backup can close the database.
 pub async fn begin(
     database: &impl Database,
     state: &State,
     backup: &str,
-    left_behind: Option<&String>,
+    marker: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
-    record_open_since(&mut transaction, state, left_behind);
+    store_marker(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
     transaction.add(line(by, "backed_up", backup, "begun"));

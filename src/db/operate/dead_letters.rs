@@ -48,7 +48,6 @@ impl DeadClass {
 words!(DeadClass);
 
 /// Optional filters for dead letters.
-#[derive(Clone, Copy, Debug, Default)]
 pub struct Filter<'a> {
     /// Only this class.
     pub class: Option<DeadClass>,
@@ -187,7 +186,7 @@ pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>,
 }
 
 /// The decision about one mail that an operator wants to retry.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Serialize)]
 pub struct Retried {
     /// The mail.
     pub id: String,

@@ -51,7 +51,6 @@ fn cancel_discarded_mails(by: &Attribution<'_>) -> Statement {
 }
 
 /// Selects the open entries to discard.
-#[derive(Clone, Copy, Debug)]
 pub struct EntryFilter<'a> {
     /// Only entries from this source, such as `queue`.
     pub source: Option<&'a str>,

@@ -1,9 +1,13 @@
 //! Erases one person's data at their request (`sealpost forget`), without waiting for the retention period to end.
 //!
-//! Mails to the person are found by the hash of their address. The address can also occur in mails to other people, in
-//! quarantined (unreadable) input, and in the letterbox, the table where apps insert mail requests. Those texts are
-//! searched first, and then one transaction deletes everything. Unfinished mails keep their data, and are counted in
-//! the result.
+//! Mails *to* the person are found by the hash of their address. Texts that merely *mention* the address have no index,
+//! so there are three steps:
+//!
+//! 1. `search_inputs` searches unreadable (quarantined) input, the letterbox (the table where apps insert mail
+//!    requests), and the team's notifications about web forms.
+//! 2. `search_other_mails` searches the mails to other people.
+//! 3. One transaction deletes the person's data and those mentions. Unfinished mails keep their data, and are counted
+//!    in the result.
 
 use serde::Serialize;
 
@@ -103,18 +107,18 @@ pub struct Retained {
 }
 
 /// The search results: texts that contain the address, apart from mails to the person.
-#[derive(Debug, Default)]
-struct Found {
+#[derive(Default)]
+struct Mentions {
     /// The hashes of unreadable input.
     quarantined: Vec<String>,
     /// Invalid letterbox rows, as (id, edit count). The count detects a row that changed after the search.
-    refused: Vec<(String, i64)>,
+    invalid_letterbox_rows: Vec<(String, i64)>,
     /// How many letterbox rows have yet to be processed.
-    waiting: usize,
+    waiting_letterbox_rows: usize,
     /// The ids of the mails to others that are to be erased.
-    naming_mails: Vec<String>,
+    mails_to_erase: Vec<String>,
     /// How many other mails contain the address, but are not to be erased.
-    elsewhere: usize,
+    mails_kept: usize,
 }
 
 /// A waiting mail that was stopped. It is `unknown` if it may have gone out, and otherwise `canceled`.
@@ -151,9 +155,10 @@ pub async fn forget(
     person: Person<'_>,
     by: &Attribution<'_>,
 ) -> Result<Erasure, DatabaseError> {
-    let mut found = search(database, person).await?;
-    let has_searched_all = search_contents(database, person, &mut found).await?;
-    let (recipient_hash, naming_mails) = (person.recipient_hash, json(&found.naming_mails));
+    let mut found = search_inputs(database, person).await?;
+    let has_searched_all = search_other_mails(database, person, &mut found).await?;
+    let recipient_hash = person.recipient_hash;
+    let other_mail_ids = json(&found.mails_to_erase);
     // `email` is the address in lower case. `counted_as` also drops dots and a `+tag`; forms are stored under it.
     let (email, counted_as) = (&person.address.hash_input(), &person.address.counted_as());
     let mut transaction = TransactionBuilder::write();
@@ -165,36 +170,40 @@ pub async fn forget(
             cause = BY_OPERATOR
         ))
     });
+
+    // Erase every stored part of the person's mails, and of the other mails that the search has selected.
     transaction.add(query!(
         "operate/forget_search_texts",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     let attachments = transaction.fetch(query!(
         "operate/forget_attachments",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     transaction.add(query!(
         "operate/forget_secrets",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     transaction.add(query!(
         "operate/forget_requests",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     let shared_calls = transaction.fetch(query!(
         "operate/forget_in_requests",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     let contents = transaction.fetch(query!(
         "operate/forget_contents",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
+
+    // Erase the input that never became a mail.
     let quarantined = transaction.fetch(query!(
         "operate/forget_quarantined",
         hashes = json(&found.quarantined),
@@ -202,10 +211,12 @@ pub async fn forget(
     ));
     let letterbox = transaction.fetch(query!(
         "operate/forget_letterbox",
-        letters = json(&found.refused),
+        letters = json(&found.invalid_letterbox_rows),
         now = by.now
     ));
     let refused_mails = transaction.fetch(query!("operate/forget_refused_mails", recipient_hash = recipient_hash));
+
+    // Erase the records of web forms and invitations.
     let leads = transaction.fetch(query!("operate/forget_lead", email = email));
     let invitations = transaction.fetch(query!("operate/forget_invitations", email = email));
     let applications = transaction.fetch(query!(
@@ -225,22 +236,25 @@ pub async fn forget(
         counted_as = counted_as,
         keeps_pledges = person.keeps_pledges
     ));
+
     let retained = transaction.fetch(query!(
         "operate/count_not_erased",
         recipient_hash = recipient_hash,
-        naming_mails = &naming_mails
+        naming_mails = &other_mail_ids
     ));
     // Record the operation in the operator log.
-    transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
+    transaction.add(line(by, "person_forgotten", recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
+
     let attachments: Vec<String> = results.all(&attachments)?;
-    let retained: Retained = results.one(&retained)?;
+    let mut retained: Retained = results.one(&retained)?;
     let letterbox = results.count(&letterbox)?;
     // An invalid letterbox row that was edited or processed since the search is reported as kept. The next run finds
     // it.
     let in_letterbox = found
-        .waiting
-        .saturating_add(found.refused.len().saturating_sub(letterbox));
+        .waiting_letterbox_rows
+        .saturating_add(found.invalid_letterbox_rows.len().saturating_sub(letterbox));
+    retained.mentions = retained.mentions.saturating_add(in_letterbox);
     Ok(Erasure {
         removed: Removed {
             contents: results.count(&contents)?,
@@ -256,11 +270,8 @@ pub async fn forget(
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
         stopped: stopped.map_or(Ok(Vec::new()), |stopped| results.all(&stopped))?,
-        retained: Retained {
-            mentions: retained.mentions.saturating_add(in_letterbox),
-            ..retained
-        },
-        elsewhere: found.elsewhere,
+        retained,
+        elsewhere: found.mails_kept,
         has_searched_all,
         // An attachment that was stored in the database has an empty key.
         objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
@@ -285,7 +296,7 @@ pub async fn newest_content(
 
 /// Searches the quarantine, the letterbox and form notifications. SQL preselects by two fragments of the address, and
 /// Rust checks for the whole address.
-async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, DatabaseError> {
+async fn search_inputs(database: &impl Database, person: Person<'_>) -> Result<Mentions, DatabaseError> {
     #[derive_with(row)]
     struct Text {
         kind: String,
@@ -296,7 +307,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
     }
     // The fragments are a word of the local part and a label of the domain.
     let [word, label] = person.address.literal_parts();
-    let mut found = Found::default();
+    let mut found = Mentions::default();
     let (mut after_kind, mut after_id) = (String::new(), String::new());
     loop {
         let page = query!(
@@ -317,10 +328,10 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
             match kind.as_str() {
                 _ if !person.address.is_in(&candidate.text) => {}
                 "parked" => found.quarantined.push(id.clone()),
-                "refused" => found.refused.push((id.clone(), candidate.edits)),
-                "waiting" => found.waiting = found.waiting.saturating_add(1),
+                "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
+                "waiting" => found.waiting_letterbox_rows = found.waiting_letterbox_rows.saturating_add(1),
                 // The remaining kind is a form notification.
-                _ => found.naming_mails.push(id.clone()),
+                _ => found.mails_to_erase.push(id.clone()),
             }
             (after_kind, after_id) = (kind, id);
         }
@@ -332,10 +343,10 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
 
 /// Searches mails to other people for the address, newest first, and adds the hits to `found`. Returns whether every
 /// mail was searched.
-async fn search_contents(
+async fn search_other_mails(
     database: &impl Database,
     person: Person<'_>,
-    found: &mut Found,
+    found: &mut Mentions,
 ) -> Result<bool, DatabaseError> {
     #[derive_with(row)]
     struct Hit {
@@ -366,20 +377,21 @@ async fn search_contents(
             rows_max = PAGE_CONTENTS_MAX
         ));
         let results = transaction.run(database).await?;
-        let (mut next, mut bytes): (Option<i64>, usize) = (results.first(&after)?, 0);
+        let mut next: Option<i64> = results.first(&after)?;
+        let mut bytes = 0usize;
         for hit in results.all::<Hit>(&hits)? {
             bytes = bytes.saturating_add(hit.bytes);
             if bytes >= PAGE_BYTES_MAX {
                 // The size limit has cut this page short, so the next one starts just below this hit.
                 next = Some(hit.place.saturating_sub(1));
             }
-            if !person.is_named_in(&hit.family, &hit.body) || found.naming_mails.contains(&hit.id) {
+            if !person.is_named_in(&hit.family, &hit.body) || found.mails_to_erase.contains(&hit.id) {
                 continue;
             }
             if person.erases_elsewhere {
-                found.naming_mails.push(hit.id);
+                found.mails_to_erase.push(hit.id);
             } else {
-                found.elsewhere = found.elsewhere.saturating_add(1);
+                found.mails_kept = found.mails_kept.saturating_add(1);
             }
         }
         let Some(next) = next else { return Ok(true) };

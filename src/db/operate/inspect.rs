@@ -82,7 +82,6 @@ pub struct IntentRow {
 }
 
 /// One call to the provider.
-#[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of attempts, documented in the migration"

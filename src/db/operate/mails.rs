@@ -18,7 +18,6 @@ pub enum MailList {
 }
 
 /// One mail.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct ListedMail {
@@ -62,7 +61,6 @@ pub const fn beginning(which: MailList) -> (i64, i64) {
 }
 
 /// Optional filters for a list.
-#[derive(Clone, Copy, Debug)]
 pub struct MailFilter<'a> {
     /// Only mails of this family (kind of mail).
     pub family: Option<&'a str>,

@@ -110,7 +110,6 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
 }
 
 /// Where a list of lines begins, by their sequence number.
-#[derive(Clone, Copy, Debug)]
 pub enum Start {
     /// The newest comes first.
     Before(i64),

@@ -1,14 +1,15 @@
-//! Lists, sets and lifts pauses, which stop sending for a while.
+//! Lists, sets and lifts pauses, which stop sending for a *scope*: all mail (`*`), one family (kind of mail), or one
+//! provider. They are set by operators, or by the circuit breaker after a fault.
 //!
-//! A pause has a *scope*: all mail (`*`), one family (kind of mail), or one provider. Operators pause all mail or a
-//! family. The circuit breaker (`pipeline/consume/breaker/`) pauses any scope after a fault. When a pause expires, a
-//! trial call (the *probe*) goes first to test whether sending works. A scope has one active pause; shorter ones are
-//! stored *behind* it, and take over when it is lifted.
+//! For example, an operator pauses the newsletter until 18:00:
 //!
-//! Mails held back by a pause, including those whose failure caused it, get the cause `paused` and are rescheduled for
-//! its planned end. A pause can end earlier, and its mails must then be *woken*: made due at once, whatever time they
-//! were rescheduled for. Each transaction that can end a pause does this, and so does each tick (the job that runs
-//! every minute).
+//! - Its mails are rescheduled for 18:00 as they become due.
+//! - A second pause until 15:00 is stored *behind* the first, because only a scope's longest pause is active.
+//! - Lifting the first pause at noon makes the second active.
+//! - Lifting that one too must *wake* the mails: make them due now instead of at 18:00. One trial call (the *probe*)
+//!   then goes first, to test whether sending works.
+//!
+//! Each transaction that can end a pause wakes mails, and so does each *tick*, the job that runs every minute.
 
 use core::time::Duration;
 
@@ -71,7 +72,7 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
     read_all(database, all()).await
 }
 
-/// The argument `:passing`: the reasons of pauses for transient faults, which end without an operator.
+/// Lists, as an SQL argument, the reasons of pauses for transient faults, which end without an operator.
 pub(in crate::db) fn passing() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
     // Two reasons are added to the providers' error codes. A reason that raises an alarm at once needs an operator.
@@ -125,7 +126,7 @@ pub async fn set(
         now = by.now
     ));
     transaction.add(delete_obsolete_behind(scope, by.now));
-    let pause = transaction.fetch(one(scope));
+    let pause = transaction.fetch(active_pause(scope));
     let under_way = transaction.fetch(query!("operate/count_claimed", scope = scope));
     let results = transaction.run(database).await?;
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
@@ -136,7 +137,7 @@ fn delete_obsolete_behind(scope: &str, now: Millis) -> Statement {
     query!("operate/prune_waiting_pauses", scope = scope, now = now)
 }
 
-fn one(scope: &str) -> Statement {
+fn active_pause(scope: &str) -> Statement {
     query!("operate/one_pause", scope = scope)
 }
 
@@ -171,6 +172,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         result = "runs_out",
         note = by.note
     ));
+    // Activate a pause that was stored behind this one, if there is any.
     transaction.add(query!("operate/next_pause", scope = scope, now = now));
     transaction.add(delete_obsolete_behind(scope, by.now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
@@ -191,7 +193,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         now = now,
         rows_max = WAKE_ROWS_MAX
     ));
-    let pause = transaction.fetch(one(scope));
+    let pause = transaction.fetch(active_pause(scope));
     let results = transaction.run(database).await?;
     Ok(Lifted {
         pause: results.first(&pause)?,

@@ -1,7 +1,10 @@
 //! Lists, sets, imports and lifts suppressions for operators. A suppression blocks mail to one recipient, for one
 //! family (kind of mail) or for all. Each mail is checked against this table before it is sent.
 //!
-//! So that an import can be undone, a row records which imports contributed to it. These entries are its *grounds*.
+//! A recipient has one row for each family, however many sources block them. So that an import can be undone, the row
+//! lists those sources, its *grounds*. If Ada is blocked until Friday and an import blocks her for good, both are
+//! recorded, and undoing the import brings back "until Friday".
+//!
 //! Queries whose names end in `_line` write to the operator log, and `by` says who acts, when and why.
 
 use super::mails::RecentMail;
@@ -161,7 +164,6 @@ pub async fn suppress(
 }
 
 /// Recipients who are suppressed for one reason.
-#[derive(Clone, Copy, Debug)]
 pub struct List<'a> {
     /// Their hashes.
     pub hashes: &'a [&'a str],
@@ -244,8 +246,8 @@ pub async fn import(
         operator = by.operator,
         note = by.note
     ));
-    // A ground maps "ID REASON" to the columns that this import alone would set: `reason`, `until` (none, so permanent)
-    // and `spares_from` (the time from which requested mail is exempt; 0 means always).
+    // A ground is `{"ID REASON": [reason, until, spares_from]}`: the columns that this import alone would set. It never
+    // expires, and spares requested mail either always (from time 0) or never.
     let columns = (list.reason, None::<i64>, list.spares_requested.then_some(0));
     let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
     if let Some(ground) = ground.as_deref() {
