@@ -16,9 +16,6 @@ pub(crate) const SEPARATOR: char = '\u{fdd1}';
 /// The rules of CSS that hold other rules.
 const AT_RULES: [&str; 4] = ["@media", "@supports", "@container", "@layer"];
 
-/// Tags that print text from elsewhere, which may or may not end in a line break.
-const PRINTING_TAGS: [&str; 4] = ["include", "endcall", "endfilter", "block"];
-
 /// The order of edits that have the same place in the source.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Rank {
@@ -95,39 +92,52 @@ fn begins_with_id_selector(text: &str) -> bool {
         && !block.starts_with(['{', '%'])
 }
 
-/// The Worker's engine drops the line break after every `{% … %}` tag and comment. These edits preserve the break on
-/// lines that also print something, mostly by turning `%}` into `+%}`.
+/// Returns the edits that keep the line breaks which the author expects.
+///
+/// The Worker's engine drops the line break after every `{% … %}` tag and comment. That is right only for a line that
+/// prints nothing, such as `{% endif %}`. Two other kinds of line need an edit:
+///
+/// - `Hi{% endif %}` prints text, and becomes `Hi{% endif +%}`, which is Jinja's way of keeping the break.
+/// - `{% include "a" %}` may or may not leave the output in the middle of a line, and gets a [`SOFT_BREAK`].
 fn line_breaks(source: &str) -> Vec<Edit> {
     let mut edits = Vec::new();
-    // `has_text` and `tags` describe the current line: whether it prints text or a value, and its tags' names.
-    let (mut has_text, mut is_tag_name) = (false, false);
-    let mut tags: Vec<&str> = Vec::new();
+    let mut line_has_text = false;
+    let mut line_tags: Vec<&str> = Vec::new();
+    let mut expects_tag_name = false;
     for (token, span) in tokenize(source, false, SyntaxConfig::default()).map_while(Result::ok) {
-        if is_tag_name && let Token::Ident(name) = &token {
-            tags.push(name);
+        if expects_tag_name && let Token::Ident(name) = &token {
+            line_tags.push(name);
         }
-        is_tag_name = matches!(token, Token::BlockStart);
-        has_text |= matches!(token, Token::VariableStart);
+        expects_tag_name = matches!(token, Token::BlockStart);
+        line_has_text |= matches!(token, Token::VariableStart);
         let Token::TemplateData(text) = token else { continue };
         let at = span.start_offset as usize;
         let before = source.get(..at).unwrap_or_default();
-        let tag = before.strip_suffix("%}").or_else(|| before.strip_suffix("#}"));
-        // Act where a tag or comment ends the line, unless the author already wrote `+`. `tag` is the source up to the
-        // closing `%}` or `#}`.
-        if let Some(tag) = tag.filter(|tag| text.starts_with('\n') && !tag.ends_with('+')) {
-            // A block that only opens here has its text on the lines below.
-            let prints = |name: &&str| PRINTING_TAGS.contains(name) && (*name != "block" || tags.contains(&"endblock"));
-            if has_text {
-                edits.push(Edit::insert(tag.len(), Rank::Last, "+"));
-            } else if tags.iter().any(prints) {
+        if text.starts_with('\n')
+            && let Some(before_delimiter) = before.strip_suffix("%}").or(before.strip_suffix("#}"))
+            && !before_delimiter.ends_with('+')
+        {
+            if line_has_text {
+                edits.push(Edit::insert(before_delimiter.len(), Rank::Last, "+"));
+            } else if may_print(&line_tags) {
                 // The empty comment makes the engine drop the real line break, so only the marker remains.
                 edits.push(Edit::insert(at, Rank::First, format!("{SOFT_BREAK}{{# #}}")));
             }
         }
         if text.contains('\n') {
-            (has_text, tags) = (false, Vec::new());
+            line_has_text = false;
+            line_tags.clear();
         }
-        has_text |= text.rsplit('\n').next().is_some_and(|line| !line.trim().is_empty());
+        line_has_text |= text.rsplit('\n').next().is_some_and(|line| !line.trim().is_empty());
     }
     edits
+}
+
+/// Whether the tags of one line print text from elsewhere. A block that only opens there has its text further down.
+fn may_print(tags: &[&str]) -> bool {
+    tags.iter().any(|tag| match *tag {
+        "include" | "endcall" | "endfilter" => true,
+        "block" => tags.contains(&"endblock"),
+        _ => false,
+    })
 }

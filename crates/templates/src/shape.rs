@@ -18,7 +18,7 @@ pub(crate) enum Kind {
     #[default]
     Tested,
     /// The value is passed to something that the compiler does not analyse.
-    Forwarded,
+    Any,
     /// The value is added to something other than a string literal, so it is probably a number.
     Summand,
     /// The value is printed.
@@ -121,7 +121,7 @@ impl Shape {
             }
             // `Word` is the client's TypeScript type for a printable value.
             Kind::Tested if !self.choices.is_empty() => "Word",
-            Kind::Tested | Kind::Forwarded | Kind::Summand | Kind::Choice | Kind::List => "unknown",
+            Kind::Tested | Kind::Any | Kind::Summand | Kind::Choice | Kind::List => "unknown",
             Kind::Printable => "Word",
             Kind::Amount => "number | string",
             Kind::Number => "number",

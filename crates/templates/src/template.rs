@@ -1,9 +1,11 @@
 //! Compiles one template: it chooses the subject and body files for each language, infers the data that the template
 //! expects, and computes a hash as its version.
 //!
-//! A template is used by one or more families (kinds of mail). Its untranslated files, such as `body.html`, are taken
-//! to be in the family's default language. `keys` lists the translations to try for a language, best first, such as
-//! `de-at`, `de` and "" (untranslated); `IsDefaultLanguage(true)` means that the language is the default one.
+//! Suppose the template's folder has `subject.txt`, `body.html` and `body.de.html`, and the bodies include `foot.html`,
+//! which has the translation `foot.fr.html`. The template then has three languages: `de`, `fr`, and "" for the
+//! untranslated files. Each uses the nearest translation of every file, so `de` gets `subject.txt` and `body.de.html`.
+//!
+//! A *family* is a kind of mail that uses the template. The untranslated files are taken to be in its default language.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,15 +47,16 @@ pub(crate) struct Template<'a> {
     pub(crate) used: BTreeSet<&'a str>,
     /// The inferred type of the mail's data.
     data: Shape,
-    /// The inferred type of the variable `secret`. Its kind stays at the default, `Tested`, as long as the template
-    /// only tests it or reads named members, such as `secret.code`.
+    /// The inferred type of the variable `secret`.
     secret: Shape,
     /// Whether the template applies `is defined` to one of [`LANGUAGE_VALUES`], and so expects that it can be missing.
     tests_language: bool,
 }
 
-/// Adds traditional Chinese (`zh-hant`) to the languages if there are only general (`zh`) and simplified files. The
-/// language `zh` then uses the simplified files, so readers of traditional Chinese must not fall back to it.
+/// Gives traditional Chinese (`zh-hant`) an entry of its own where it would otherwise get simplified text.
+///
+/// With `subject.zh.txt` and `body.zh-CN.txt`, the entry `zh` has the simplified body, and a reader in Taiwan would
+/// fall back to that entry. The added one has the `zh` subject and the untranslated body.
 fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
     let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
     if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
@@ -71,6 +74,7 @@ fn choose_parts<'a>(
 ) -> Option<[Option<&'a str>; 3]> {
     let subject = files.in_language(subject, language, is_default_language)?;
     // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
+    // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
     for key in keys(language, IsDefaultLanguage(is_default_language)) {
         let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
         if html.is_some() || text.is_some() {
@@ -86,7 +90,9 @@ impl<'a> Template<'a> {
     /// use.
     pub(crate) fn compile(name: &'a str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let part_files = PARTS.map(|part| format!("{name}/{part}"));
-        let (mut languages, mut part_features, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
+        let mut languages = BTreeMap::new();
+        let mut part_features = BTreeMap::new();
+        let mut visited_languages = BTreeSet::new();
         let mut default_languages = BTreeSet::new();
         let mut needs_by_language = Vec::new();
         // Analysing one language can reveal more included files, whose translations add more languages.
@@ -94,10 +100,10 @@ impl<'a> Template<'a> {
             let names = part_files.iter().map(String::as_str).chain(usage.used.iter().copied());
             let mut all = with_traditional(files.languages(names));
             all.insert(String::new());
-            let Some(language) = all.difference(&seen).next().cloned() else {
+            let Some(language) = all.difference(&visited_languages).next().cloned() else {
                 break;
             };
-            seen.insert(language.clone());
+            visited_languages.insert(language.clone());
             let is_default_language = locales.iter().any(|locale| is_same_language(locale, &language));
             let Some(parts) = choose_parts(files, &part_files, &language, is_default_language) else {
                 continue;
@@ -110,7 +116,7 @@ impl<'a> Template<'a> {
             part_features.insert(language.clone(), features);
             languages.insert(language, parts);
         }
-        // A mail is rendered in one language only, so the languages' required values merge like the branches of an `if`.
+        // A mail is rendered in one language only, so the languages are alternatives, like the branches of an `if`.
         let needs = needs_by_language.into_iter().reduce(Needs::either).unwrap_or_default();
         let mut data = usage.shape;
         for path in &needs.paths {
@@ -159,11 +165,17 @@ impl<'a> Template<'a> {
         file_errors
     }
 
+    /// Whether the template prints secrets only by name, as in `secret.code`. One that uses `secret` as a whole, as in
+    /// a loop, may print any.
+    fn names_its_secrets(&self) -> bool {
+        self.secret.kind == Kind::Tested
+    }
+
     /// Serialises the template for the Worker.
     pub(crate) fn to_json(&self, files: &Files) -> Json {
-        // List the secrets that the template prints. A kind other than `Tested` means that it uses `secret` as a whole,
-        // and may print any, so there is no list.
-        let secrets = (self.secret.kind == Kind::Tested).then(|| Vec::from_iter(self.secret.members.keys()));
+        let secrets = self
+            .names_its_secrets()
+            .then(|| Vec::from_iter(self.secret.members.keys()));
         let mut placeholder = self.data.placeholder(self.name);
         if let Some(members) = placeholder.as_object_mut() {
             members.insert(SECRET.to_owned(), self.secret.placeholder(SECRET));
@@ -208,7 +220,7 @@ impl<'a> Template<'a> {
             members.retain(|member| !member.starts_with(&format!("{UNSUBSCRIBE_URL}:")));
         }
         let mut lines = vec![format!("data: {{ {} }}", members.join("; "))];
-        if self.secret.kind != Kind::Tested {
+        if !self.names_its_secrets() {
             lines.push("secret: Record<string, string>".to_owned());
         } else if !self.secret.members.is_empty() {
             let secrets = self.secret.declarations(|_| "string".to_owned());

@@ -1,14 +1,16 @@
 //! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
 //! file names in `extends`, `include` and `import`.
 //!
-//! The analysis infers which data a template expects. A visit of an expression involves three types:
+//! The analysis infers whether each value of a mail's data may be missing (`Use`), and which type it must have (`Kind`;
+//! `Tested` and `Any` allow every type). A macro is analysed anew at each call:
 //!
-//! - `Use` says whether the value must be present: `Use::Required`, or `Use::Forwarded` if its later uses decide.
-//! - `Kind` is the type that the value must have. `Kind::Tested` and `Kind::Forwarded` allow any type.
-//! - `Referent`, the result, is what the expression stands for.
+//! ```jinja
+//! {% macro button(url) %}{{ url|link }}{% endmacro %}
+//! {{ button(offer.page) }}
+//! ```
 //!
-//! A referent can be a path in the mail's data (`Data`), data whose path cannot be determined (`Unknown`), a value that
-//! the template made itself (`Computed`), a macro, or an imported file (`Module`).
+//! The argument is only `Forwarded`, which requires nothing yet. But the parameter `url` now stands for `offer.page`
+//! (its `Referent`), so the macro's body makes `offer.page` a required link.
 
 use std::mem::replace;
 
@@ -27,52 +29,57 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();
         let callee = if let Expr::GetAttr(method) = &call.expr {
-            // `self.title()` prints the block `title`. Version 0 is the template's own definition, and `super()` prints
-            // the next one, from its layout.
+            // `self.title()` prints the template's own version (number 0) of the block `title`.
             if name_of(&method.expr) == Some("self") {
                 if !self.blocks.contains_key(method.name) {
                     self.report_error(span, &format!("there is no block {}. Correct its name.", method.name));
                 }
-                self.print_block(method.name, 0);
+                self.visit_printed_block(method.name, 0);
                 return Referent::Computed;
             }
-            match self.referent(&method.expr, Use::Required, Kind::Tested) {
+            match self.resolve(&method.expr, Use::Required, Kind::Tested) {
                 Referent::Module(module) => self.look_up_export(module, method.name, span),
                 receiver => return self.method(&receiver, method.name, call, span),
             }
         } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
-            match (name, self.block) {
-                ("super", Some((block, version))) => self.print_block(block, version + 1),
-                // Jinja itself provides `caller()`, which prints the body of a `{% call %}` block.
-                ("caller", _) => {}
-                // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
-                // find the function when the data has no `range`.
-                _ if (self.is_known)(Callable::Function, name) => {
-                    self.edit(Edit::insert(span.start_offset as usize, Rank::Opening, "_"));
-                }
-                _ => self.report_error(
-                    span,
-                    &format!("there is no function {name}. Have the app send the result in data, or write a macro."),
-                ),
-            }
+            self.built_in_function(name, span);
             Referent::Computed
         } else {
-            self.referent(&call.expr, Use::Required, Kind::Tested)
+            self.resolve(&call.expr, Use::Required, Kind::Tested)
         };
         if let Referent::Macro(file, definition) = callee {
             self.call_macro(file, definition, &call.args);
         } else {
             for argument in &call.args {
-                self.expression(value_of(argument), Use::Forwarded, Kind::Forwarded);
+                self.visit_expression(value_of(argument), Use::Forwarded, Kind::Any);
             }
         }
         Referent::Computed
     }
 
+    /// Analyses the call of a name that the template has not defined.
+    fn built_in_function(&mut self, name: &str, span: Span) {
+        match (name, self.block) {
+            // `super()` prints the layout's version of the current block.
+            ("super", Some((block, version))) => self.visit_printed_block(block, version + 1),
+            // Jinja itself provides `caller()`, which prints the body of a `{% call %}` block.
+            ("caller", _) => {}
+            // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
+            // find the function when the data has no `range`.
+            _ if (self.is_known)(Callable::Function, name) => {
+                self.edit(Edit::insert(span.start_offset as usize, Rank::Opening, "_"));
+            }
+            _ => self.report_error(
+                span,
+                &format!("there is no function {name}. Have the app send the result in data, or write a macro."),
+            ),
+        }
+    }
+
     /// Analyses `receiver.name(...)`. Reports a method that would change its receiver, or that JSON data does not have.
     fn method(&mut self, receiver: &Referent<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Referent<'a> {
         let is_mutating = ["append", "extend", "insert", "pop", "update"].contains(&name);
-        let is_data = matches!(receiver, Referent::Data(_) | Referent::Unknown);
+        let is_data = matches!(receiver, Referent::Data(_) | Referent::UntracedData);
         if is_mutating {
             let hint = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
             self.report_error(span, &format!("a list or map cannot be changed with {name}. {hint}."));
@@ -81,15 +88,15 @@ impl<'a> Usage<'a, '_> {
             self.report_error(span, &format!("there is no method {name}. {hint}."));
         }
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
-        let kind = if is_of_map { Kind::Map } else { Kind::Forwarded };
+        let kind = if is_of_map { Kind::Map } else { Kind::Any };
         self.record_use(receiver, Use::Required, kind);
         let (usage, result) = match name {
             // The arguments and the result of `get` may be missing.
-            "get" => (Use::Forwarded, Referent::Unknown),
+            "get" => (Use::Forwarded, Referent::UntracedData),
             _ => (Use::Required, Referent::Computed),
         };
         for argument in &call.args {
-            self.expression(value_of(argument), usage, Kind::Forwarded);
+            self.visit_expression(value_of(argument), usage, Kind::Any);
         }
         result
     }
@@ -109,11 +116,11 @@ impl<'a> Usage<'a, '_> {
                 CallArg::Kwarg(name, _) => names.iter().position(|other| other == name),
                 CallArg::PosSplat(_) | CallArg::KwargSplat(_) => None,
             };
-            // An argument for a parameter with a default may be missing, so its uses inside the macro are not tracked.
-            let is_followed = position.is_some_and(|position| position < first_default);
-            let kind = if is_followed { Kind::Tested } else { Kind::Forwarded };
-            let referent = match self.expression(value_of(argument), Use::Forwarded, kind) {
-                Referent::Data(_) if !is_followed => Referent::Unknown,
+            // An argument for a parameter with a default may be missing, so its uses inside the macro are not traced.
+            let is_traced = position.is_some_and(|position| position < first_default);
+            let kind = if is_traced { Kind::Tested } else { Kind::Any };
+            let referent = match self.visit_expression(value_of(argument), Use::Forwarded, kind) {
+                Referent::Data(_) if !is_traced => Referent::UntracedData,
                 referent => referent,
             };
             if let Some(name) = position.and_then(|position| names.get(position)) {
@@ -128,16 +135,15 @@ impl<'a> Usage<'a, '_> {
         let outer = replace(&mut self.scopes, macro_scopes);
         self.enter(file, definition.name, |walk| {
             for default in &definition.defaults {
-                walk.expression(default, Use::Tested, Kind::Forwarded);
+                walk.visit_expression(default, Use::Optional, Kind::Any);
             }
-            // `visit_captured` turns off the warning about text outside a block, since a macro's text may be printed
-            // later.
-            walk.visit_captured(|walk| walk.with_scope(scope, |walk| walk.statements(&definition.body)));
+            walk.visit_body(scope, &definition.body);
         });
         self.scopes = outer;
     }
 
-    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole path.
+    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole
+    /// path.
     pub(super) fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
         // Of a list of names, Jinja uses the first file that exists, so each may be missing.
         if let Some(names) = items_of(name) {
@@ -168,7 +174,7 @@ impl<'a> Usage<'a, '_> {
 
     /// The files that a computed name such as `"parts/" ~ name` may mean: all that begin with its literal prefix.
     fn candidate_files(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
-        self.expression(name, Use::Required, Kind::Printable);
+        self.visit_expression(name, Use::Required, Kind::Printable);
         let mut first = name;
         while let Expr::BinOp(joined) = first {
             first = &joined.left;

@@ -1,13 +1,18 @@
 //! The part of the build-time template analysis that handles expressions. For each value of the mail's data, it records
 //! the expected type and whether the value is required, and inserts a run-time check into the template's source.
 //!
-//! For example, `{{ price * 2 }}` makes `price` a required number, while `{{ name or "you" }}` leaves `name` optional.
+//! A visit passes two things down the syntax tree: whether the value may be missing (`Use`), and the type that it must
+//! have (`Kind`). It returns what the expression stands for (`Referent`), such as a path in the data.
 //!
-//! A `Kind` is the type that a use implies. Kinds range from `Kind::Tested` and `Kind::Forwarded` (any type) through
-//! `Printable` to specific types, such as `Summand` (probably a number). Of a value's uses, the most specific wins.
+//! | Template              | Referent            | Use        | Kind        | Inserted check |
+//! |-----------------------|---------------------|------------|-------------|----------------|
+//! | `{% if paid %}`       | `Data(paid)`        | `Optional` | `Tested`    | none           |
+//! | `{{ name or "you" }}` | `Data(name)`        | `Optional` | `Printable` | none           |
+//! | `{{ offer.title }}`   | `Data(offer.title)` | `Required` | `Printable` | `_needed`      |
+//! | `{{ price * 2 }}`     | `Data(price)`       | `Required` | `Number`    | `_number`      |
 //!
-//! A `Referent` is what an expression stands for, such as a path in the mail's data (`Data`), data whose path cannot be
-//! determined (`Unknown`), or a value that the template made itself (`Computed`).
+//! Kinds are ordered from `Tested` and `Any` through `Printable` to specific types. Of a value's uses, the highest
+//! wins.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
@@ -20,7 +25,7 @@ use crate::shape::{ITEM, Kind};
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Use {
     /// The value is a condition or has a fallback, so it may be missing.
-    Tested,
+    Optional,
     /// The value is assigned or passed on, so its later uses decide. Operands that it is computed from are required.
     Forwarded,
     /// The value goes into the mail, so it is required.
@@ -33,34 +38,34 @@ pub(super) enum Use {
 
 impl Use {
     fn is_required(self) -> bool {
-        !matches!(self, Self::Tested | Self::Forwarded)
+        !matches!(self, Self::Optional | Self::Forwarded)
     }
 
     /// Returns how the operands of a computed value are used.
     pub(super) fn for_operands(self) -> Self {
-        if self == Self::Tested { self } else { Self::Required }
+        if self == Self::Optional { self } else { Self::Required }
     }
 }
 
 impl<'a> Usage<'a, '_> {
     /// Analyses an expression that is only tested, so its value may be missing.
     pub(super) fn visit_condition(&mut self, expression: &'a Expr<'a>) {
-        self.expression(expression, Use::Tested, Kind::Tested);
+        self.visit_expression(expression, Use::Optional, Kind::Tested);
     }
 
     /// Records how an expression is used. If its value comes from the data and can make rendering fail, inserts a
     /// check.
-    pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
-        let referent = self.referent(expression, usage, kind);
+    pub(super) fn visit_expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
+        let referent = self.resolve(expression, usage, kind);
         self.record_use(&referent, usage, kind);
         // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Testing a value or converting it to a string cannot fail.
         let may_fail = usage.is_required() || !matches!(kind, Kind::Tested | Kind::Printable);
-        if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
+        if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::UntracedData) {
             // The Worker defines these filters. `_seen` rejects nothing, and only records the value for error reports.
             let filter = match (usage, kind) {
-                (Use::Tested | Use::Forwarded, _) => "_seen",
+                (Use::Optional | Use::Forwarded, _) => "_seen",
                 (Use::Looped, _) => "_looped",
                 (Use::MoneyOperand, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
@@ -83,13 +88,13 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
-    /// Analyses an expression's operands, and returns what the expression refers to. Unlike `expression`, it neither
-    /// records nor checks the resulting value.
-    pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
+    /// Analyses an expression's operands, and returns what the expression refers to. Unlike `visit_expression`, it
+    /// neither records nor checks the resulting value.
+    pub(super) fn resolve(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Var(name) => return self.variable(name.id, name.span()),
             Expr::GetAttr(member) => {
-                let parent = self.referent(&member.expr, usage, Kind::Tested);
+                let parent = self.resolve(&member.expr, usage, Kind::Tested);
                 return self.member(parent, member.name, member.span());
             }
             Expr::GetItem(item) => return self.subscript(item, usage),
@@ -101,7 +106,7 @@ impl<'a> Usage<'a, '_> {
             // The remaining expressions always make a new value.
             Expr::Const(_) => {
                 // Printed words matter for the warning about untranslated subjects.
-                let may_be_printed = usage != Use::Tested && kind <= Kind::Printable;
+                let may_be_printed = usage != Use::Optional && kind <= Kind::Printable;
                 let has_words = literal_text(expression).is_some_and(|text| text.contains(char::is_alphabetic));
                 self.features.has_words |= may_be_printed && has_words;
             }
@@ -139,15 +144,15 @@ impl<'a> Usage<'a, '_> {
 
     /// Analyses `parent[key]`.
     fn subscript(&mut self, item: &'a Spanned<GetItem<'a>>, usage: Use) -> Referent<'a> {
-        let parent = self.referent(&item.expr, usage, Kind::Tested);
+        let parent = self.resolve(&item.expr, usage, Kind::Tested);
         if let Some(key) = item.subscript_expr.as_const() {
             // `a["b"]` is the member `b`. An index, as in `a[0]`, becomes `ITEM`, which stands for any item.
             return self.member(parent, key.as_str().unwrap_or(ITEM), item.span());
         }
         // A computed key implies a map. The key is checked, so that a failed look-up can be attributed to it.
-        self.record_use(&parent, Use::Tested, Kind::Map);
-        self.expression(&item.subscript_expr, usage.for_operands(), Kind::Printable);
-        Referent::Unknown
+        self.record_use(&parent, Use::Optional, Kind::Map);
+        self.visit_expression(&item.subscript_expr, usage.for_operands(), Kind::Printable);
+        Referent::UntracedData
     }
 
     /// Analyses `a if condition else b`.
@@ -155,7 +160,7 @@ impl<'a> Usage<'a, '_> {
         self.visit_condition(&choice.test_expr);
         let then = self.visit_alternative(&choice.true_expr, usage, kind);
         let (otherwise, result) = match &choice.false_expr {
-            Some(value) => (self.visit_alternative(value, usage, kind), Referent::Unknown),
+            Some(value) => (self.visit_alternative(value, usage, kind), Referent::UntracedData),
             // Without `else`, the result is meant to be empty, so it needs no check.
             None => (Needs::default(), Referent::Computed),
         };
@@ -184,9 +189,9 @@ impl<'a> Usage<'a, '_> {
 
     /// Analyses the items of a list, tuple or map literal.
     fn visit_items(&mut self, items: &'a [Expr<'a>], usage: Use) {
-        let usage = if usage == Use::Tested { usage } else { Use::Forwarded };
+        let usage = if usage == Use::Optional { usage } else { Use::Forwarded };
         for item in items {
-            self.expression(item, usage, Kind::Forwarded);
+            self.visit_expression(item, usage, Kind::Any);
         }
     }
 
@@ -194,13 +199,13 @@ impl<'a> Usage<'a, '_> {
     /// returned, and stay optional unless the caller adds them.
     pub(super) fn visit_alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Needs {
         self.visit_branch(|walk| {
-            walk.expression(expression, usage, kind_within_choice(usage, kind));
+            walk.visit_expression(expression, usage, kind_within_choice(usage, kind));
         })
     }
 
     /// Analyses a value that has a fallback, such as `a` in `a or b`.
     pub(super) fn visit_optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
-        self.expression(expression, Use::Tested, kind_within_choice(usage, kind));
+        self.visit_expression(expression, Use::Optional, kind_within_choice(usage, kind));
     }
 
     pub(super) fn look_up(&self, name: &str) -> Option<Referent<'a>> {
@@ -213,7 +218,7 @@ impl<'a> Usage<'a, '_> {
             Referent::Data(path) => Referent::Data([path, vec![name.to_owned()]].concat()),
             Referent::Module(module) => self.look_up_export(module, name, span),
             Referent::Loop | Referent::Macro(..) | Referent::MissingImport(..) => Referent::Computed,
-            Referent::Unknown | Referent::Computed => Referent::Unknown,
+            Referent::UntracedData | Referent::Computed => Referent::UntracedData,
         }
     }
 }
@@ -222,7 +227,7 @@ impl<'a> Usage<'a, '_> {
 /// not count as only tested.
 fn kind_within_choice(usage: Use, kind: Kind) -> Kind {
     if usage == Use::Forwarded {
-        kind.max(Kind::Forwarded)
+        kind.max(Kind::Any)
     } else {
         kind
     }

@@ -1,8 +1,8 @@
 //! The part of the build-time template analysis that handles filters. A filter reveals the type (`Kind`) of its input:
 //! `{{ due|date }}` means that `due` must be a time.
 //!
-//! A `Use` states whether a value is required, or only `Tested` and so optional. A `Referent` is what an expression
-//! stands for: a path in the mail's data, data at an `Unknown` path, or a value that the template computed.
+//! A `Use` states whether a value may be missing. A `Referent` is what an expression stands for: a path in the mail's
+//! data, data whose path cannot be traced, or a value that the template computed.
 
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter, Spanned};
 
@@ -25,7 +25,7 @@ fn input_kind_of(filter: &str) -> Kind {
         | "batch" | "slice" | "min" | "max" => Kind::List,
         "isolate" | "upper" | "lower" | "title" | "capitalize" | "trim" | "replace" | "safe" | "e" | "escape"
         | "string" | "striptags" | "indent" | "center" | "urlize" => Kind::Printable,
-        _ => Kind::Forwarded,
+        _ => Kind::Any,
     }
 }
 
@@ -51,22 +51,22 @@ impl<'a> Usage<'a, '_> {
         // These filters handle a missing input themselves, so it needs no check before them: `tojson` prints null,
         // `bool` returns false, and `refuse` rejects the mail.
         let operand_use = if matches!(name, "tojson" | "bool" | "refuse") {
-            Use::Tested
+            Use::Optional
         } else {
             usage.for_operands()
         };
         let value = match &filter.expr {
             // In `(a + b)|money`, both must be numbers, because `+` would concatenate numeric strings.
             Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
-                self.expression(value, Use::MoneyOperand, input_kind)
+                self.visit_expression(value, Use::MoneyOperand, input_kind)
             }
-            Some(value) => self.expression(value, operand_use, input_kind),
+            Some(value) => self.visit_expression(value, operand_use, input_kind),
             None => Referent::Computed,
         };
         self.filter_arguments(filter, operand_use);
         match (name, value) {
             // These pick a part of their input.
-            ("first" | "last" | "min" | "max" | "attr", _) => return Referent::Unknown,
+            ("first" | "last" | "min" | "max" | "attr", _) => return Referent::UntracedData,
             ("sum" | "join", Referent::Data(list)) => self.record_aggregated_items(filter, list),
             ("plural", _) => self.record_plural(filter),
             // A template puts `value|refuse` in the branch for unexpected values, where it rejects the mail. A missing
@@ -83,12 +83,12 @@ impl<'a> Usage<'a, '_> {
     fn filter_arguments(&mut self, Filter { name, args, .. }: &'a Filter<'a>, usage: Use) {
         // The arguments of `select` and its relatives are compared, not printed.
         let is_test = name.starts_with("select") || name.starts_with("reject");
-        let usage = if is_test { Use::Tested } else { usage };
+        let usage = if is_test { Use::Optional } else { usage };
         let had_words = self.features.has_words;
         for (position, argument) in args.iter().enumerate() {
             let is_currency = *name == "money" && position == 0;
-            let kind = if is_currency { Kind::Currency } else { Kind::Forwarded };
-            self.expression(value_of(argument), usage, kind);
+            let kind = if is_currency { Kind::Currency } else { Kind::Any };
+            self.visit_expression(value_of(argument), usage, kind);
         }
         if matches!(*name, "money" | "number") || input_kind_of(name) == Kind::Time {
             self.features.has_formats = true;
@@ -125,6 +125,6 @@ impl<'a> Usage<'a, '_> {
         }
         self.shape.require(&path, item_depth);
         let kind = if is_sum { Kind::Number } else { Kind::Printable };
-        self.record_use(&Referent::Data(path), Use::Tested, kind);
+        self.record_use(&Referent::Data(path), Use::Optional, kind);
     }
 }

@@ -1,9 +1,18 @@
-//! Analyses a template at build time by walking its syntax tree, through every branch, layout, include and macro. The
-//! walk infers the shape of the expected data, collects the files in use, and reports errors.
+//! Analyses a template at build time by walking its syntax tree, through every branch, layout, include and macro. This
+//! file has the walk's state, and follows files and scopes. The submodules handle the kinds of syntax.
 //!
-//! Sealpost treats a missing value as false in `{% if name %}`, but rejects the mail if `{{ name }}` would print it.
-//! Jinja treats missing values alike everywhere, so the walk also inserts a check (the filter `|_needed`) after each
-//! value that goes into the mail.
+//! Sealpost treats a missing value as false in a condition, but rejects a mail that would print it. Jinja treats
+//! missing values alike everywhere, so the walk has to find out how each is used. For example, in
+//!
+//! ```jinja
+//! {{ name }} {% if paid %}{{ due|date }}{% endif %}
+//! ```
+//!
+//! it finds three things:
+//!
+//! - The *shape* of the data: `name` is printable, `due` is a time, and `paid` can be anything.
+//! - The template's *needs*: only `name` is always required, because `due` is printed in just one branch.
+//! - The *edits* to the source: `name` and `due` each get the filter `|_needed`, which rejects a missing value.
 
 #![allow(
     clippy::wildcard_enum_match_arm,
@@ -39,7 +48,7 @@ enum Referent<'a> {
     /// The value at this path in the mail's data.
     Data(Path),
     /// A value from the mail's data, at a path that cannot be determined at build time.
-    Unknown,
+    UntracedData,
     /// A value that the template made itself.
     Computed,
     /// `loop`.
@@ -64,13 +73,14 @@ pub(crate) struct Needs {
 impl Needs {
     /// Merges two alternative branches. A value is required if both need it.
     ///
-    /// A branch that always rejects the mail (`value|refuse`) is no real alternative. All values of the other branch
-    /// are then required, and so are those of the rejecting branch, such as `value`.
+    /// If one branch always rejects the mail, the values of both are required. No mail gets through
+    /// `{% if plan == "pro" %}{{ price }}{% else %}{{ plan|refuse }}{% endif %}` without `plan` and `price`.
     pub(crate) fn either(self, other: Self) -> Self {
         Self {
-            paths: match (self.refuses, other.refuses) {
-                (false, false) => &self.paths & &other.paths,
-                _ => &self.paths | &other.paths,
+            paths: if self.refuses || other.refuses {
+                &self.paths | &other.paths
+            } else {
+                &self.paths & &other.paths
             },
             refuses: self.refuses && other.refuses,
         }
@@ -92,12 +102,16 @@ pub(crate) struct Usage<'a, 'f> {
     /// Whether the Worker has a filter, test, function or method of this name.
     is_known: &'a dyn Fn(Callable, &str) -> bool,
     findings: &'f mut Findings,
+
+    // The results for the whole template.
     /// The types inferred so far for the mail's data.
     pub(crate) shape: Shape,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
     /// The values at the top of the data that are tested with `is defined`.
     pub(crate) tested: BTreeSet<String>,
+
+    // The current position of the walk.
     language: String,
     /// Whether the untranslated files are written in `language`.
     is_default_language: bool,
@@ -115,6 +129,8 @@ pub(crate) struct Usage<'a, 'f> {
     may_be_skipped: bool,
     /// The stack of (file, macro) being analysed, to stop recursion. The macro is empty at a file's top level.
     visit_stack: Vec<(&'a str, &'a str)>,
+
+    // Inheritance: a file that `extends` a layout replaces the layout's blocks with its own versions.
     /// Each block's versions with their files, from the template's own to that of the outermost layout.
     blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Spanned<Block<'a>>)>>,
     printed_blocks: BTreeSet<&'a str>,
@@ -181,13 +197,13 @@ impl<'a, 'f> Usage<'a, 'f> {
             take(&mut self.printed_blocks),
             take(&mut self.layouts),
         );
-        let mistakes = self.findings.mistakes.len();
+        let mistakes_before = self.findings.mistakes.len();
         self.visit_file(name);
         for (name, versions) in take(&mut self.blocks) {
             // Warn only of a block that no layout defines, and only if there was no error that could explain it.
             if let [(file, block)] = versions.as_slice()
                 && !self.printed_blocks.contains(name)
-                && self.findings.mistakes.len() == mistakes
+                && self.findings.mistakes.len() == mistakes_before
             {
                 let what = format!("the layout has no block {name:?}, so this is never printed. Correct its name.");
                 self.findings.warnings.insert(self.describe(file, block.span(), &what));
@@ -245,7 +261,7 @@ impl<'a, 'f> Usage<'a, 'f> {
 
     /// Analyses `{% set target = value %}`. An assignment neither requires the value nor implies a type; later uses do.
     fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
-        let referent = self.expression(value, Use::Forwarded, Kind::Tested);
+        let referent = self.visit_expression(value, Use::Forwarded, Kind::Tested);
         self.bind(target, referent);
     }
 
@@ -255,7 +271,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             return self.define(name.id, referent);
         }
         let names = expressions::items_of(target).unwrap_or_default();
-        names.iter().for_each(|name| self.bind(name, Referent::Unknown));
+        names.iter().for_each(|name| self.bind(name, Referent::UntracedData));
     }
 
     /// Defines a name in the innermost scope.
@@ -271,7 +287,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         self.scopes.pop();
     }
 
-    /// Analyses text that is captured into a value, such as a macro's body.
+    /// Analyses text that is captured to be printed elsewhere, such as the body of a macro or block.
     ///
     /// In a file that extends a layout, text outside a block causes a warning, because it is never printed. Captured
     /// text can be printed later, so `layouts` is emptied during the walk to prevent that warning.

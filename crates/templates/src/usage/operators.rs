@@ -1,8 +1,8 @@
 //! The part of the build-time template analysis that handles operators. An operator decides whether its operands are
 //! required (`Use`) and which type they must have (`Kind`): `{{ price * 2 }}` makes `price` a required number.
 //!
-//! `expression` records that for an operand, and inserts a run-time *check* after it: a filter such as `|_needed`. The
-//! returned `Referent` is a path in the mail's `Data`, data at an `Unknown` path, or a `Computed` value.
+//! `visit_expression` records that for an operand, and inserts a run-time *check* after it: a filter such as
+//! `|_needed`. The returned `Referent` is what the operand stands for, such as a path in the mail's data.
 
 use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
 
@@ -16,12 +16,12 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn slice(&mut self, slice: &'a Slice<'a>, usage: Use) -> Referent<'a> {
         let whole = match start_of_path(&slice.expr) {
             // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
-            Some(start) if usage != Use::Tested => {
+            Some(start) if usage != Use::Optional => {
                 self.edit(Edit::insert(start, Rank::Opening, "("));
                 self.edit(Edit::insert(slice.expr.span().end_offset as usize, Rank::Closing, ")"));
-                self.expression(&slice.expr, Use::Required, Kind::Forwarded)
+                self.visit_expression(&slice.expr, Use::Required, Kind::Any)
             }
-            _ => self.referent(&slice.expr, usage, Kind::Forwarded),
+            _ => self.resolve(&slice.expr, usage, Kind::Any),
         };
         for bound in [&slice.start, &slice.stop, &slice.step].into_iter().flatten() {
             self.visit_condition(bound);
@@ -31,7 +31,7 @@ impl<'a> Usage<'a, '_> {
 
     /// Analyses `-operand`.
     pub(super) fn negation(&mut self, operand: &'a Expr<'a>, usage: Use) {
-        let number = self.referent(operand, usage, Kind::Number);
+        let number = self.resolve(operand, usage, Kind::Number);
         self.record_use(&number, Use::Required, Kind::Number);
         // `-a|check` would negate before checking, so write `-(a|check)`.
         if let Some(start) = start_of_path(operand) {
@@ -54,12 +54,16 @@ impl<'a> Usage<'a, '_> {
                 self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
                 // The right side may not be evaluated, so its required values are discarded.
                 self.visit_alternative(right, usage, kind);
-                return if is_or { Referent::Unknown } else { Referent::Computed };
+                return if is_or {
+                    Referent::UntracedData
+                } else {
+                    Referent::Computed
+                };
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
                 // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
                 for (side, other) in [(left, right), (right, left)] {
-                    if let Referent::Data(path) = self.expression(side, Use::Tested, Kind::Tested) {
+                    if let Referent::Data(path) = self.visit_expression(side, Use::Optional, Kind::Tested) {
                         let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
                         self.shape
                             .at(&path)
@@ -69,10 +73,10 @@ impl<'a> Usage<'a, '_> {
                 }
                 return Referent::Computed;
             }
-            // A missing value sorts before all others, so the side on which it would make the comparison true is
-            // required.
-            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Tested], Kind::Printable),
-            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Required], Kind::Printable),
+            // A missing value sorts before all others. Without a `count`, `count > 0` is harmlessly false, but
+            // `count < 2` would be true, so the smaller side is required.
+            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Optional], Kind::Printable),
+            BinOpKind::Gt | BinOpKind::Gte => ([Use::Optional, Use::Required], Kind::Printable),
             BinOpKind::Rem if literal_text(left).is_some() => {
                 self.format_with_filter(operation);
                 let items = match right {
@@ -80,12 +84,12 @@ impl<'a> Usage<'a, '_> {
                     _ => items_of(right),
                 };
                 for item in items.unwrap_or(core::slice::from_ref(right)) {
-                    self.expression(item, usage.for_operands(), Kind::Printable);
+                    self.visit_expression(item, usage.for_operands(), Kind::Printable);
                 }
                 return Referent::Computed;
             }
             BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
-            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Forwarded),
+            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Any),
             BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
             BinOpKind::Add => ([Use::Required; 2], Kind::Summand),
             BinOpKind::Sub
@@ -95,8 +99,8 @@ impl<'a> Usage<'a, '_> {
             | BinOpKind::Rem
             | BinOpKind::Pow => ([Use::Required; 2], Kind::Number),
         };
-        self.expression(left, left_use, kind);
-        self.expression(right, right_use, kind);
+        self.visit_expression(left, left_use, kind);
+        self.visit_expression(right, right_use, kind);
         Referent::Computed
     }
 

@@ -1,11 +1,13 @@
 //! The part of the build-time template analysis that handles statements such as `if`, `for`, `block` and `include`. It
 //! visits every branch, to find which values of the mail's data are always required.
 //!
-//! `visit_branch` returns the values that conditional code requires; discarding its result leaves them optional. An
-//! expression is visited with a `Use` (required, or only `Tested`) and a `Kind`, the type that this use implies. A
-//! `Referent` is what a name stands for, such as a path in the data or a macro.
+//! For example, `{% for item in items %}{{ item.name }} {{ unit }}{% endfor %}` requires `items`, and a `name` in each
+//! item. It leaves `unit` optional, because the list may be empty. Code that may not run is therefore visited with
+//! `visit_branch`, which returns the values that the code needs. They stay optional unless the caller adds them.
+//!
+//! A `Kind` is the type that a value must have. A `Referent` is what a name stands for, such as a path in the data.
 
-use std::mem::{replace, take};
+use std::mem::replace;
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOpKind, Expr, ForLoop, IfCond, Stmt};
@@ -27,18 +29,19 @@ impl<'a> Usage<'a, '_> {
     }
 
     /// Analyses a block where it is printed. `version` 0 is the template's own definition; each `super()` adds one.
-    pub(super) fn print_block(&mut self, name: &'a str, version: usize) {
+    pub(super) fn visit_printed_block(&mut self, name: &'a str, version: usize) {
         self.printed_blocks.insert(name);
         let found = self.blocks.get(name).and_then(|versions| versions.get(version));
         if let Some(&(file, block)) = found {
-            // `layouts` has the files named by `{% extends %}`, and output counts as lost while it has any. Clear it
-            // meanwhile, so that the block's body counts as printed.
-            let outer = (self.block.replace((name, version)), take(&mut self.layouts));
-            self.enter(file, name, |walk| {
-                walk.with_scope(Scope::new(), |walk| walk.statements(&block.body))
-            });
-            (self.block, self.layouts) = outer;
+            let outer_block = self.block.replace((name, version));
+            self.enter(file, name, |walk| walk.visit_body(Scope::new(), &block.body));
+            self.block = outer_block;
         }
+    }
+
+    /// Analyses the body of a block or macro, in a scope of its own.
+    pub(super) fn visit_body(&mut self, scope: Scope<'a>, body: &'a [Stmt<'a>]) {
+        self.visit_captured(|walk| walk.with_scope(scope, |walk| walk.statements(body)));
     }
 
     pub(super) fn statements(&mut self, statements: &'a [Stmt<'a>]) {
@@ -49,7 +52,9 @@ impl<'a> Usage<'a, '_> {
         // After `{% extends %}`, only the layout prints anything.
         let is_printed = self.layouts.is_empty();
         match statement {
-            Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Required, Kind::Printable)),
+            Stmt::EmitExpr(emit) if is_printed => {
+                drop(self.visit_expression(&emit.expr, Use::Required, Kind::Printable))
+            }
             Stmt::EmitExpr(emit) => self.warn_of_lost_text(emit.span()),
             Stmt::EmitRaw(text) if !is_printed && !text.raw.trim().is_empty() => {
                 // Point the warning at the first visible character.
@@ -57,7 +62,7 @@ impl<'a> Usage<'a, '_> {
                 span.start_offset += (text.raw.len() - text.raw.trim_start().len()) as u32;
                 self.warn_of_lost_text(span);
             }
-            Stmt::Block(block) if is_printed => self.print_block(block.name, 0),
+            Stmt::Block(block) if is_printed => self.visit_printed_block(block.name, 0),
             // Literal words matter for the warning about untranslated subjects.
             Stmt::EmitRaw(text) => self.features.has_words |= text.raw.contains(char::is_alphabetic),
             Stmt::Block(_) | Stmt::Template(_) => {}
@@ -86,7 +91,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::CallBlock(call) => {
                 self.call(&call.call);
                 let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
-                let scope = names.map(|name| (name, Referent::Unknown)).collect();
+                let scope = names.map(|name| (name, Referent::UntracedData)).collect();
                 self.visit_branch(|walk| walk.with_scope(scope, |walk| walk.statements(&call.macro_decl.body)));
             }
             Stmt::Extends(extends) => {
@@ -128,7 +133,7 @@ impl<'a> Usage<'a, '_> {
             if let Expr::BinOp(test) = &choice.expr
                 && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
             {
-                let compared = walk.referent(&test.left, Use::Tested, Kind::Tested);
+                let compared = walk.resolve(&test.left, Use::Optional, Kind::Tested);
                 walk.record_use(&compared, Use::Required, Kind::Tested);
             }
             walk.statements(&choice.true_body);
@@ -139,10 +144,10 @@ impl<'a> Usage<'a, '_> {
     }
 
     fn for_loop(&mut self, for_loop: &'a ForLoop<'a>) {
-        self.expression(&for_loop.iter, Use::Looped, Kind::List);
+        self.visit_expression(&for_loop.iter, Use::Looped, Kind::List);
         let (list, is_filtered) = list_of(&for_loop.iter);
         // The loop variable's path in the data, such as `items.[]`.
-        let item = match self.referent(list, Use::Tested, Kind::Tested) {
+        let item = match self.resolve(list, Use::Optional, Kind::Tested) {
             Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
             _ => None,
         };
@@ -150,7 +155,10 @@ impl<'a> Usage<'a, '_> {
         let was_skipped = replace(&mut self.may_be_skipped, is_filtered || for_loop.filter_expr.is_some());
         let needs = self.visit_branch(|walk| {
             walk.with_scope(Scope::from([("loop", Referent::Loop)]), |walk| {
-                walk.bind(&for_loop.target, item.clone().map_or(Referent::Unknown, Referent::Data));
+                walk.bind(
+                    &for_loop.target,
+                    item.clone().map_or(Referent::UntracedData, Referent::Data),
+                );
                 for_loop.filter_expr.iter().for_each(|test| walk.visit_condition(test));
                 walk.statements(&for_loop.body);
             });
