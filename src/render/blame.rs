@@ -1,10 +1,15 @@
-//! Finds the value in a mail's data that made rendering fail, so that the error can give a path such as
-//! `items.2.price`.
+//! Finds the value in a mail's data that made rendering fail, so that the error can give its path (its *place*).
 //!
-//! The engine's errors have no such path. So the failed part is rendered a second time, with a trace of every look-up
-//! in the data and of every operand that passes a check. Checks are filters inserted by the template compiler, such as
-//! `|_needed("price #120")`. Their argument, the *site*, has the value's name, a sign for its expected type, and its
-//! offset in the file. If several values may be at fault, their common parent is reported.
+//! Suppose a loop prints `{{ item.price - discount }}`, and the third price is `"free"`. The engine reports only that
+//! the subtraction failed. The part is therefore rendered a second time, with a *trace* of two things:
+//!
+//! - Every *look-up* in the data, such as that `price` in `items.2` gave `"free"`.
+//! - Every *operand* that passes a check. Checks are filters that the template compiler has inserted, as in
+//!   `item.price|_number("item.price #120")`. The argument, the *site*, has the value's name, a sign for its expected
+//!   type (`#` is a number), and its offset in the file.
+//!
+//! Of the failed expression's operands, only `"free"` contradicts its site. The look-up that gave this very string has
+//! the place `items.2.price`. If several values may be at fault, their common parent is reported.
 
 use std::error::Error as _;
 
@@ -68,8 +73,8 @@ fn innermost(error: &Error) -> &Error {
     inner.map_or(error, innermost)
 }
 
-/// Returns the source of the failed expression. The engine's range covers only the filter or call, so it is extended
-/// backwards over the input.
+/// Returns the source of the failed expression. In `a ~ item.price|round`, the engine points only to `round`, and this
+/// extends that range backwards to `item.price|round`.
 fn expression_of(error: &Error) -> Option<&str> {
     let source = error.template_source()?;
     let Some(range) = error.range() else {
@@ -98,7 +103,7 @@ fn expression_of(error: &Error) -> Option<&str> {
 }
 
 /// Whether a piece of template source mentions the key of this look-up.
-fn is_named(look_up: &LookUp, text: &str) -> bool {
+fn is_mentioned_in(look_up: &LookUp, text: &str) -> bool {
     let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
     match look_up.key.as_str() {
         Some(key) => !key.is_empty() && names.any(|name| name == key),
@@ -129,12 +134,12 @@ impl Search<'_> {
         let look_ups = &self.trace.look_ups;
         let absent = look_ups
             .iter()
-            .rfind(|look_up| look_up.found.is_undefined() && is_named(look_up, name));
+            .rfind(|look_up| look_up.found.is_undefined() && is_mentioned_in(look_up, name));
         // Otherwise, the parent may be a string, number or null where the template expects an object.
         let (parent_name, _) = name.rsplit_once('.').unwrap_or_default();
         let non_object_parent = look_ups
             .iter()
-            .rfind(|look_up| look_up.key.is_number() || is_named(look_up, parent_name))
+            .rfind(|look_up| look_up.key.is_number() || is_mentioned_in(look_up, parent_name))
             .filter(|parent| !parent_name.is_empty() && parent.found.kind() != ValueKind::Map);
         let Some(failed) = absent.or(non_object_parent) else {
             return self.faulty_operands();
@@ -161,7 +166,7 @@ impl Search<'_> {
             None => look_up.found.kind() == value.kind() && look_up.found == *value,
         };
         let candidates = self.trace.look_ups.iter().filter(is_same_value);
-        match candidates.clone().rfind(|look_up| is_named(look_up, source)) {
+        match candidates.clone().rfind(|look_up| is_mentioned_in(look_up, source)) {
             Some(look_up) => Some(look_up.place()),
             None => common_prefix(candidates.map(LookUp::place)),
         }
@@ -172,7 +177,7 @@ impl Search<'_> {
         let mut suspects = checked_operands(self.trace, self.expression);
         let Some(&latest) = suspects.first() else {
             let last_look_up = self.trace.look_ups.last()?;
-            return is_named(last_look_up, self.expression).then(|| last_look_up.place());
+            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.place());
         };
         let verdict = if self.code == RenderError::SubjectInvalid {
             subject_verdict
@@ -180,13 +185,12 @@ impl Search<'_> {
             type_verdict
         };
         // Blame the invalid operands, or else those that may be invalid, or else a zero divisor.
-        let has_invalid = suspects.iter().any(|operand| verdict(operand) == Verdict::Invalid);
-        let blamed = if has_invalid {
-            Verdict::Invalid
-        } else {
-            Verdict::Unknown
-        };
-        suspects.retain(|operand| verdict(operand) == blamed);
+        let worst = suspects
+            .iter()
+            .copied()
+            .map(verdict)
+            .fold(Verdict::Unknown, Verdict::max);
+        suspects.retain(|operand| verdict(operand) == worst);
         if suspects.is_empty() && latest.value == Value::from(0) && self.expression.contains(['/', '%']) {
             suspects.push(latest);
         }
@@ -198,7 +202,8 @@ impl Search<'_> {
         )
     }
 
-    /// Finds the string from which an earlier tag made `derived`, by arithmetic, trimming or changing case.
+    /// Finds the string from which an earlier tag made `derived`, such as `url` after `{% set tidy = url|trim %}`. It
+    /// recognises arithmetic, trimming and changes of case.
     fn source_of_string(&self, derived: &str) -> Option<Place> {
         self.trace.operands.iter().rev().find_map(|operand| {
             let text = operand.value.as_str()?;
@@ -231,16 +236,16 @@ fn checked_operands<'a>(trace: &'a Trace, expression: &str) -> Vec<&'a Operand> 
     operands
 }
 
-/// Whether an operand suits its use.
-#[derive(PartialEq)]
+/// Whether an operand suits its use, from best to worst.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Verdict {
     Valid,
-    Invalid,
     Unknown,
+    Invalid,
 }
 
-/// Judges an operand by the sign in its site: `#` expects a number, `$` a number or numeric string, and `!` a value that
-/// its own filter validates.
+/// Judges an operand by the sign in its site: `#` expects a number, `$` a number or numeric string, and `!` a value
+/// that its own filter validates.
 fn type_verdict(Operand { value, site }: &Operand) -> Verdict {
     let (_name, rest) = site.split_once(' ').unwrap_or_default();
     match rest.chars().next() {

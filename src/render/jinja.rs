@@ -59,7 +59,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     add_checked_aggregates(engine);
 }
 
-/// Jinja accepts these filters' arguments by position, and minijinja only by name.
+/// Jinja accepts these filters' arguments by position, and minijinja only by name. So `truncate(9, true)` is passed on
+/// as `truncate(length=9, killwords=true)`.
 fn add_positional_filters(engine: &mut Environment<'static>) {
     let by_position: [(_, _, &[&str]); 4] = [
         (
@@ -89,9 +90,11 @@ fn add_positional_filters(engine: &mut Environment<'static>) {
             move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
                 let arguments = arguments.into_values();
                 let (value, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
-                let given = named.args().map(|name| Ok((name, named.get::<Value>(name)?)));
-                let all = names.iter().copied().zip(rest.iter().cloned()).map(Ok).chain(given);
-                filter.call(state, &[value.clone(), all.collect::<Result<Kwargs, Error>>()?.into()])
+                let mut by_name = Vec::from_iter(names.iter().copied().zip(rest.iter().cloned()));
+                for name in named.args() {
+                    by_name.push((name, named.get(name)?));
+                }
+                filter.call(state, &[value.clone(), Kwargs::from_iter(by_name).into()])
             },
         );
     }
@@ -99,6 +102,7 @@ fn add_positional_filters(engine: &mut Environment<'static>) {
 
 /// Makes `sum` and `join` check their items first. minijinja skips a missing item, which would give a wrong total.
 fn add_checked_aggregates(engine: &mut Environment<'static>) {
+    // The number is the position of `attribute` in `sum(attribute, start)` and `join(separator, attribute)`.
     let aggregates = [
         ("sum", Value::from_function(built_in::sum), 0),
         ("join", Value::from_function(built_in::join), 1),
@@ -193,7 +197,7 @@ fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
     let left = match method {
         "ljust" => 0,
         // As in Python, an odd remainder goes to the left only if the width is odd.
-        "center" => missing / 2 + (missing & width & 1),
+        "center" => missing / 2 + usize::from(missing % 2 == 1 && width % 2 == 1),
         _ => missing,
     };
     let (sign, text) = match text.strip_prefix('-') {

@@ -1,5 +1,10 @@
 //! Generates a plain-text part for a mail that has only HTML. It keeps paragraphs, lists, table rows and link targets.
 //! It omits hidden elements, such as the *preview line*: text that is meant only for the inbox's list of mails.
+//!
+//! For example, `<p hidden>News</p><p>Please <a href="URL">pay</a>.</p>` becomes `Please pay (URL).`
+//!
+//! No document tree is built. `of_html` reads the tokens once and drops the hidden ones, `Element` finds where a hidden
+//! element ends, and `Writer` lays out the rest.
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
@@ -41,26 +46,26 @@ pub(super) fn without_tags(html: &str) -> String {
 pub(super) fn of_html(html: &str) -> String {
     let (mut writer, mut sheet) = (Writer::default(), StyleSheet::default());
     // The open hidden element, and the open element that may turn out to be the preview line.
-    let (mut hidden, mut preview): (Option<Element>, Option<Element>) = (None, None);
+    let mut hidden: Option<Element> = None;
+    let mut preview: Option<Element> = None;
     // Whether the text after the last tag is a style sheet, or too small to read.
     let (mut is_css, mut is_tiny) = (false, false);
     for token in tokens(html) {
-        // An element hidden in Outlook before any other text is the preview line, if it is one paragraph without a
-        // link.
+        // An element that only Outlook hides, before any other text, may be the preview line or a button. It has been
+        // written, and is now erased if it turned out to be one paragraph without a link.
         if preview.take_if(|preview| preview.ends_with(&token)).is_some()
             && !writer.has_link
             && !writer.text.contains("\n\n")
         {
             writer.text.clear();
         }
-        // A token that implicitly closes the hidden element is outside it, but the element's own end tag is still
-        // inside. So `is_hidden` is read between the two checks.
+        // `<p hidden>a` ends *before* a following `<p>`, which is visible, but *with* a `</p>`, which is still hidden.
         hidden.take_if(|hidden| hidden.ends_before(&token));
         let is_hidden = hidden.is_some();
         hidden.take_if(|hidden| hidden.ends_with(&token));
         match token {
             Token::String(css) if is_css => sheet.read(&String::from_utf8_lossy(&css.value)),
-            Token::String(text) if !is_hidden && !is_tiny => writer.words(&String::from_utf8_lossy(&text.value)),
+            Token::String(text) if !is_hidden && !is_tiny => writer.write_words(&String::from_utf8_lossy(&text.value)),
             Token::StartTag(tag) if !is_hidden => {
                 let visibility = sheet.visibility(&tag);
                 let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
@@ -99,7 +104,7 @@ pub(super) fn of_html(html: &str) -> String {
 struct Element {
     name: Vec<u8>,
     /// The nesting depth of elements with this name.
-    open: usize,
+    depth: usize,
     /// How many tables are open within it.
     tables: usize,
 }
@@ -108,7 +113,7 @@ impl Element {
     fn new(name: &[u8]) -> Self {
         Self {
             name: name.to_vec(),
-            open: 1,
+            depth: 1,
             tables: 0,
         }
     }
@@ -116,11 +121,11 @@ impl Element {
     /// Updates the nesting depth, and returns whether this token is the element's end tag.
     fn ends_with(&mut self, token: &Token) -> bool {
         if let Token::StartTag(tag) = token {
-            self.open += usize::from(*tag.name == self.name);
+            self.depth += usize::from(*tag.name == self.name);
         } else if let Token::EndTag(tag) = token {
-            self.open -= usize::from(*tag.name == self.name);
+            self.depth -= usize::from(*tag.name == self.name);
         }
-        self.open == 0
+        self.depth == 0
     }
 
     /// Whether a browser would close the element before this token without an end tag: at the end of its table cell, or
@@ -166,12 +171,13 @@ fn is_prose(cell: &str) -> bool {
     is_sentence || cell.contains(['\n', '\u{3002}']) || words.join(" ").chars().count() > LABEL_CHARS_MAX
 }
 
+/// Lays out the text. Whitespace is held back until the next word, so that the gaps of adjacent tags merge into one.
 #[derive(Default)]
 struct Writer {
     text: String,
-    /// The line breaks to write before the next word. If there are none, `spaces` are written.
-    breaks: usize,
-    spaces: usize,
+    /// The line breaks to write before the next word. If there are none, the spaces are written.
+    pending_breaks: usize,
+    pending_spaces: usize,
     /// The open link's address, and where its words begin.
     link: Option<(String, usize)>,
     has_link: bool,
@@ -195,18 +201,18 @@ impl Writer {
             b"td" | b"th" => {
                 if let Some(row) = self.tables.last_mut() {
                     if row.cells.is_empty() {
-                        row.breaks = self.breaks;
+                        row.breaks = self.pending_breaks;
                     }
                     row.cells.push(self.text.len());
                 }
             }
             // Two line breaks make one blank line, which is the most that is written.
-            b"br" => self.breaks = (self.breaks + 1).min(2),
+            b"br" => self.pending_breaks = (self.pending_breaks + 1).min(2),
             b"a" => {
                 self.link = attribute(tag, "href").map(|url| (url, self.text.len()));
                 self.has_link = true;
             }
-            b"img" => self.words(&attribute(tag, "alt").unwrap_or_default()),
+            b"img" => self.write_words(&attribute(tag, "alt").unwrap_or_default()),
             b"pre" => self.is_preformatted = true,
             b"ul" | b"ol" => self.lists.push((*tag.name == b"ol").then_some(0)),
             b"li" => {
@@ -234,7 +240,7 @@ impl Writer {
                     } else {
                         format!(" ({target})")
                     };
-                    self.words(&address);
+                    self.write_words(&address);
                 }
             }
             b"tr" => self.end_row(),
@@ -276,7 +282,7 @@ impl Writer {
         let line = "\n".repeat(if start == 0 { 0 } else { row.breaks.max(1) }) + &cells.join("  ");
         self.text.truncate(start);
         self.text.push_str(&line);
-        self.breaks = 1;
+        self.pending_breaks = 1;
     }
 
     /// Records the line breaks or spaces that separate this element from the text around it.
@@ -286,21 +292,24 @@ impl Writer {
             // An outermost list is set off by a blank line, and a nested one only starts a new line.
             b"ul" | b"ol" | b"dl" => 1 + usize::from(self.lists.is_empty()),
             b"div" | b"tr" | b"li" | b"dt" | b"dd" | b"section" | b"header" | b"footer" | b"main" | b"center" => 1,
-            b"td" | b"th" => return self.spaces = 2,
+            b"td" | b"th" => return self.pending_spaces = 2,
             _ => 0,
         };
-        self.breaks = self.breaks.max(breaks);
+        self.pending_breaks = self.pending_breaks.max(breaks);
     }
 
-    fn words(&mut self, text: &str) {
+    fn write_words(&mut self, text: &str) {
         for character in text.chars().filter(|character| !PADDING.contains(character)) {
             // A no-break space at the start of a line is only a spacer, as in `<p>&nbsp;</p>`.
-            let is_blank_line = character == '\u{a0}' && self.breaks > 0;
+            let is_blank_line = character == '\u{a0}' && self.pending_breaks > 0;
             if (character.is_ascii_whitespace() && !self.is_preformatted) || is_blank_line {
-                self.spaces = self.spaces.max(1);
+                self.pending_spaces = self.pending_spaces.max(1);
                 continue;
             }
-            let (breaks, spaces) = (core::mem::take(&mut self.breaks), core::mem::take(&mut self.spaces));
+            let (breaks, spaces) = (
+                core::mem::take(&mut self.pending_breaks),
+                core::mem::take(&mut self.pending_spaces),
+            );
             if !self.text.is_empty() {
                 let (gap, count) = if breaks > 0 { ('\n', breaks) } else { (' ', spaces) };
                 self.text.extend(core::iter::repeat_n(gap, count));

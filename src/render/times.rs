@@ -1,5 +1,12 @@
 //! The template filters `date`, `time` and `datetime`. They format in the mail's language and time zone by calling the
 //! JavaScript runtime's `Intl.DateTimeFormat`.
+//!
+//! `Intl` takes either a *style*, such as `dateStyle: "long"`, or single *parts*, such as `year`, but never both. A
+//! template may combine them:
+//!
+//! - `at|date` uses the filter's default style.
+//! - `at|date(year="numeric")` prints only the year: a main part replaces the default style.
+//! - `at|date("long", weekday="long")` adds the weekday to the style, which is spelled out as parts for that.
 
 use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, ErrorKind, State, Value};
@@ -20,10 +27,10 @@ const TIME_MS_MAX: f64 = 8.64e15;
 const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
 /// The options that name a main part of the date or of the time of day.
 const MAIN_PARTS: [&str; 6] = ["weekday", "year", "month", "day", "hour", "minute"];
-/// The options that add a component to a format instead of replacing the default format.
+/// The options that add a part to a format instead of replacing the default format.
 const EXTRA_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
 
-/// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which components a style pads with zeros.
+/// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which parts a style pads with zeros.
 const SAMPLE_MS: i64 = 1_996_294_020_000;
 
 pub(super) fn add_to(engine: &mut Environment<'static>) {
@@ -55,8 +62,9 @@ fn time(
     let mut options = options_of(kwargs)?;
     let has_any = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
     let has_parts = has_any(&MAIN_PARTS) || has_any(&EXTRA_PARTS);
-    // Options such as `year` replace the default style, but are added to a style that the template passes explicitly.
-    if style.is_some() || !(has_any(&MAIN_PARTS) || has_any(&STYLES)) {
+    let replaces_default = has_any(&MAIN_PARTS) || has_any(&STYLES);
+    if style.is_some() || !replaces_default {
+        // The template's style is for the date, unless the filter prints only the time.
         let styles = match defaults {
             [None, time] => [None, style.or(time)],
             [date, time] => [style.or(date), time],
@@ -78,20 +86,22 @@ fn time(
     call_intl(state, Formatter::DateTime, &options.into(), &json!(at))
 }
 
-/// Expands `dateStyle` and `timeStyle` into component options, because `Intl` rejects a style combined with components.
+/// Expands `dateStyle` and `timeStyle` into part options, because `Intl` rejects a style combined with parts.
 ///
-/// A style's components depend on the language, so they are read from a formatted sample: German `05.04.33` shows that
+/// A style's parts depend on the language, so they are read from a formatted sample: German `05.04.33` shows that
 /// day, month and year have two digits each.
 fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
     for name in STYLES {
         let Some(style) = options.remove(name) else { continue };
         let mut sample_options = Map::new();
-        sample_options.extend([
-            (name.to_owned(), style.clone()),
-            ("timeZone".to_owned(), json!("UTC")),
-            ("calendar".to_owned(), json!("gregory")),
-            ("numberingSystem".to_owned(), json!("latn")),
-        ]);
+        sample_options.insert(name.to_owned(), style.clone());
+        for (option, value) in [
+            ("timeZone", "UTC"),
+            ("calendar", "gregory"),
+            ("numberingSystem", "latn"),
+        ] {
+            sample_options.insert(option.to_owned(), json!(value));
+        }
         for clock in ["hour12", "hourCycle"] {
             sample_options.extend(options.get(clock).map(|value| (clock.to_owned(), value.clone())));
         }

@@ -4,10 +4,10 @@
 //! Values in HTML are escaped, and printing a missing value is an error, so a mail never goes out with a gap or with
 //! injected markup.
 //!
-//! Each family (kind of mail) has a default language, in which its untranslated files are written. A translation's
-//! *key* is its language tag in lower case. The function `keys` lists the keys to try for a language, best first, such
-//! as `de-at`, `de` and "" (untranslated). With `IsDefaultLanguage(true)`, the untranslated files are already in the
-//! wanted language, so they are preferred to a translation into a related language.
+//! A translation's *key* is its language tag in lower case. The untranslated files have the key "", and are written in
+//! the default language of their family (kind of mail). Take an English template with a German translation. A reader of
+//! `de-AT` gets the files of the key `de`, and the mail's language, which decides the formats of numbers and times, is
+//! `de-AT`. A reader of `fr` gets the untranslated files, and the mail's language is `en`.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -132,10 +132,10 @@ impl Templates {
     pub fn fill(&self, name: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
-        let (key, lang) = template.language(context.locale, family_locale);
+        let (key, lang) = template.choose_language(context.locale, family_locale);
         let table = table_name(&key, template.own_languages.contains(&key));
-        let files = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
-        let engines = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
+        let [subject_file, html_file, text_file] = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
+        let [subject_engine, html_engine, text_engine] = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
         let defaults = self.default_variables(template, context, &lang);
         // The mail's data overrides the default variables, but never the filters' options.
         let with_data = |tracer: Option<&Tracer>| {
@@ -148,10 +148,9 @@ impl Templates {
             Value::from_object(variables)
         };
         let (values, mut capacity) = (with_data(None), CONTENT_BYTES_MAX);
-        let mut parts = [String::new(), String::new(), String::new()];
-        for (((part, engine), file), text) in PARTS.into_iter().zip(engines).zip(files).zip(&mut parts) {
-            let Some(file) = file else { continue };
-            *text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
+        let mut render_part = |part, engine, file: &Option<String>| -> Result<String, InvalidData> {
+            let Some(file) = file else { return Ok(String::new()) };
+            let text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
                 // Render again with tracing, to find the value at fault.
                 let tracer = Tracer::default();
                 let engine = tracer.with_traced_checks(engine);
@@ -160,24 +159,25 @@ impl Templates {
                 blame(&tracer.take(), &error, traced_result.err().as_ref())
             })?;
             capacity = capacity.saturating_sub(text.len());
-            if part == Part::Subject {
-                check_subject(text)?;
-                if context.parts == Parts::Subject {
-                    return Ok(Rendered {
-                        subject: core::mem::take(text),
-                        lang,
-                        ..Rendered::default()
-                    });
-                }
-            }
+            Ok(text)
+        };
+
+        let subject = render_part(Part::Subject, subject_engine, subject_file)?;
+        check_subject(&subject)?;
+        if context.parts == Parts::Subject {
+            return Ok(Rendered {
+                subject,
+                lang,
+                ..Rendered::default()
+            });
         }
-        let [subject, mut html, mut text] = parts;
+        let mut html = render_part(Part::Html, html_engine, html_file)?;
+        let mut text = render_part(Part::Text, text_engine, text_file)?;
         // Set `lang` and `dir` on `<html>` only if a translation or the family establishes the language.
         if !html.is_empty() && (!key.is_empty() || family_locale.is_some()) {
             html = marks::with_language(html, &lang, locale::direction(&lang));
         }
-        // Without a `body.txt`, generate the text part from the HTML.
-        if let [_, _, None] = files {
+        if text_file.is_none() {
             text = plain_text::of_html(&html);
         }
         if subject.len() + html.len() + text.len() > CONTENT_BYTES_MAX {
@@ -239,7 +239,7 @@ impl Templates {
         for tag in wanted.iter().map(String::as_str).chain([family_language]) {
             let is_default_language = is_same_language(tag, family_language);
             let prefers_untranslated = IsDefaultLanguage(is_default_language && self.compiled.has_own_page);
-            if let Some((key, lang)) = translation(tag, prefers_untranslated, |key| pages.contains_key(key)) {
+            if let Some((key, lang)) = best_translation(tag, prefers_untranslated, |key| pages.contains_key(key)) {
                 return (pages.get(&key), lang);
             }
             if is_default_language {
@@ -281,14 +281,14 @@ impl Template {
 
     /// Chooses a translation from the recipient's language (`wanted`) and the family's default. Returns its
     /// key, and the mail's resulting language.
-    fn language(&self, wanted: Option<&str>, family_language: Option<&str>) -> (String, String) {
-        let has = |key: &String| self.languages.contains_key(key);
+    fn choose_language(&self, wanted: Option<&str>, family_language: Option<&str>) -> (String, String) {
+        let has_key = |key: &String| self.languages.contains_key(key);
         let default = family_language.unwrap_or(DEFAULT_LOCALE);
         let mut lang = default;
         if let Some(wanted) = wanted {
             let is_default_language = is_same_language(wanted, default);
             let prefers_untranslated = IsDefaultLanguage(is_default_language && self.languages.contains_key(""));
-            if let Some(found) = translation(wanted, prefers_untranslated, has) {
+            if let Some(found) = best_translation(wanted, prefers_untranslated, has_key) {
                 return found;
             }
             // If neither the family nor a translation indicates the template's language, trust the app's locale.
@@ -297,21 +297,23 @@ impl Template {
                 lang = wanted;
             }
         }
-        (default_key(default, has).unwrap_or_default(), lang.to_owned())
+        (default_key(default, has_key).unwrap_or_default(), lang.to_owned())
     }
 }
 
 /// Returns the key of the best translation, and the mail's language. That is `wanted`, unless a related language is
 /// used instead, such as `nb` for `nn`.
-fn translation(
+///
+/// `keys` lists the keys to try, best first. The result is `None` if the untranslated files are the best match.
+fn best_translation(
     wanted: &str,
     is_default_language: IsDefaultLanguage,
-    has: impl Fn(&String) -> bool,
+    has_key: impl Fn(&String) -> bool,
 ) -> Option<(String, String)> {
     let key = keys(wanted, is_default_language)
         .into_iter()
         .take_while(|key| !key.is_empty())
-        .find(has)?;
+        .find(has_key)?;
     // `de` for `de-AT` is only a less specific tag, so the mail's language stays `de-AT`.
     let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
     match locale::parse(&key) {
