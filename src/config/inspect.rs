@@ -45,37 +45,37 @@ fn error_json(error: &SettingError) -> Value {
 }
 
 /// Validates all settings as the Worker would. Returns `settings`, or the first error as `fault`.
-pub fn check(given: &ToolSettings) -> Value {
-    match validate(given) {
-        Ok(settings) => json!({ "settings": settings }),
+pub fn check(settings: &ToolSettings) -> Value {
+    match validate(settings) {
+        Ok(valid) => json!({ "settings": valid }),
         Err(error) => json!({ "fault": error_json(&error) }),
     }
 }
 
-fn validate(given: &ToolSettings) -> Result<Value, SettingError> {
-    match Config::read(given) {
+fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
+    match Config::read(settings) {
         // `Config::read` checks these two last, so if they are merely hidden, all other settings were valid.
-        Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if given.is_hidden(name) => {}
+        Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if settings.is_hidden(name) => {}
         read => drop(read?),
     }
     // The Worker tolerates a malformed value, but a deployment should still report it.
-    if let WebhookSecrets::Malformed = WebhookSecrets::parse(read::list(given, "WEBHOOK_SECRETS").as_deref()) {
+    if let WebhookSecrets::Malformed = WebhookSecrets::parse(read::list(settings, "WEBHOOK_SECRETS").as_deref()) {
         return Err(SettingError::invalid(
             "WEBHOOK_SECRETS",
             "must be the webhook's signing secret: whsec_ and base64",
         ));
     }
     let policy = Policy::built_in();
-    let providers = providers::read_assignment(given)?;
-    let sender = super::sender(given)?;
+    let providers = providers::read_assignment(settings)?;
+    let sender = super::sender(settings)?;
     let provider_of = policy
         .families()
         .map(|family| (family.name, providers.of_family(family.name)));
     Ok(json!({
-        "databaseUrl": super::database::url(given)?,
-        "publicUrl": super::public_url(given, policy)?,
+        "databaseUrl": super::database::url(settings)?,
+        "publicUrl": super::public_url(settings, policy)?,
         "from": sender.from,
-        "team": Forms::read(given, &sender)?.team,
+        "team": Forms::read(settings, &sender)?.team,
         "providerOf": provider_of.collect::<BTreeMap<_, _>>(),
         "fallback": providers.fallback,
     }))
@@ -89,33 +89,48 @@ fn value_or_report<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) ->
 /// Parses the structured settings, such as rules and token lists, from a possibly incomplete configuration.
 ///
 /// No setting is required, and the names of families (kinds of mail) are not checked. An invalid setting counts as
-/// empty, and is reported in `faults`. `listing` builds the member `tokens` from the apps' tokens, their rules, the
+/// empty, and is reported in `faults`. `list_tokens` builds the member `tokens` from the apps' tokens, their rules, the
 /// names of the event endpoints, and the operators.
 pub fn parse<T: serde::Serialize>(
-    given: &ToolSettings,
-    listing: fn(&TokenList, &[App], &[&str], &Operators) -> T,
+    settings: &ToolSettings,
+    list_tokens: fn(&TokenList, &[App], &[&str], &Operators) -> T,
 ) -> Value {
     let faults = &mut Vec::new();
-    value_or_report(faults, read::mailbox(given, "MAIL_FROM"));
+    value_or_report(faults, read::mailbox(settings, "MAIL_FROM"));
+
     // `producers` holds the apps' tokens. Its `bound` lists the apps that may call by service binding, without a token.
-    let producers = value_or_report(faults, apps::producers(given)).unwrap_or_default();
-    let apps = value_or_report(faults, apps::read(given, &producers)).unwrap_or_default();
-    let endpoints = app_endpoints::webhook_settings(given);
-    let handlers = value_or_report(faults, app_handlers::read(given, &producers.bound, &apps, &endpoints));
-    let with_endpoint = Vec::from_iter(endpoints.iter().map(|one| one.name.as_str()));
-    let tokens =
-        value_or_report(faults, Operators::read(given)).map(|all| listing(&producers, &apps, &with_endpoint, &all));
+    let producers = value_or_report(faults, apps::producers(settings)).unwrap_or_default();
+    let apps = value_or_report(faults, apps::read(settings, &producers)).unwrap_or_default();
+    let endpoints = app_endpoints::webhook_settings(settings);
+    let handlers = value_or_report(
+        faults,
+        app_handlers::read(settings, &producers.bound, &apps, &endpoints),
+    );
+    let endpoint_names = Vec::from_iter(endpoints.iter().map(|endpoint| endpoint.name.as_str()));
+    let tokens = value_or_report(faults, Operators::read(settings))
+        .map(|operators| list_tokens(&producers, &apps, &endpoint_names, &operators));
+
+    // Only the apps in `PRODUCER_RULES` are listed, and not those whose rules are stored with a token.
     let apps = apps.iter().filter(|app| app.is_in_settings).map(
         |app| json!({ "name": app.name, "rules": app.rules, "families": app.families(), "resend": app.resend_areas }),
     );
     // `Operators::read` above has already reported any error. A rule names a token, an address or an `@domain`.
-    let roles = operators::rules(given).unwrap_or_default();
-    let roles = roles.iter().map(|(name, role)| json!({ "name": name, "role": role.as_str(), "rank": *role as u8, "isToken": !name.contains('@') }));
-    let allowed = value_or_report(faults, allowed::read(given)).flatten().map(|list| {
-        let addresses = Vec::from_iter(list.addresses.into_iter().map(|one| one.email));
-        json!({ "addresses": addresses, "domains": list.domains, "redirectTo": list.redirect_to.map(|one| one.email) })
+    let roles = operators::rules(settings).unwrap_or_default();
+    let roles = roles.iter().map(|(name, role)| {
+        json!({
+            "name": name,
+            "role": role.as_str(),
+            "rank": *role as u8,
+            "isToken": !name.contains('@'),
+        })
     });
-    let providers = value_or_report(faults, providers::read_assignment(given)).map(|all| Vec::from_iter(all.in_use()));
+
+    let allowed = value_or_report(faults, allowed::read(settings)).flatten().map(|list| {
+        let addresses = Vec::from_iter(list.addresses.into_iter().map(|address| address.email));
+        json!({ "addresses": addresses, "domains": list.domains, "redirectTo": list.redirect_to.map(|to| to.email) })
+    });
+    let providers = value_or_report(faults, providers::read_assignment(settings))
+        .map(|assignment| Vec::from_iter(assignment.in_use()));
     json!({
         "apps": Vec::from_iter(apps),
         "operators": Vec::from_iter(roles),
@@ -123,7 +138,7 @@ pub fn parse<T: serde::Serialize>(
         "handlers": handlers.unwrap_or_default(),
         "boundApps": producers.bound,
         // The event endpoints that have a signing secret.
-        "signed": app_endpoints::names_with_secret(given),
+        "signed": app_endpoints::names_with_secret(settings),
         "tokens": tokens,
         "allowed": allowed,
         "providers": providers.unwrap_or_default(),
@@ -171,10 +186,10 @@ mod tests {
                 let set = [changed, ("PROVIDER", provider), ("SES_REGION", "eu-west-1")];
                 let plain = REQUIRED.iter().filter(|(name, _)| !names::is_secret(name));
                 // In the map the last duplicate wins, but in `read` the first, hence `rev`.
-                let given = plain
+                let settings = plain
                     .chain(set.iter().rev())
                     .map(|&(name, value)| (name.to_owned(), Some(value.to_owned())));
-                let before_upload = validate(&ToolSettings(given.collect())).err();
+                let before_upload = validate(&ToolSettings(settings.collect())).err();
                 // This is the one malformed setting that the Worker tolerates.
                 if changed.0 == "WEBHOOK_SECRETS" {
                     assert_eq!(before_upload.unwrap().setting(), changed.0);

@@ -6,7 +6,12 @@
 //!
 //! Suppose `shop` submits a mail, a deployment adds `mails=own`, and `shop` retries the request. The key is in
 //! `receipt`, so searching only `shop/receipt` would send a duplicate. The spaces that the app may have used under an
-//! earlier name or rule are therefore searched too.
+//! earlier name or rule are therefore searched too. If the id of `shop`'s token is `9f86d081`, the spaces are:
+//!
+//! | `shop` has  | A new key is stored in             | Also searched                      |
+//! |-------------|------------------------------------|------------------------------------|
+//! | no rule     | `receipt`                          | `shop/receipt`, `9f86d081/receipt` |
+//! | `mails=own` | `shop/receipt`, `9f86d081/receipt` | `receipt`                          |
 
 use serde::Serialize;
 
@@ -24,7 +29,7 @@ pub struct Owners {
 }
 
 /// The key spaces of one request: the current one, and those that apply under other settings.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct KeySpaces {
     /// The space in which a new mail gets its key.
     pub current: String,
@@ -32,7 +37,7 @@ pub struct KeySpaces {
     pub stored: Vec<String>,
     /// For an app without `mails=own`, the private spaces that it would have had with that rule. They are only
     /// searched, and a match there takes precedence.
-    pub sought: Vec<String>,
+    pub lookup_only: Vec<String>,
     /// For an app with `mails=own`, the shared space that it used before. The database look-up ignores a match there
     /// that belongs to another app, which it recognises by the names in `Owners`.
     pub shared: Option<String>,
@@ -63,43 +68,45 @@ impl Owners {
         [family.to_owned()].into_iter().chain(private_spaces).collect()
     }
 
-    /// Returns the spaces for `name`: a family or, for an invitation, the id of the programme that it invites to. The
-    /// slash is a safe separator, since app names have none.
+    /// Returns the spaces for `name`: a family or, for an invitation, the id of the programme that it invites to.
     pub fn key_spaces(&self, name: &str) -> KeySpaces {
-        self.spaces(name, self.caller.as_ref().filter(|app| app.has_own_mails), Some(name))
+        match &self.caller {
+            Some(app) if app.has_own_mails => KeySpaces {
+                shared: Some(name.to_owned()),
+                ..private_spaces(app, name)
+            },
+            _ => KeySpaces {
+                current: name.to_owned(),
+                lookup_only: self.own.iter().map(|owner| format!("{owner}/{name}")).collect(),
+                ..KeySpaces::default()
+            },
+        }
     }
 
     /// Returns the spaces for the Resend-compatible `/emails`. They are always private to the app, and span all
     /// families, so the family's name is empty.
     pub fn emails_key_spaces(&self) -> KeySpaces {
-        self.spaces("", self.caller.as_ref(), None)
+        self.caller
+            .as_ref()
+            .map(|app| private_spaces(app, ""))
+            .unwrap_or_default()
     }
+}
 
-    /// `private_app` is the calling app if its keys are private, and `shared` is the space that it may have used
-    /// before.
-    fn spaces(&self, name: &str, private_app: Option<&App>, shared: Option<&str>) -> KeySpaces {
-        let space = |owner: &String| format!("{owner}/{name}");
-        match private_app {
-            Some(app) => KeySpaces {
-                current: space(&app.name),
-                stored: app.tokens.iter().map(space).collect(),
-                sought: Vec::new(),
-                shared: shared.map(str::to_owned),
-            },
-            None => KeySpaces {
-                current: name.to_owned(),
-                stored: Vec::new(),
-                sought: self.own.iter().map(space).collect(),
-                shared: None,
-            },
-        }
+/// The spaces under an app's name and token ids. The slash is a safe separator, since neither has one.
+fn private_spaces(app: &App, name: &str) -> KeySpaces {
+    let space = |owner| format!("{owner}/{name}");
+    KeySpaces {
+        current: space(&app.name),
+        stored: app.tokens.iter().map(space).collect(),
+        ..KeySpaces::default()
     }
 }
 
 impl KeySpaces {
     /// All spaces but the current one.
     pub fn former(&self) -> impl Iterator<Item = &str> {
-        let own = self.stored.iter().chain(&self.sought);
+        let own = self.stored.iter().chain(&self.lookup_only);
         own.chain(&self.shared).map(String::as_str)
     }
 }

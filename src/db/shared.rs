@@ -1,8 +1,12 @@
 //! Group commit: joins the items of concurrent callers into one list, which one of them (the leader) writes in one
-//! transaction. [`crate::ports::groups`] decides which callers form a group.
+//! transaction. [`crate::ports::groups`] decides which callers are members of a group.
 //!
-//! If a member crashes, its items are still written. If the leader crashes, each member writes its own items again. The
-//! transaction must therefore be safe to repeat, also for a part of its list.
+//! For example, one request has the mails `[a, b]` and another `[c]`. The leader writes `[a, b, c]`. Both receive the
+//! whole result, and learn that their items begin at position 0 and 2.
+//!
+//! If a member crashes, its items are still written. If the leader crashes, or one member's items may have failed the
+//! transaction, each member writes its own items again. The transaction must therefore be safe to repeat, also for a
+//! part of its list.
 
 use core::any::Any;
 use std::rc::Rc;
@@ -76,23 +80,22 @@ pub(super) async fn share<T: Item, R: 'static>(
             Turn::LeaderLost => None,
         };
         match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
-            // One member may have caused the error, so each retries alone below. `Shape` means that the result could
-            // not be decoded, which happens after the commit.
             Some(Outcome {
-                result: Err(error),
+                result,
                 first_positions,
-            }) if first_positions.len() > 1 && may_be_caused_by_one_caller(error) => {
-                may_be_written = *error == DatabaseError::Shape;
-            }
-            Some(outcome) => {
-                return Ok(Shared {
-                    result: outcome.result.clone()?,
-                    first: *outcome
-                        .first_positions
-                        .get(member.place())
-                        .ok_or(DatabaseError::Ambiguous)?,
-                    callers: outcome.first_positions.len(),
-                });
+            }) => {
+                let callers = first_positions.len();
+                if let Err(error) = result
+                    && callers > 1
+                    && may_be_caused_by_one_caller(error)
+                {
+                    // Retry alone. Of these errors, only `Shape` (an undecodable result) comes after the commit.
+                    may_be_written = *error == DatabaseError::Shape;
+                } else {
+                    let result = result.clone()?;
+                    let first = *first_positions.get(member.place()).ok_or(DatabaseError::Ambiguous)?;
+                    return Ok(Shared { result, first, callers });
+                }
             }
             // The leader has crashed, possibly after its commit.
             None => may_be_written = true,
@@ -110,6 +113,7 @@ pub(super) async fn share<T: Item, R: 'static>(
     }
 }
 
+/// The leader's work: joins the members' [`Part`]s, runs the transaction, and returns its [`Outcome`].
 async fn run_all<T: Item, R: 'static>(
     parts: Vec<Rc<dyn Any>>,
     mut now: Millis,

@@ -5,6 +5,10 @@
 //! once. Otherwise it joins the lane's open *group* and waits. The first member to notice that the group is due becomes
 //! its *leader*: it runs the transaction for all members, and stores the outcome for them.
 //!
+//! For example, A finds the lane idle and runs alone. B and C arrive during A's transaction, and form the next group.
+//! When A is done, the lane briefly waits for a third member, because A's client will probably send another request.
+//! That call completes the group and leads it. If it does not come, the timer of B or C fires, and that member leads.
+//!
 //! The platform can kill an invocation without running destructors, so nothing here relies on `Drop`, and every wait
 //! has a timeout. The pending timer also stops the platform from cancelling a waiting member as hung.
 
@@ -231,30 +235,29 @@ impl Member {
     /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
     /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
-        // Whether the last wait timed out without a heartbeat during it.
-        let mut is_overdue = false;
+        let mut timed_out_in_silence = false;
         loop {
             let until_due = self.lane.borrow().due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
             if let Some(outcome) = &self.group.borrow().outcome {
                 return Turn::Served(Rc::clone(outcome));
             }
             let beats = self.group.borrow().beats;
-            let has_leader = beats > 0;
-            if has_leader && is_overdue {
-                return Turn::LeaderLost;
-            }
-            if !has_leader && (is_overdue || until_due.is_zero() || self.is_group_complete()) {
-                return Turn::Leads(
-                    self.group
-                        .borrow()
-                        .calls
-                        .iter()
-                        .map(|call| Rc::clone(&call.part))
-                        .collect(),
-                );
-            }
-            let was_woken = self.wait(clock, if has_leader { SILENCE_MAX } else { until_due }).await;
-            is_overdue = !was_woken && self.group.borrow().beats == beats;
+            let timeout = if beats > 0 {
+                // Another member leads. Wait for as long as its heartbeat continues.
+                if timed_out_in_silence {
+                    return Turn::LeaderLost;
+                }
+                SILENCE_MAX
+            } else {
+                // Nobody leads yet. Wait until the group is due or complete.
+                if timed_out_in_silence || until_due.is_zero() || self.is_group_complete() {
+                    let group = self.group.borrow();
+                    return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
+                }
+                until_due
+            };
+            let was_woken = self.wait(clock, timeout).await;
+            timed_out_in_silence = !was_woken && self.group.borrow().beats == beats;
         }
     }
 

@@ -73,8 +73,8 @@ struct Entry {
     app: String,
     budget: Budget,
     bytes: usize,
-    /// The line is sorted by round. An app has one entry in each round, so its many requests cannot delay another app's
-    /// first.
+    /// The line is sorted by round, and an app has one entry in each. If app A asks three times and then B once, the
+    /// line is A, B (round 1), A (round 2), A (round 3).
     round: u64,
     /// Since when it waits; `None` once it is granted.
     waits_since: Option<Millis>,
@@ -131,8 +131,9 @@ impl Ledger {
 
     /// Whether the entry at `place` can be granted now.
     ///
-    /// It must fit, and each earlier waiter must still fit once the entries ahead of that waiter are done. A small
-    /// share can thus overtake a large one, but never delays it.
+    /// It must fit, and may overtake an earlier waiter only if that does not delay the waiter. Suppose that 10 of 24
+    /// MiB are in use, and a share of 20 waits for them. Later shares are granted up to a total of 4 MiB, although 14
+    /// are free, so that the 20 fit as soon as the 10 are released.
     fn can_grant(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
         // Walk the line from its end, adding up our bytes and the granted shares. At each earlier waiter, the sum is
         // the memory that may still be in use when its turn comes.

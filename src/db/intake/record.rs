@@ -1,10 +1,13 @@
 //! Records new mails with their keys, contents and attachments, all in one transaction.
 //!
-//! An intent is an app's request for one mail. Its key identifies the fact that the mail is about, such as an order,
-//! and a known key makes the intent a duplicate. Keys are stored as hashes, one for each hashing secret in the setting
-//! `KEY_SECRETS`. They are hashed within a namespace, which is shared by apps or private to one.
+//! An *intent* is an app's request for one mail. Apps repeat requests, so each intent has a *key* that names what the
+//! mail is about (its *fact*), such as order 7. The first intent with that key is inserted. A later one inserts
+//! nothing, and gets the first one's mail as its result. To correct the mail, the app sends the key with a higher
+//! *revision*.
 //!
-//! The fields named `secret` have nothing to do with hashing: they concern a mail's one-time codes and links.
+//! Keys are stored only as hashes. One intent has several: one for each hashing secret in `KEY_SECRETS`, which can be
+//! rotated, and for each namespace that its app has used. The fields named just `secret` have nothing to do with
+//! hashing: they concern a mail's one-time codes and links.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -29,7 +32,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A mail to insert. Its key is hashed with each secret in `KEY_SECRETS`, so that the secrets can be rotated.
+/// A mail to insert. The SQL reads its JSON form, and the fields that serde skips go to statements of their own.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
@@ -57,10 +60,10 @@ pub struct NewIntent {
     pub to_hashes: Vec<String>,
     /// Whether recipients request this family's mails themselves, as with a password reset.
     pub requested: bool,
-    /// Its family's `max_per_recipient`, if that applies to it.
+    /// Its family's limit on mails to one person (`max_per_recipient`), if that applies to it.
     #[serde(skip)]
     pub limit: Option<Limit>,
-    /// Its app's `per_day`.
+    /// Its app's daily quota (`per_day`).
     #[serde(skip)]
     pub daily_limit: Option<DailyLimit>,
     /// The app that records it.
@@ -122,7 +125,7 @@ pub struct NewIntent {
     /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or
     /// the current settings refuse it.
     pub again: bool,
-    /// Whether that earlier intent has a different fingerprint.
+    /// Whether an earlier intent of the request has the same key, but a different fingerprint.
     pub contradicts: bool,
 }
 
@@ -294,6 +297,7 @@ impl<'a> Recording<'a> {
         if let Some(statement) = limit::statement(intents, self.options.revisions, now) {
             transaction.add(statement);
         }
+        // Hold back the mails that exceed their app's daily quota.
         daily::hold_new(transaction, intents, now);
         // Cancel replaced revisions before reusing one-time codes and links: a correction need not repeat the link of a
         // mail that never goes out.

@@ -54,8 +54,7 @@ pub async fn forward<W: World>(
             .iter()
             .any(|our_mail| may_be_same_mail(mail, our_mail, config.timing.skew))
         {
-            let fields = [("error", Field::Code("may_be_own_mail"))];
-            world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
+            world.log().warn(LogCode::EventNotForwarded, "may_be_own_mail");
             return Ok(false);
         }
     }

@@ -1,13 +1,16 @@
 //! Computes the hashes by which a repeated request for a mail (an intent) is recognised.
 //!
-//! An intent's idempotency key (its `Identity`) is stored only as a hash, made with a hashing secret and within a
-//! namespace (a *key space*). The space is the family (the kind of mail), such as `receipt`, or `shop/receipt` if it is
-//! private to the app. Between a request and its repeat, the hashing secret may be rotated, or the app's name or rules
-//! may change its key space (`config/owners.rs`). The key is therefore hashed with every accepted secret, in every
-//! space that the app may have used.
+//! An intent's idempotency key (its `Identity`) is stored only as a hash of a hashing secret, a namespace (*key
+//! space*), the key and its revision. The first two can change between a request and its repeat, which must still be
+//! recognised:
 //!
-//! A *revision* is a number that the app raises to send another mail with the same key. A *fingerprint* is a hash of
-//! the content, which reveals a key that is reused for a different mail.
+//! 1. The app `shop` requests a `receipt` for `order-7`. That stores `hash(secret 1, "receipt", order-7, 0)`.
+//! 2. A deployment adds secret 2, and gives the app the private space `shop/receipt` (`config/owners.rs`).
+//! 3. The app repeats the request. Its key is hashed with both secrets in both spaces, and one of the hashes matches.
+//!
+//! A *family* is a kind of mail, such as `receipt`. A *revision* is a number that the app raises to send another mail
+//! with the same key. A *fingerprint* is a hash of the content, which reveals a key that is reused for a different
+//! mail.
 
 use std::sync::Arc;
 
@@ -33,6 +36,7 @@ pub(crate) struct Hashes {
 }
 
 impl Hashes {
+    /// Computes all hashes of an intent. `owners` supplies the calling app's key spaces.
     pub(super) fn of_intent(config: &Config, owners: &Arc<Owners>, intent: &Intent) -> Self {
         let family = config.policy.family(&intent.family);
         let spaces = key_spaces(owners, intent);
@@ -86,7 +90,7 @@ impl Hashes {
             }
         };
         // The spaces that are only searched come first, because a match there takes precedence.
-        for space in &spaces.sought {
+        for space in &spaces.lookup_only {
             add_keys(space, true);
         }
         for space in spaces_to_store_in(spaces) {

@@ -61,8 +61,8 @@ pub struct AcceptedIntent {
     pub duplicate_of: Option<&'static str>,
     /// Its state.
     pub status: Status,
-    /// `recipient_limit` if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address then.
-    /// `app_limit` if it waits in `retry`, because the app has used up its `per_day`.
+    /// `recipient_limit` if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address
+    /// then. `app_limit` if it waits in `retry`, because the app has used up its `per_day`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
     /// Why it does not go out now: `scheduled`, or a cause such as `paused`. With `recipient_suppressed` or
@@ -126,6 +126,7 @@ pub(crate) async fn record_parsed<W: World>(
     refuse_two_fingerprints(&new)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
+
     files::write(world, &unique).await?;
     let intake = Intake {
         intents: &unique,
@@ -142,8 +143,10 @@ pub(crate) async fn record_parsed<W: World>(
         result => result?,
     };
     files::delete_duplicates(world, &unique, &recorded.rows).await;
+
     let mut accepted =
         build_response(&new, &unique, &first_of, &recorded.rows, config, now).ok_or(DatabaseError::Shape)?;
+    // Tell the app about anything that keeps a mail from going out now, such as a pause or a suppressed recipient.
     let conditions = recorded.holds.with(config.program());
     for (mail, (intent, new)) in accepted.mails.iter_mut().zip(intents.iter().zip(&new)) {
         let row = recorded.rows.iter().find(|row| row.id == mail.id);
@@ -153,6 +156,7 @@ pub(crate) async fn record_parsed<W: World>(
             None => {}
         }
     }
+    // An inline send bypasses the queue, which is avoided if many requests shared the transaction.
     disable_inline_send_if_busy(&mut accepted.to_publish, recorded.requests);
     log_recorded(world, &accepted, &new);
     Ok(accepted)
@@ -182,9 +186,11 @@ pub(crate) async fn refusals<'a, W: World>(
     let mut refusals: Vec<_> = intents.iter().map(|intent| intent.refusal.as_ref()).collect();
     if refusals.iter().any(Option::is_some) {
         for known in known(world.database(), new).await? {
-            if let Some(refusal) = refusals.get_mut(known.position) {
-                // Clear the error for this duplicate.
-                refusal.take_if(|problem| known.is_own || problem.code != RefusalCode::NotAllowed);
+            if let Some(refusal) = refusals.get_mut(known.position)
+                && let Some(problem) = refusal
+                && (known.is_own || problem.code != RefusalCode::NotAllowed)
+            {
+                *refusal = None;
             }
         }
     }
@@ -229,25 +235,23 @@ async fn explain_conflict<W: World>(
 
 /// The refusal with an error for each intent that conflicts.
 fn conflict_problem(intents: &[NewIntent], conflicts: impl Fn(&NewIntent) -> bool) -> Problem {
-    let conflicting = intents.iter().enumerate().filter(|(_, intent)| conflicts(intent));
-    Problem {
-        errors: conflicting.map(|(position, _)| other_fingerprint(position)).collect(),
-        ..Problem::new(RefusalCode::KeyKnownWithOtherFingerprint)
+    let mut problem = Problem::new(RefusalCode::KeyKnownWithOtherFingerprint);
+    for (position, intent) in intents.iter().enumerate() {
+        if conflicts(intent) {
+            problem.errors.push(FieldError {
+                path: format!("/intents/{position}"),
+                code: FieldCode::KeyKnownWithOtherFingerprint,
+                detail: "This key was recorded with another recipient, content, attachments or window. Raise the revision to send a second mail on purpose.".into(),
+            });
+        }
     }
+    problem
 }
 
-fn other_fingerprint(position: usize) -> FieldError {
-    FieldError {
-        path: format!("/intents/{position}"),
-        code: FieldCode::KeyKnownWithOtherFingerprint,
-        detail: "This key was recorded with another recipient, content, attachments or window. Raise the revision to send a second mail on purpose.".into(),
-    }
-}
-
-/// Builds the response for each intent of `new` from the rows that were recorded for `unique`, which is `new` without
-/// exact repeats. Returns `None` if a row is missing.
+/// Builds the response for each intent, and chooses the mails to queue. Returns `None` if a row is missing.
 ///
-/// `first_of` has, for each intent, the position of its first occurrence in the request.
+/// For a request with the intents `new = [a, b, a]`, the database was given `unique = [a, b]`, and returned one row of
+/// `recorded` for each. `first_of = [0, 1, 0]` leads from each intent to its first occurrence.
 pub(crate) fn build_response(
     new: &[NewIntent],
     unique: &[NewIntent],
@@ -256,14 +260,13 @@ pub(crate) fn build_response(
     config: &Config,
     now: Millis,
 ) -> Option<Accepted> {
-    let mut mails = Vec::with_capacity(new.len());
-    let mut to_publish = Vec::new();
+    let mut accepted = Accepted::default();
     for (position, first) in first_of.iter().enumerate() {
         let intent = new.get(*first)?;
         let at = unique.iter().position(|other| other.id == intent.id)?;
         let row = recorded.iter().find(|row| row.position == at)?;
         let duplicate = row.id != intent.id || position != *first;
-        mails.push(AcceptedIntent {
+        accepted.mails.push(AcceptedIntent {
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
@@ -283,7 +286,7 @@ pub(crate) fn build_response(
         let is_reserved = !duplicate && intent.publish_count == 1 && row.cause.is_none();
         // A mail that is due in a `tick` (a minute) or later is left to the relay.
         if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
-            to_publish.push(Reservation {
+            accepted.to_publish.push(Reservation {
                 id: row.id.clone(),
                 publish_count: 1,
                 claim_count: 0,
@@ -294,5 +297,5 @@ pub(crate) fn build_response(
             });
         }
     }
-    Some(Accepted { mails, to_publish })
+    Some(accepted)
 }

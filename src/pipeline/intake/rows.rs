@@ -178,20 +178,26 @@ pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis)
 }
 
 /// Combines window, delay, quiet hours and the default deadline.
+///
+/// Suppose a mail is requested at 22:00 with a delay of an hour. Its family is quiet from 21:00 to 07:00, and lets
+/// mails expire after two hours. The mail is then `due` at 23:00, and is sent not before 07:00 and not after 09:00.
 fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, requested_at: Millis, now: Millis) -> SendTimes {
+    let family = config.policy.family(&intent.family);
+    let zone = intent.content.time_zone.as_deref();
+    let after_quiet_hours = |at| family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
+
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
-    let at = opens.unwrap_or(now).max(now);
-    let (family, zone) = (
-        config.policy.family(&intent.family),
-        intent.content.time_zone.as_deref(),
-    );
-    let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
-    // The default deadline counts from the time that the app asked for, or from the end of quiet hours at that time.
+    let earliest = opens.unwrap_or(now).max(now);
+    let permitted = after_quiet_hours(earliest);
+    let not_before = if permitted > earliest { Some(permitted) } else { opens };
+
+    // Recording a mail late must not extend its deadline, so this counts from `requested_at` instead of `now`.
     let due = opens.unwrap_or(requested_at).max(requested_at);
-    let by_default = || family?.default_deadline(outside_quiet_hours(zones, family?, zone, due));
-    let not_after = intent.window.closes.or_else(by_default);
+    let not_after = intent
+        .window
+        .closes
+        .or_else(|| family?.default_deadline(after_quiet_hours(due)));
     let expires_first = not_after.is_some_and(|end| permitted >= end);
-    let not_before = if permitted > at { Some(permitted) } else { opens };
     SendTimes {
         due,
         // The database requires `not_before < not_after`, so a mail that is never sent keeps its window's start.
@@ -216,6 +222,7 @@ fn new_intent(
     let via_emails = intent.emails_request.is_some();
     let current_key = hashes.current_key();
     let family = config.policy.family(&intent.family);
+
     // A family in shadow mode records mails and never sends them. One on hold keeps them waiting.
     let (status, cause) = match family.map(|family| family.mode) {
         Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
@@ -226,22 +233,21 @@ fn new_intent(
     // A mail that is due before the relay's next run is queued at once, with a delay. The relay queues later mails when
     // they are due, and bulk mails as the rate limit allows.
     let bulk = family.is_some_and(|family| family.bulk);
-    let publishes_now =
+    let is_queued_now =
         cause == Cause::Recorded && !bulk && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
-    let earliest = not_before.unwrap_or(now).max(now);
-    let relay_is_backstop = publishes_now || (cause == Cause::Held && not_before.is_none());
-    let relay_at = if relay_is_backstop {
-        earliest.plus(config.timing.pending_grace)
-    } else {
-        earliest
-    };
+    let mut relay_at = not_before.unwrap_or(now).max(now);
+    if is_queued_now || (cause == Cause::Held && not_before.is_none()) {
+        // The relay is only a backstop for these mails, so it waits a little.
+        relay_at = relay_at.plus(config.timing.pending_grace);
+    }
+
     let content = intent.content.to_json();
-    // A revision may inherit an earlier one's codes and links, whose size is not known yet. `hashes.facts` finds those
-    // earlier revisions, and is empty if the mail cannot inherit.
-    let inherited_bytes_max = if hashes.facts.is_empty() || intent.revision == 0 {
-        0
-    } else {
+    // `facts` are the hashes by which a revision finds the codes and links of earlier ones.
+    let may_inherit_secrets = intent.revision > 0 && !hashes.facts.is_empty();
+    let inherited_bytes_max = if may_inherit_secrets {
         INHERITED_SECRET_BYTES_MAX
+    } else {
+        0
     };
     let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
     let recipients = hash_recipients(config, &intent.content.recipients);
@@ -249,6 +255,8 @@ fn new_intent(
         .first()
         .map(|first| (first.hash.clone(), first.domain_hash.clone()))
         .unwrap_or_default();
+
+    // Operators search the mail as they would see it, with its codes and links masked.
     let template = family.and_then(|family| family.template);
     let stored = StoredMail {
         family: intent.family.clone(),
@@ -260,6 +268,11 @@ fn new_intent(
         .refusal
         .is_none()
         .then(|| MailView::of_content(&stored, &intent.content, config).search_text());
+
+    // The provider's idempotency key is derived from the intent's key, so that it recognises even a mail that was lost
+    // and recorded again. A key of the Resend-compatible API (`/emails`) may be reused after a day, so there the mail's
+    // id is used.
+    let provider_key = if via_emails { &id } else { &current_key.key };
     NewIntent {
         family: stored.family,
         template,
@@ -296,15 +309,13 @@ fn new_intent(
         former: hashes.former,
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
-        // The idempotency key for the provider is derived from the intent's key, so the provider recognises even a mail
-        // that was lost and recorded again. In the Resend-compatible API (`/emails`), an app may reuse a key after a
-        // day, so there the mail's id is used. The final 0 counts operators' resends.
-        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &current_key.key }),
+        // The final 0 counts operators' resends.
+        idempotency_key: format!("sealpost-{provider_key}-0"),
         id,
         status,
         cause: cause.as_str(),
         relay_at: (status == Status::Pending).then_some(relay_at.get()),
-        publish_count: u8::from(publishes_now),
+        publish_count: u8::from(is_queued_now),
         not_before: not_before.map(Millis::get),
         not_after: times.not_after.map(Millis::get),
         content_bytes: content

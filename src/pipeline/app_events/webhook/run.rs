@@ -1,11 +1,16 @@
 //! The event loop of one webhook run, which posts pending events (*deliveries*) to the app's endpoints.
 //!
-//! The run leases (reserves) deliveries in the database, posts them concurrently, and *settles* them by storing the
-//! results. Cloudflare limits an invocation's time, subrequests and connections. When time or subrequests run out, the
-//! run *hands over* to a successor in a new invocation. The whole chain of runs shares one connection limit.
+//! The run *leases* (reserves) deliveries in the database, posts them concurrently, and *settles* them by storing the
+//! results. Cloudflare limits an invocation's time and subrequests. When either runs out, the run *hands over* to a
+//! successor in a new invocation. The whole chain of runs shares one limit on connections.
 //!
-//! `connections.rs` decides which endpoint gets each connection. An endpoint is *quick* if it responds within a second,
-//! *slow* if it takes longer, and *hanging* while its response is overdue.
+//! The rule throughout is that a slow endpoint must not delay a fast one. Suppose A is *quick* (it responds within a
+//! second), and B is *hanging* (its response is overdue):
+//!
+//! 1. If B holds the connections that A needs, some of B's posts are aborted. `connections.rs` decides that.
+//! 2. Once A is done, its results are settled without waiting for B.
+//! 3. If the run reaches its limits while A still has events, it starts the successor at once, and stays only to await
+//!    B's responses. The successor skips B meanwhile, and uses only the remaining connections.
 
 use core::future::poll_fn;
 use core::pin::pin;
@@ -76,14 +81,14 @@ struct Run<'a, W> {
     /// The connections and endpoints that earlier runs still occupy.
     earlier_runs: RunState,
     /// A random value that marks this run's leases in the database.
-    token: Rc<str>,
+    lease_token: Rc<str>,
     ends_at: Millis,
     subrequests: Subrequests,
     /// The expiry of the latest lease. All leases of a run share one token, so each needs a distinct expiry to identify
     /// it.
     leased_until: Millis,
     /// One for each endpoint of the settings.
-    states: Vec<EndpointState>,
+    endpoint_states: Vec<EndpointState>,
     posts: Vec<OpenPost<'a>>,
     /// The settle or lease that is running; it gives `None` if it fails.
     database_step: Option<LocalBoxFuture<'a, Option<Leased>>>,
@@ -102,11 +107,11 @@ impl<'a, W: World> Run<'a, W> {
             world,
             config,
             earlier_runs: earlier_runs.at(now),
-            token: format!("{:x}", random_number(world.random())).into(),
+            lease_token: format!("{:x}", random_number(world.random())).into(),
             ends_at: now.plus(RUN_TIME_MAX),
             subrequests: config.timing.subrequests(),
             leased_until: now,
-            states: config.app_endpoints.iter().map(|_| EndpointState::default()).collect(),
+            endpoint_states: config.app_endpoints.iter().map(|_| EndpointState::default()).collect(),
             posts: Vec::new(),
             database_step: None,
             has_database_failed: false,
@@ -115,20 +120,20 @@ impl<'a, W: World> Run<'a, W> {
         };
         // Set aside the subrequests for the final settles and for starting a successor.
         run.subrequests.take(WEBHOOK_END);
-        run.expect_more();
+        run.assume_more_are_due();
         run
     }
 
     /// Marks every endpoint as possibly having due deliveries, except those that this run has to skip.
-    fn expect_more(&mut self) {
-        for (index, state) in self.states.iter_mut().enumerate() {
+    fn assume_more_are_due(&mut self) {
+        for (index, state) in self.endpoint_states.iter_mut().enumerate() {
             state.has_more = !self.earlier_runs.skipped_endpoints.contains(&index);
         }
     }
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_out_of_budget(&self) -> bool {
-        let needed = REQUEST + usize::from(self.states.iter().any(EndpointState::needs_lease));
+        let needed = REQUEST + usize::from(self.endpoint_states.iter().any(EndpointState::needs_lease));
         !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
 
@@ -136,7 +141,7 @@ impl<'a, W: World> Run<'a, W> {
     fn must_hand_over_early(&self) -> bool {
         self.is_out_of_budget()
             && self.database_step.is_none()
-            && connections::must_hand_over(&self.states, self.world.clock().now())
+            && connections::must_hand_over(&self.endpoint_states, self.world.clock().now())
     }
 
     /// Gives out the free connections, to the database first.
@@ -162,11 +167,11 @@ impl<'a, W: World> Run<'a, W> {
 
     /// The index of the newest hanging post, if a responsive endpoint needs its connection.
     fn post_to_abort(&self, connections: usize, now: Millis) -> Option<usize> {
-        if self.database_step.is_some() || !connections::must_abort_post(&self.states, connections, now) {
+        if self.database_step.is_some() || !connections::must_abort_post(&self.endpoint_states, connections, now) {
             return None;
         }
         self.posts.iter().rposition(|post| {
-            let state = self.states.get(post.endpoint);
+            let state = self.endpoint_states.get(post.endpoint);
             state.is_some_and(|state| state.speed(now) == Speed::Hanging)
         })
     }
@@ -175,7 +180,7 @@ impl<'a, W: World> Run<'a, W> {
     /// free.
     fn abort_post(&mut self, index: usize, now: Millis) {
         let post = self.posts.remove(index);
-        if let Some(state) = self.states.get_mut(post.endpoint) {
+        if let Some(state) = self.endpoint_states.get_mut(post.endpoint) {
             state.end(None, now);
             state.leased.push_front(post.delivery);
         }
@@ -183,9 +188,9 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Starts a post to the endpoint whose turn it is; `None` if no endpoint may post.
     fn begin_post(&mut self, connections: usize, now: Millis) -> Option<()> {
-        let index = connections::next_to_post(&self.states, connections, now)?;
+        let index = connections::next_to_post(&self.endpoint_states, connections, now)?;
         let endpoint = self.config.app_endpoints.get(index)?;
-        let delivery = self.states.get_mut(index)?.begin(now)?;
+        let delivery = self.endpoint_states.get_mut(index)?.begin(now)?;
         self.subrequests.take(REQUEST);
         self.posts.push(OpenPost {
             endpoint: index,
@@ -198,14 +203,19 @@ impl<'a, W: World> Run<'a, W> {
 
     /// The indexes of the endpoints that meet the condition.
     fn endpoints_where(&self, condition: impl Fn(&EndpointState) -> bool) -> Vec<usize> {
-        let matching = self.states.iter().enumerate().filter(|(_, state)| condition(state));
+        let matching = self
+            .endpoint_states
+            .iter()
+            .enumerate()
+            .filter(|(_, state)| condition(state));
         matching.map(|(index, _)| index).collect()
     }
 
     /// Whether to store the results before the run ends: if there are many, or if the quick endpoints are done and only
     /// slower ones keep the run going.
     fn should_settle(&self, now: Millis) -> bool {
-        let only_slower_have_work = connections::fastest(&self.states, now).is_some_and(|speed| speed != Speed::Quick);
+        let only_slower_have_work =
+            connections::fastest(&self.endpoint_states, now).is_some_and(|speed| speed != Speed::Quick);
         let is_worthwhile = self.results.len() >= LEASE_EVENTS_MAX || (self.has_quick_results && only_slower_have_work);
         // The subrequests must cover the settle with one retry, then a lease and a post.
         is_worthwhile && self.subrequests.has(REQUEST_WITH_RETRY + 2 * REQUEST)
@@ -238,7 +248,7 @@ impl<'a, W: World> Run<'a, W> {
         }
         let rows_max = self.events_per_endpoint(now);
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
-        let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.token), self.leased_until);
+        let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.lease_token), self.leased_until);
         let step = async move {
             if !settle(world, &token, results).await {
                 return None;
@@ -251,6 +261,7 @@ impl<'a, W: World> Run<'a, W> {
                 rows_max,
                 token: &token,
                 until,
+                // A lease that ends earlier has been held for longer than a quick endpoint needs.
                 fresh_from: until.minus(connections::QUICK_TIME_MAX),
             };
             lease(world.database(), config, &request, world.clock().now())
@@ -262,12 +273,13 @@ impl<'a, W: World> Run<'a, W> {
         true
     }
 
-    /// How long until the next endpoint counts as hanging. A single endpoint competes with no other, and needs no timer.
+    /// How long until the next endpoint counts as hanging. A single endpoint competes with no other, and needs no
+    /// timer.
     fn time_until_hanging(&self, now: Millis) -> Option<Duration> {
-        if self.states.len() <= 1 {
+        if self.endpoint_states.len() <= 1 {
             return None;
         }
-        let times = self.states.iter().filter_map(EndpointState::hangs_at);
+        let times = self.endpoint_states.iter().filter_map(EndpointState::hangs_at);
         Some(times.filter(|time| *time > now).min()?.since(now))
     }
 
@@ -296,7 +308,7 @@ impl<'a, W: World> Run<'a, W> {
 
     fn end_post(&mut self, index: usize, result: Result<(), PostError>) {
         let (post, now) = (self.posts.remove(index), self.world.clock().now());
-        if let Some(state) = self.states.get_mut(post.endpoint) {
+        if let Some(state) = self.endpoint_states.get_mut(post.endpoint) {
             let has_responded = result != Err(PostError::TimedOut);
             state.end(has_responded.then(|| now.since(post.began)), now);
             self.has_quick_results |= state.speed(now) == Speed::Quick;
@@ -312,14 +324,14 @@ impl<'a, W: World> Run<'a, W> {
         self.database_step = None;
         let Some(leased) = leased else {
             self.has_database_failed = true;
-            for state in &mut self.states {
+            for state in &mut self.endpoint_states {
                 state.has_more = false;
             }
             return;
         };
         for share in leased.shares {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
-            if let Some((state, endpoint)) = self.states.get_mut(share.endpoint).zip(endpoint) {
+            if let Some((state, endpoint)) = self.endpoint_states.get_mut(share.endpoint).zip(endpoint) {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
                     // An event of a type that the endpoint does not subscribe to is settled as delivered, without a
                     // post. So unsubscribing from a type also stops its pending retries.
@@ -336,20 +348,20 @@ impl<'a, W: World> Run<'a, W> {
         }
         // More new events follow in the database, and they may be for any endpoint.
         if leased.has_more_events {
-            self.expect_more();
+            self.assume_more_are_due();
         }
     }
 
     /// Settles all deliveries, and starts a successor if events may be left.
     async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
-        let (world, token) = (self.world, Rc::clone(&self.token));
-        let has_unposted_events = self.states.iter().any(EndpointState::has_unposted_events);
+        let (world, token) = (self.world, Rc::clone(&self.lease_token));
+        let has_unposted_events = self.endpoint_states.iter().any(EndpointState::has_unposted_events);
         let mut next = self.prepare_successor();
         let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
         let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
 
         let mut results = core::mem::take(&mut self.results);
-        let unposted = self.states.iter_mut().flat_map(|state| state.leased.drain(..));
+        let unposted = self.endpoint_states.iter_mut().flat_map(|state| state.leased.drain(..));
         results.extend(unposted.map(|delivery| DeliveryResult { delivery, result: None }));
         let hand_over = async {
             // Settling comes first, because it frees the unposted deliveries for the successor.
