@@ -16,7 +16,7 @@
 // Below, `running` is the deployed version, and `running.state` its report on A, if it responded. `environment` is
 // wrangler.toml, `turso` describes B if that is at Turso, and `saved` is this machine's record of its last deployment.
 import { randomBytes } from 'node:crypto';
-import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
+import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import { isReservation } from './api.ts';
 import type { Facts, Running } from './facts.ts';
@@ -68,6 +68,31 @@ export const awaitsBackup = (awaited: string | undefined): boolean => awaited?.s
 
 export const awaitsAnyBackup = (awaited: string | undefined): boolean => awaited?.startsWith(ANY_BACKUP) ?? false;
 
+/** How a change of database is planned, by the phase of the old one. */
+const ON_CHANGE: Record<Phase, (change: DatabaseChange) => DatabasePlan> = {
+  // There is nothing to back up.
+  empty: (change) => ({ ...freshStart(change, NO_BACKUP), retire: change.canRetire ? {} : undefined }),
+  // A database in use cannot be replaced, but it may get another address.
+  in_use: (change) =>
+    change.isSameOrCopy && change.running.name === change.environment.workerName
+      ? { epoch: change.epoch, verifiesAddress: true }
+      : refuse(change),
+  // This is an ordinary move.
+  closed: handOver,
+  // In these four phases the Worker still waits for a backup, and the wait is passed on.
+  restoring: handOver,
+  awaits_move: handOver,
+  needs_backup: handOver,
+  conflict: handOver,
+  // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
+  moved: (change) => {
+    const move = change.running.state?.move ?? refuse(change);
+    return { epoch: move.epoch, awaited: move.awaited ?? undefined };
+  },
+  // The Worker did not report its phase.
+  unknown: refuse,
+};
+
 export function planDatabase(facts: Facts): DatabasePlan {
   const { environment, running, flag, turso } = facts;
   const situation = situationOf(facts);
@@ -83,41 +108,11 @@ export function planDatabase(facts: Facts): DatabasePlan {
   // Either flag abandons the old database, unless a move away from it has to be finished first.
   if (flag && phase !== 'moved') return abandonDatabase(situation);
   if (!running) return planWithoutWorker(situation);
-  if (!keepsDatabase || phase === 'moved') return planChange({ ...situation, running });
+  if (!keepsDatabase || phase === 'moved') return ON_CHANGE[phase]({ ...situation, running });
   if (turso && !turso.createdAt) return recoverFromLoss(situation, `${environment.database} has lost its tables`);
   // This is an ordinary update. The new version inherits the wait for a backup, unless the database is seen to be open.
   const isOpen = phase === 'empty' || phase === 'in_use';
   return { epoch: situation.epoch, awaited: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
-}
-
-/** Plans a change of database, depending on the phase of the old one. */
-function planChange(change: DatabaseChange): DatabasePlan {
-  const { running, environment, epoch, isSameOrCopy, canRetire } = change;
-  switch (phaseOf(running.state)) {
-    // There is nothing to back up.
-    case 'empty':
-      return { ...freshStart(change, NO_BACKUP), retire: canRetire ? {} : undefined };
-    // A database in use cannot be replaced, but it may get another address.
-    case 'in_use':
-      return isSameOrCopy && running.name === environment.workerName
-        ? { epoch, verifiesAddress: true }
-        : refuse(change);
-    // The first is an ordinary move. In the others, the Worker still waits for a backup, and the wait is passed on.
-    case 'closed':
-    case 'restoring':
-    case 'awaits_move':
-    case 'needs_backup':
-    case 'conflict':
-      return handOver(change);
-    // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
-    case 'moved': {
-      const move = running.state?.move ?? refuse(change);
-      return { epoch: move.epoch, awaited: move.awaited ?? undefined };
-    }
-    // The Worker did not report a known phase.
-    default:
-      return refuse(change);
-  }
 }
 
 function situationOf(facts: Facts): Situation {
