@@ -8,12 +8,13 @@ use super::parts::{Tone, badge, trouble_card};
 use crate::mail::alarm::{ALARM_URL_FAILS, ALARM_URL_FAILS_TEXT, Alarm};
 use crate::operate::alarms::RaisedAlarm;
 
+/// `code` names either an `Alarm`, whose texts are in the two tables below, or a trouble that only `/health` reports.
 pub(super) fn alarm_card(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     let alarm = Alarm::of(code);
-    let default_title = phrase(code);
-    let (title, page) = match alarm {
+    let code_as_words = phrase(code);
+    let (default_title, page) = match alarm {
         Some(alarm) => title_and_page(alarm),
-        None => (default_title.as_str(), ""),
+        None => (code_as_words.as_str(), ""),
     };
     // In these codes, a "door" is an endpoint, a "producer" is an app, and a "receipt" is a provider's delivery event.
     let (title, advice) = match code {
@@ -30,13 +31,13 @@ pub(super) fn alarm_card(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) 
             "WEBHOOK_SECRETS is not a list of signing secrets. Copy the secret from the provider again.",
         ),
         // Use the raised alarm's text, because it names the affected apps.
-        "app_limit" | "app_limit_near" => {
-            let raised_alarm = raised.iter().find(|entry| Some(entry.alarm) == alarm);
-            (
-                title,
-                raised_alarm.map_or("", |raised_alarm| raised_alarm.text.as_str()),
-            )
-        }
+        "app_limit" | "app_limit_near" => (
+            default_title,
+            raised
+                .iter()
+                .find(|entry| Some(entry.alarm) == alarm)
+                .map_or("", |entry| &entry.text),
+        ),
         "urgent_mail_held" => (
             "Urgent mails are held back",
             "People are waiting for them. The list of waiting mails says what holds each.",
@@ -55,7 +56,7 @@ pub(super) fn alarm_card(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) 
             "What is recorded is safe. Check DATABASE_URL and DATABASE_TOKEN, and the database's own status and usage.",
         ),
         _ => (
-            title,
+            default_title,
             alarm.map_or("The manual's page on operating says what it means.", advice),
         ),
     };

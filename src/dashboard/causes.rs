@@ -1,7 +1,14 @@
 //! Renders the causes for which mails are held up, each as a card with links to its mails and its remedy.
 //!
-//! A cause (`Holdup`) has a `Class`, which says where the fault lies (`Ours` is for the operators to fix), and lists
-//! the actions that may help in `may`.
+//! A cause (`Holdup`) counts the mails that share one problem. Its `class` says where the fault lies (`Ours` is for the
+//! operators to fix), and `may` lists the actions that can help. Causes with the same title share a card:
+//!
+//! ```text
+//! [Paused] title
+//! 12 mails · Maintenance · began 5 min ago · ends in 55 min     one line for each cause
+//! advice
+//! [Lift the pause]                                              one button for each action
+//! ```
 
 use maud::{Markup, html};
 
@@ -11,7 +18,7 @@ use super::frame::Visit;
 use super::parts::{Tone, badge, link, mail_url, trouble_card};
 use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
 use crate::mail::explain::May;
-use crate::mail::providers::PAUSE_PREFIX;
+use crate::mail::providers::PAUSE_PREFIX as PROVIDER_SCOPE_PREFIX;
 use crate::mail::rates::is_rate_reason;
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::{Class, Holdup};
@@ -31,25 +38,28 @@ pub(super) fn is_typo(cause: &Holdup, now: Millis) -> bool {
 /// Shows a group of causes with the same title: a line for each, and the actions on all of them.
 pub(super) fn cause_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     let Some(first) = group.first() else { return html! {} };
-    let label = match first.class {
-        Class::Provider => badge("Provider", Tone::Bad),
-        Class::Paused => badge("Paused", Tone::Warn),
-        Class::Queue => badge("Queue", Tone::Warn),
-        Class::Ours => badge("To fix", Tone::Bad),
-        Class::Unknown => badge("Unknown", Tone::Bad),
-        Class::Refused if is_typo(first, visit.now) => badge("Refused", Tone::Plain),
-        Class::Refused => badge("Refused", Tone::Bad),
-        Class::App => badge("App", Tone::Bad),
-        Class::Recovering => badge("Provider", Tone::Good),
-        Class::OnPurpose => badge("On purpose", Tone::Plain),
+    let (label, tone) = match first.class {
+        Class::Provider => ("Provider", Tone::Bad),
+        Class::Paused => ("Paused", Tone::Warn),
+        Class::Queue => ("Queue", Tone::Warn),
+        Class::Ours => ("To fix", Tone::Bad),
+        Class::Unknown => ("Unknown", Tone::Bad),
+        Class::Refused if is_typo(first, visit.now) => ("Refused", Tone::Plain),
+        Class::Refused => ("Refused", Tone::Bad),
+        Class::App => ("App", Tone::Bad),
+        Class::Recovering => ("Provider", Tone::Good),
+        Class::OnPurpose => ("On purpose", Tone::Plain),
     };
     let mails = html! { @for cause in group { p { (cause_line(visit, cause)) } } };
     // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
     // help.
     let actionable_cause = group.iter().find(|cause| !cause.may.is_empty());
-    let may = actionable_cause.map(|cause| cause.may).unwrap_or_default();
-    let actions: Vec<Markup> = may.iter().filter_map(|may| action(visit, *may, group)).collect();
-    trouble_card(&label, first.title, &mails, first.text, &actions)
+    let remedies = actionable_cause.map(|cause| cause.may).unwrap_or_default();
+    let actions: Vec<Markup> = remedies
+        .iter()
+        .filter_map(|remedy| remedy_button(visit, *remedy, group))
+        .collect();
+    trouble_card(&badge(label, tone), first.title, &mails, first.text, &actions)
 }
 
 /// Shows one cause: how many mails, why, since when, and of which family.
@@ -62,7 +72,7 @@ fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         @if let Some(app) = &cause.app {
             (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
             (app)
-        } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PAUSE_PREFIX) {
+        } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PROVIDER_SCOPE_PREFIX) {
             "Provider " (provider)
         } @else if mails == 0 {
             "No waiting mails"
@@ -88,44 +98,55 @@ fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
 
 /// Returns the URL of the list that holds a cause's mails.
 fn mail_list_url(cause: &Holdup) -> String {
-    // `dead_class` is set for dead letters, which are stuck until an operator acts. A pause's scope is `*` for all
-    // mail, a provider (with `PAUSE_PREFIX`), or a family (kind of mail).
-    let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
-    let family = if scope == "*" || scope.starts_with(PAUSE_PREFIX) {
+    if cause.class == Class::Unknown {
+        return url("unknown", &[]);
+    }
+    if cause.class == Class::App {
+        return url("undelivered_events", &[]);
+    }
+    // Dead letters are mails that are stuck until an operator acts.
+    let dead_class = or_empty(&cause.dead_class);
+    if !dead_class.is_empty() {
+        return url("dead_letters", &[("class", dead_class)]);
+    }
+    // A pause covers all mail (`*`), one provider or one family (kind of mail). The list can only filter by family.
+    let scope = or_empty(&cause.paused_for);
+    let family = if scope == "*" || scope.starts_with(PROVIDER_SCOPE_PREFIX) {
         ""
     } else {
         scope
     };
-    match (cause.class, dead) {
-        (Class::Unknown, _) => url("unknown", &[]),
-        (Class::App, _) => url("undelivered_events", &[]),
-        (_, "") => url("mails", &[("cause", &cause.cause), ("family", family)]),
-        (_, dead) => url("dead_letters", &[("class", dead)]),
-    }
+    url("mails", &[("cause", &cause.cause), ("family", family)])
 }
 
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
-fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
+fn remedy_button(visit: &Visit<'_>, remedy: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_single_mail = group.len() == 1 && first.mails == 1;
     // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
     // is missing or broken. In the last two cases, the mails resume once a deployed version can render them.
     let cannot_be_retried = |cause: &Holdup| {
-        let code = cause.cause.as_str();
-        cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
+        cause.may.is_empty()
+            || matches!(
+                cause.cause.as_str(),
+                "outbox_id_unclaimed" | "template_missing" | "template_failed"
+            )
     };
-    let (scope, class) = (or_empty(&first.paused_for), or_empty(&first.dead_class));
-    let (target_url, text) = match may {
+    let (target_url, text) = match remedy {
         May::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
             (mail_url(or_empty(&first.example)), "Open and decide")
         }
         May::Resolve => (url("unknown", &[]), "See the mails"),
         // The group covers several pauses, such as one for each family of a provider.
         May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
-        May::LiftPause => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
-        May::RetryDead if !group.iter().all(cannot_be_retried) => {
-            (url("retry_dead", &[("class", class)]), "Retry the mails")
-        }
+        May::LiftPause => (
+            url("lift_pause", &[("scope", or_empty(&first.paused_for))]),
+            "Lift the pause",
+        ),
+        May::RetryDead if !group.iter().all(cannot_be_retried) => (
+            url("retry_dead", &[("class", or_empty(&first.dead_class))]),
+            "Retry the mails",
+        ),
         May::TryNow => (url("try_now", &[]), "Try the mails now"),
         May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
         May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,

@@ -1,8 +1,17 @@
 //! Runs a dashboard action, such as canceling a mail, in three steps: a form asks for missing fields, a preview shows
 //! the result of a dry run, and the operator's confirmation runs the operation.
 //!
-//! The preview carries a signed token. If the token has expired or the result would differ, the confirmation
-//! changes nothing and leads to a new preview. A *note* is the operator's reason, for the operator log.
+//! All steps use one URL, and the request's fields decide which page comes next:
+//!
+//! | Request                                              | Result          | Page                     |
+//! |------------------------------------------------------|-----------------|--------------------------|
+//! | a required field is missing                          |                 | the form                 |
+//! | the operation refuses the fields                     | `Step::Refused` | the form, with the error |
+//! | valid fields                                         | `Step::DryRun`  | a preview, with a token  |
+//! | the same, posted with that signed token              | `Step::Done`    | the result               |
+//! | the token has expired, or the result would differ    | `Step::Changed` | a new preview            |
+//!
+//! With the confirmation, the operator can give a *note*: their reason, for the operator log.
 
 use maud::{Markup, html};
 
@@ -30,6 +39,7 @@ const KEEP_PLEDGES: &str = "keepPledges";
 pub(super) const DRY_RUN_NOTE: &str = "dry run";
 /// The most stuck mails (dead letters) that one confirmation of `retry_dead` retries.
 const RETRIES_MAX: &str = "100";
+
 /// The data from which an action's page is rendered.
 struct Form<'a> {
     visit: &'a Visit<'a>,
@@ -92,7 +102,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
         // runs at most once.
         Step::Refused(failed) if failed.status == 503 && token.is_some() => {
-            let body = html! { (refusal_alert(&failed)) (form.confirmation(params.get(CONFIRM))) };
+            let body = html! { (refusal_alert(&failed)) (form.confirmation_form(params.get(CONFIRM))) };
             form.page(503, &body)
         }
         Step::Refused(failed) => {
@@ -176,8 +186,13 @@ impl Form<'_> {
 
     /// Whether the operation requires a note; `None` if it has no such argument.
     fn note_need(&self) -> Option<Need> {
-        let found = self.operation.arguments.iter().find(|argument| argument.name == NOTE);
-        found.map(|argument| argument.need)
+        Some(
+            self.operation
+                .arguments
+                .iter()
+                .find(|argument| argument.name == NOTE)?
+                .need,
+        )
     }
 
     /// Returns the problem with the note that was given, if there is one.
@@ -195,7 +210,7 @@ impl Form<'_> {
     }
 
     /// The page that the person came from.
-    fn back(&self) -> String {
+    fn back_url(&self) -> String {
         match (self.mail_id(), self.recipient_to_erase()) {
             (Some(id), _) => mail_url(id),
             (None, Some(hash)) => search_url(hash),
@@ -244,7 +259,11 @@ impl Form<'_> {
     fn input_step(&self, problem: Option<&str>) -> Markup {
         html! {
             @if let Some(problem) = problem { (alert(problem)) }
-            @if self.visible_fields().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.input_form()) }
+            @if self.visible_fields().is_empty() {
+                p { (link(&self.back_url(), "Go back")) }
+            } @else {
+                (self.input_form())
+            }
         }
     }
 
@@ -258,8 +277,8 @@ impl Form<'_> {
                 @if has_more(response) {
                     p { "Too many match for one step. You can go on with the rest afterwards." }
                 }
-                (self.pledges(response))
-                (self.confirmation(token))
+                (self.keep_pledges_form(response))
+                (self.confirmation_form(token))
             } @else {
                 (self.next_links(response))
             }
@@ -269,7 +288,7 @@ impl Form<'_> {
 
     /// Sealpost's donation form stores *pledges*. When erasing a person who has some, this offers to keep them.
     /// Changing the choice starts a new dry run.
-    fn pledges(&self, response: &OperationResponse) -> Markup {
+    fn keep_pledges_form(&self, response: &OperationResponse) -> Markup {
         let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (
                 "You may have to keep pledges for your bookkeeping.",
@@ -289,7 +308,7 @@ impl Form<'_> {
     }
 
     /// The form that carries the operation out. It repeats the arguments and holds the confirmation token.
-    fn confirmation(&self, token: &str) -> Markup {
+    fn confirmation_form(&self, token: &str) -> Markup {
         let content = html! {
             (hidden(CONFIRM, token))
             (self.hidden_fields(&[NOTE]))
@@ -299,7 +318,7 @@ impl Form<'_> {
                 } else { "Reason, for the operator log (optional)" };
                 (input(label, NOTE, "text", self.visit.params.get(NOTE), need))
             }
-            p.buttons { button { (self.action.title) } (link(&self.back(), "Go back without a change")) }
+            p.buttons { button { (self.action.title) } (link(&self.back_url(), "Go back without a change")) }
         };
         self.visit.form(self.action.name, "stack", &content)
     }
@@ -327,7 +346,7 @@ impl Form<'_> {
         html! {
             p.buttons {
                 @if has_more(response) { (self.visit.button(&next.url(self.action.name), "Go on with the rest")) }
-                (link(&self.back(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
+                (link(&self.back_url(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
             }
         }
     }

@@ -46,13 +46,10 @@ pub(super) async fn with_embedded_images<W: World>(
     // Read at most 2 MiB (the limit for a mail's files in the database), and skip an image that does not fit.
     let (mut images, mut bytes_left) = (Vec::new(), DATABASE_BYTES_MAX);
     for file in files.take(IMAGES_MAX) {
-        let Some(rest) = file
-            .bytes
-            .and_then(|bytes| bytes_left.checked_sub(az::saturating_cast(bytes)))
-        else {
-            continue;
-        };
-        bytes_left = rest;
+        match file.bytes.map(az::saturating_cast::<_, usize>) {
+            Some(bytes) if bytes <= bytes_left => bytes_left -= bytes,
+            _ => continue,
+        }
         if let Ok(MailFile { file, .. }) = context.read(&mail.with("position", &file.position.to_string())).await
             && let (Some(id), FileContent::Bytes(_), Some(base64)) =
                 (&file.content_id, &file.content, file.content.base64())
@@ -69,11 +66,12 @@ pub(super) async fn with_embedded_images<W: World>(
             images.push((id.clone(), format!("data:image/{format};base64,{base64}")));
         }
     }
-    with_images(html, &images)
+    replace_cid_links(html, &images)
 }
 
-/// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id.
-fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
+/// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id. `images` holds
+/// (content id, URL) pairs, so `<img src="cid:logo">` becomes `<img src="data:image/png;base64,…">`.
+fn replace_cid_links(html: &str, images: &[(String, String)]) -> HtmlWithImages {
     let (mut page, mut copied_to, mut bytes_left) = (HtmlWithImages::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
         // The range is invalid if this match lies inside the previous link.
@@ -81,7 +79,7 @@ fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
             continue;
         };
         // The character before the link determines which characters can end it.
-        let ends: &[char] = match before.trim_end().chars().next_back() {
+        let terminators: &[char] = match before.trim_end().chars().next_back() {
             Some('"') => &['"'],
             Some('\'') => &['\''],
             Some('(') => &[')'],
@@ -92,14 +90,15 @@ fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
         };
         let link = html
             .get(at..)
-            .and_then(|rest| rest.split(ends).next())
+            .and_then(|rest| rest.split(terminators).next())
             .unwrap_or_default();
         let raw_id = link.get(SCHEME.len()..).unwrap_or_default();
         let raw_id = raw_id.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
-        let names = [&*percent_decode_str(&raw_id).decode_utf8_lossy(), &raw_id].map(normalised_id);
+        // A `%` may be an escape or part of the id, so both readings count.
+        let possible_ids = [&*percent_decode_str(&raw_id).decode_utf8_lossy(), &raw_id].map(normalised_id);
         let image = images
             .iter()
-            .find(|(id, url)| names.contains(&normalised_id(id)) && url.len() <= bytes_left);
+            .find(|(id, url)| possible_ids.contains(&normalised_id(id)) && url.len() <= bytes_left);
         bytes_left = bytes_left.saturating_sub(image.map_or(0, |(_, url)| url.len()));
         page.lacks_images |= image.is_none();
         page.html.extend([before, image.map_or(link, |(_, url)| url)]);
@@ -115,7 +114,7 @@ fn normalised_id(id: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{URLS_BYTES_MAX, with_images};
+    use super::{URLS_BYTES_MAX, replace_cid_links};
 
     #[test]
     fn a_link_is_replaced_in_any_spelling_and_only_whole() {
@@ -134,7 +133,7 @@ mod tests {
             ("Ä acid:a@b, cid:a@b", "Ä acid:a@b, cid:a@b", false),
             ("<img src='cid:a@b2'>", "<img src='cid:a@b2'>", true),
         ] {
-            let page = with_images(html, &images);
+            let page = replace_cid_links(html, &images);
             assert_eq!((page.html.as_str(), page.lacks_images), (expected, lacks_images));
         }
     }
@@ -142,7 +141,7 @@ mod tests {
     #[test]
     fn a_repeated_image_cannot_fill_the_memory() {
         let html = "<img src='cid:a'>".repeat(1_000);
-        let page = with_images(&html, &[("a".to_owned(), "x".repeat(1_000_000))]);
+        let page = replace_cid_links(&html, &[("a".to_owned(), "x".repeat(1_000_000))]);
         assert!(page.lacks_images && page.html.len() <= URLS_BYTES_MAX + html.len());
     }
 
@@ -151,7 +150,7 @@ mod tests {
 
         #[test]
         fn without_images_nothing_changes(html in "(cid:|[\"'()=;& >]|\\PC){0,40}") {
-            proptest::prop_assert_eq!(with_images(&html, &[]).html, html);
+            proptest::prop_assert_eq!(replace_cid_links(&html, &[]).html, html);
         }
     }
 }

@@ -1,8 +1,13 @@
 //! The dashboard's page for one mail: its state, the available actions, its content and its timeline.
 //!
-//! It combines the responses of three operations. `Explained` gives the reason for the mail's state (`why`) and the
-//! actions that the state allows (`may`). `Story` is the stored record with its attempts. `Timeline` has the events
-//! and, for a mail with several recipients, the state of each. A *family* is a kind of mail.
+//! The page reads the mail through three operations of the operator API:
+//!
+//! - `Explained`: why the mail is in its state (`why`), and what an operator may do about it (`may`).
+//! - `MailRecord`: the stored mail with its attempts.
+//! - `Timeline`: its events and, only if it has several recipients, the state of each.
+//!
+//! For example, if sending is paused for the mail's family (its kind), `Why::Paused` becomes the sentence at the top,
+//! and `May::LiftPause` a button.
 
 use futures_util::future::join3;
 use maud::{Markup, html};
@@ -28,7 +33,7 @@ use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::CanSendAgain;
-use crate::operate::story::Story;
+use crate::operate::story::Story as MailRecord;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
@@ -51,7 +56,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         return redirect("/dashboard/mails");
     }
     let fields = Fields::of(&[("id", id), ("note", visit.note())]);
-    // Both operations return the timeline. `message` adds the content, and logs the view.
+    // While personal data is shown, `message` returns the timeline with the content, and logs the view.
     let operation = if visit.reveal_note.is_some() {
         "message"
     } else {
@@ -59,15 +64,15 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let responses = join3(
         context.read::<Explained>(&fields),
-        context.read::<Story>(&fields),
+        context.read::<MailRecord>(&fields),
         context.run(operation, &fields),
     )
     .await;
-    let (explained, story, history, message) = match &responses {
-        (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
-            (explained, story, &message.history, Some(message))
+    let (explained, record, history, message) = match &responses {
+        (Ok(explained), Ok(record), Ok(OperationResponse::Message(message))) => {
+            (explained, record, &message.history, Some(message))
         }
-        (Ok(explained), Ok(story), Ok(OperationResponse::Timeline(history))) => (explained, story, history, None),
+        (Ok(explained), Ok(record), Ok(OperationResponse::Timeline(history))) => (explained, record, history, None),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
             let body = refusal_with_link(refused, "/dashboard/mails", "See all mails");
             return visit.page(refused.status, "/mails", &plain("This mail cannot be shown"), &body);
@@ -76,7 +81,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidate_actions(visit, explained, story, can_send_again) {
+    for (name, fields, text) in candidate_actions(visit, explained, record, can_send_again) {
         // Only a dry run can show whether these two operations would work. "Mark as sent" cannot have one yet, because
         // it needs the provider's id from its form.
         let needs_dry_run = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
@@ -100,19 +105,19 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         "" => html! { "Mail " span.id { (explained.id) } },
         subject => untrusted(subject),
     };
+    let has_ended_without_replacement = record.settled_at.is_some() && record.state_of.is_none();
     let body = html! {
         div.card {
-            (state_summary(visit, explained, story, history, message))
+            (state_summary(visit, explained, record, history, message))
             (buttons(&actions))
-            // Shown only for a mail that has ended, and has no replacement.
-            @if let (CanSendAgain::No(why), Some(_), None) = (can_send_again, story.settled_at, &story.state_of) {
-                p { small { "It cannot be sent again. " (why) } }
+            @if has_ended_without_replacement {
+                @if let CanSendAgain::No(why) = can_send_again { p { small { "It cannot be sent again. " (why) } } }
             }
         }
         div.columns {
             section { h2 { "Content" } (content) }
-            section { h2 { "Timeline" } (steps(history)) }
-            section { h2 { "Details" } div.card { (details(visit, explained, story, history)) } }
+            section { h2 { "Timeline" } (timeline_steps(history)) }
+            section { h2 { "Details" } div.card { (details(visit, explained, record, history)) } }
         }
     };
     visit.page(200, "/mails", &title, &body)
@@ -122,19 +127,19 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 fn candidate_actions(
     visit: &Visit<'_>,
     explained: &Explained,
-    story: &Story,
+    record: &MailRecord,
     can_send_again: CanSendAgain,
 ) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.id.as_str();
     let (id_field, ids_field) = (Fields::one("id", id), Fields::one("ids", id));
-    let suppressed = or_empty(&explained.suppressed_for);
+    let suppressed_family = or_empty(&explained.suppressed_for);
     let mut actions = Vec::new();
     // "Send again" is not offered for a dead letter (a stuck mail), which is retried instead, for a mail that already
     // has a replacement (`state_of`), or for a recipient whom this deployment may not write to.
     let is_futile = explained.status == Status::DeadLetter
         || explained.state_of.is_some()
         || explained.cause == "recipient_not_allowed";
-    if !matches!(can_send_again, CanSendAgain::No(_)) && suppressed.is_empty() && !is_futile {
+    if !matches!(can_send_again, CanSendAgain::No(_)) && suppressed_family.is_empty() && !is_futile {
         actions.push(("send_again", id_field.clone(), "Send again"));
     }
     if matches!(can_send_again, CanSendAgain::ToAnybody) {
@@ -149,7 +154,7 @@ fn candidate_actions(
             May::Cancel => actions.push(("cancel", id_field.clone(), "Cancel the mail")),
             May::TryNow => actions.push(("try_now", ids_field.clone(), "Try now")),
             May::RetryDead => actions.push(("retry_dead", ids_field.clone(), "Retry")),
-            May::LookUp if can_be_looked_up(visit, story) => {
+            May::LookUp if can_be_looked_up(visit, record) => {
                 actions.push(("look_up", id_field.clone(), "Ask the provider"));
             }
             May::Resolve => actions.extend(
@@ -165,7 +170,10 @@ fn candidate_actions(
                 actions.push(("lift_pause", pause, "Lift the pause"));
             }
             May::LiftSuppression => {
-                let entry = Fields::of(&[("recipientHash", &explained.recipient_hash), ("family", suppressed)]);
+                let entry = Fields::of(&[
+                    ("recipientHash", &explained.recipient_hash),
+                    ("family", suppressed_family),
+                ]);
                 actions.push(("lift_suppression", entry, "Lift the suppression"));
             }
             May::LookUp | May::RetryEvents => {}
@@ -175,9 +183,12 @@ fn candidate_actions(
 }
 
 /// Whether any provider that may have accepted the mail has an API for looking it up.
-fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
-    let provider = visit.config.providers.of_mail(&story.family, story.provider.as_deref());
-    let ambiguous_attempts = story
+fn can_be_looked_up(visit: &Visit<'_>, record: &MailRecord) -> bool {
+    let provider = visit
+        .config
+        .providers
+        .of_mail(&record.family, record.provider.as_deref());
+    let ambiguous_attempts = record
         .attempts
         .iter()
         .filter(|attempt| attempt.outcome.is_none_or(Outcome::is_ambiguous));
@@ -191,30 +202,41 @@ fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
     })
 }
 
-/// Renders the mail's state with its reason, the provider's reports and advice.
+/// Renders the mail's state with its reason, the provider's reports and advice. `facts` omits the empty rows.
 fn state_summary(
     visit: &Visit<'_>,
     explained: &Explained,
-    story: &Story,
+    record: &MailRecord,
     history: &Timeline,
     message: Option<&ShownMessage>,
 ) -> Markup {
-    let (state, recipient_states) = (&history.state, &history.recipients);
-    // `stop` is the reason why a waiting mail must not be sent any more.
-    let blocked_by = explained.stop.or(explained.pause_reason.as_deref());
-    let reason = match blocked_by.unwrap_or(&explained.cause) {
-        _ if state == "bounced" && history.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
-            format!("{} bounce", phrase(or_empty(&story.delivery_detail)))
-        }
-        _ if explained.status == Status::Sent => String::new(),
-        // These causes are the normal steps of sending, and need no explanation.
-        "recorded" | "published" | "claimed" => String::new(),
-        code => phrase(code),
+    let recipient_states = &history.recipients;
+    let bounce_type = or_empty(&record.delivery_detail);
+    // The most specific code wins: why the mail must not be sent any more (`stop`), why it is paused, or the reason for
+    // its status.
+    let code = explained
+        .stop
+        .or(explained.pause_reason.as_deref())
+        .unwrap_or(&explained.cause);
+    let reason = if history.state == "bounced" && recipient_states.is_empty() && !bounce_type.is_empty() {
+        format!("{} bounce", phrase(bounce_type))
+    } else if explained.status == Status::Sent || matches!(code, "recorded" | "published" | "claimed") {
+        // The normal steps of sending need no explanation.
+        String::new()
+    } else {
+        phrase(code)
+    };
+    let next_attempt_label = if explained.why == Why::WillExpire {
+        "Expires"
+    } else if explained.attempts.is_empty() {
+        "Goes out"
+    } else {
+        "Next attempt"
     };
     html! {
-        p.standing { (state_badge(state)) " " (state_text(explained, recipient_states)) }
+        p.standing { (state_badge(&history.state)) " " (state_text(explained, recipient_states)) }
         // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
-        @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
+        @if let Some(copy) = &record.second_copy { p.note.warn { (copy.text) } }
         (recipients(visit, recipient_states))
         (facts(&[
             ("Recipient", html! { @if let Some(message) = message.filter(|message| recipient_states.is_empty() && !message.to.is_empty()) {
@@ -226,16 +248,7 @@ fn state_summary(
                 Some(_) => "The recipient gets no mail of this family now.",
                 None => "",
             })),
-            (
-                if explained.why == Why::WillExpire {
-                    "Expires"
-                } else if explained.attempts.is_empty() {
-                    "Goes out"
-                } else {
-                    "Next attempt"
-                },
-                next_attempt_text(visit, explained)
-            ),
+            (next_attempt_label, next_attempt_text(visit, explained)),
             ("Wrong data", html! {
                 @for error in &explained.errors {
                     div { code { (untrusted(&error.path)) } " " (error.detail) }
@@ -249,7 +262,7 @@ fn state_summary(
     }
 }
 
-fn steps(history: &Timeline) -> Markup {
+fn timeline_steps(history: &Timeline) -> Markup {
     html! {
         ol.card.timeline {
             @for step in &history.timeline {
@@ -269,18 +282,18 @@ fn steps(history: &Timeline) -> Markup {
     }
 }
 
-fn details(visit: &Visit<'_>, explained: &Explained, story: &Story, history: &Timeline) -> Markup {
+fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, history: &Timeline) -> Markup {
     let (id, family) = (&explained.id, &explained.family);
     facts(&[
         ("Id", html! { span.id { (id) } }),
         (
-            if story.status == Status::Sent {
+            if record.status == Status::Sent {
                 "Sent through"
             } else {
                 "Tried through"
             },
             html! {
-                @if let Some(name) = story.provider.as_ref().filter(|_| !story.attempts.is_empty()) {
+                @if let Some(name) = record.provider.as_ref().filter(|_| !record.attempts.is_empty()) {
                     (name) @if visit.config.providers.is_fallback_of(family, name) { ", the fallback" }
                 }
             },
@@ -288,19 +301,19 @@ fn details(visit: &Visit<'_>, explained: &Explained, story: &Story, history: &Ti
         (
             "Provider's id",
             html! {
-                @if let Some(id) = &story.provider_message_id { span.id { (id) } }
+                @if let Some(id) = &record.provider_message_id { span.id { (id) } }
             },
         ),
         ("Family", link(&url("mails", &[("family", family)]), family)),
-        ("App", plain(or_empty(&story.app))),
+        ("App", plain(or_empty(&record.app))),
         (
             "Recipient",
             html! { @if history.recipients.is_empty() && visit.may_open("/dashboard/search") {
                 (link(&search_url(&explained.recipient_hash), "All mails to this recipient"))
             } },
         ),
-        ("Not after", visit.when(story.not_after)),
-        ("Revision", html! { @if story.revision > 0 { (story.revision) } }),
+        ("Not after", visit.when(record.not_after)),
+        ("Revision", html! { @if record.revision > 0 { (record.revision) } }),
     ])
 }
 

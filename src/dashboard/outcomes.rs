@@ -106,28 +106,26 @@ fn count_retries(response: &RetriedMails) -> RetryCounts {
 
 /// Describes the response of an operation, or of its dry run. `params` has the form fields that the operator submitted.
 pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
-    let be = |count: i64| match (tense, count) {
-        (Tense::Future, _) => "will be",
-        (Tense::Past, 1) => "was",
-        (Tense::Past, _) => "were",
+    let (be, be_plural) = match tense {
+        Tense::Future => ("will be", "will be"),
+        Tense::Past => ("was", "were"),
     };
     let count_sentence = |count: i64, thing: &str, participle: &str| match count {
         0 => format!("There is no {thing} to be {participle}."),
-        _ => format!("{} {} {participle}.", counted(count, thing), be(count)),
+        1 => format!("1 {thing} {be} {participle}."),
+        _ => format!("{} {be_plural} {participle}.", counted(count, thing)),
     };
     let scope_text = |scope: &str| match scope {
         "*" => "all mails".to_owned(),
         family => format!("the family {family}"),
     };
-    let new_mail = |id: &Option<String>| {
+    let new_mail_link = |id: &Option<String>| {
         html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
     };
     let recipient = |hash: &str| {
         html! { @if params.has("address") { b { (untrusted(params.get("address"))) } } @else { (recipient_link(hash)) } }
     };
     let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
-    // The sentences below have a singular subject, so from here on `be` is "will be" or "was".
-    let be = be(1);
     html! {
         @match response {
             OperationResponse::SendAgain(copy) => {
@@ -146,7 +144,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
                 @if copy.replaces_dead_letter {
                     " It takes the place of the dead letter, which goes to nobody any more."
                 }
-                (new_mail(&copy.id))
+                (new_mail_link(&copy.id))
             }
             OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
             // The mail was replaced by a copy, which has not ended yet.
@@ -161,9 +159,9 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             )),
             OperationResponse::Purge(done) => {
                 (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
-                @for (index, kind) in done.items.iter().enumerate() {
+                @for (index, group) in done.items.iter().enumerate() {
                     (if index == 0 { " By family: " } else { ", " })
-                    (grouped(kind.count)) " " (kind.family)
+                    (grouped(group.count)) " " (group.family)
                     @if index.saturating_add(1) == done.items.len() { "." }
                 }
                 @if done.scheduled > 0 { " Scheduled for later: " (grouped(done.scheduled)) "." }
@@ -186,7 +184,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             OperationResponse::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
             OperationResponse::Resolve(Resolved::SentAgain(mail)) => {
                 "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out."
-                (new_mail(&mail.id))
+                (new_mail_link(&mail.id))
             }
             OperationResponse::Resolve(_) if params.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
             OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }

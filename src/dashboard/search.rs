@@ -52,57 +52,63 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 /// suppressions and refused mails.
 pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, params) = (&context.visit, &context.visit.params);
-    let (found, refused) = match context.read::<FoundMails>(params).await {
+    let (found, search_error) = match context.read::<FoundMails>(params).await {
         Ok(found) => (found, None),
-        Err(refused) => (FoundMails::default(), Some(refused)),
+        Err(error) => (FoundMails::default(), Some(error)),
     };
     let ids: Vec<&str> = found.items.iter().map(|mail| &*mail.id).collect();
     let revealed = Revealed::of(context, &ids).await;
+    let mut rows: Vec<_> = found.items.iter().map(MailRow::from).collect();
+
+    // The hash is empty unless the query names a recipient.
     let hash = or_empty(&found.recipient_hash);
-    let recipient = match hash {
+    let recipient_result = match hash {
         "" => None,
         hash => Some(context.read::<Recipient>(&Fields::one("recipientHash", hash)).await),
     };
-    let mut rows: Vec<_> = found.items.iter().map(MailRow::from).collect();
-    let record = recipient.as_ref().and_then(|result| result.as_ref().ok());
-    let is_suppressed = record.is_some_and(|record| record.entries.iter().any(|entry| entry.in_force));
-    if recipient.is_some() && !is_suppressed {
+    let recipient = recipient_result.as_ref().and_then(|result| result.as_ref().ok());
+    let is_recipient_page = recipient_result.is_some();
+    let is_suppressed =
+        recipient.is_some_and(|recipient| recipient.entries.iter().any(|suppression| suppression.in_force));
+    if is_recipient_page && !is_suppressed {
         offer_send_again(context, &mut rows, &revealed, hash).await;
     }
-    let may_erase = !hash.is_empty() && visit.may_open("/dashboard/forget");
-    // Erasing a person's data needs their address. If no stored mail has it, pass no hash, so that the form asks for
-    // it.
-    let is_stored = may_erase && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
-    let hash_to_erase = if is_stored { hash } else { "" };
+    // Erasing a person's data needs their address. The hash can stand for it only while a stored mail has the address.
+    // Without a hash, the erasure form asks for it.
+    let can_erase_by_hash = is_recipient_page
+        && visit.may_open("/dashboard/forget")
+        && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
+    let hash_to_erase = if can_erase_by_hash { hash } else { "" };
+
     let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {
         ("", _) if params.has("q") => plain("Search results"),
         ("", _) => plain("Mails"),
         (_, Some(address)) => html! { "Mails to " (address) },
         (_, None) => html! { "Mails to recipient " (short(hash)) },
     };
-    let empty = if !or_empty(&found.next).is_empty() {
+    let text_if_empty = if !or_empty(&found.next).is_empty() {
         "None of the mails that were looked through matches. The next page looks further back."
     } else if params.has_any(&FILTERS) {
         "No mail matches these filters."
-    } else if record.is_some_and(|record| !record.refused.is_empty()) {
+    } else if recipient.is_some_and(|recipient| !recipient.refused.is_empty()) {
         "No mail to this address was recorded."
-    } else if recipient.is_some() {
+    } else if is_recipient_page {
         "No mail went to exactly this address. It may have been mistyped when the mail was sent, so search for the name, or for the part before the @."
     } else {
         "There are no mails here yet."
     };
     let body = html! {
-        @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
-        @if let Some(record) = record { (troubles::refused_mails(visit, &record.refused)) }
+        @if let Some(result) = &recipient_result { (controls::suppressions_of(visit, result)) }
+        @if let Some(recipient) = recipient { (troubles::refused_mails(visit, &recipient.refused)) }
         @if !params.has("q") || needs_filters(params, rows.len()) { (filters(visit, "mails")) }
-        @if let Some(refused) = &refused {
-            (refusal_alert(refused))
+        @if let Some(error) = &search_error {
+            (refusal_alert(error))
         } @else {
-            (mail_list(visit, &rows, &revealed, "Recorded", empty))
+            (mail_list(visit, &rows, &revealed, "Recorded", text_if_empty))
             (paging("mails", params, found.next.as_deref()))
         }
-        @if recipient.is_some() {
-            (controls::recipient(visit, record, hash_to_erase))
+        @if is_recipient_page {
+            (controls::recipient(visit, recipient, hash_to_erase))
         } @else if params.get("state") == "waiting" && !rows.is_empty() {
             (buttons(&[visit.button(
                 &url("mails", &[("which", "waiting"), ("family", params.get("family"))]),
@@ -110,7 +116,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
             )]))
         }
     };
-    visit.page(refused.map_or(200, |refused| refused.status), "/mails", &title, &body)
+    visit.page(search_error.map_or(200, |error| error.status), "/mails", &title, &body)
 }
 
 /// Adds a "Send again" button to those of a recipient's newest sent mails that allow it, while their address is shown.

@@ -5,9 +5,15 @@
 //! A second cookie records that the operator has chosen to see personal data, and why. A third holds the words of their
 //! recent searches, which must not appear in URLs.
 //!
-//! Each cookie carries a `proof` of the form `expiry.signature`. `confirmation` creates a proof over the data in a
-//! `ConfirmedRequest`, and `is_confirmed` checks its signature and expiry. The signing secret is `recipient_secret`,
-//! which is named after its other use, hashing addresses.
+//! All these values contain a *proof*, `expiry.signature`, which `confirmation` creates and `is_confirmed` checks:
+//!
+//! | Value           | Format               | Signed with the operator's name |
+//! |-----------------|----------------------|---------------------------------|
+//! | session cookie  | `name.proof`         | the hash of their token         |
+//! | CSRF token      | `proof`              | the session cookie's proof      |
+//! | note, or search | `base64(text).proof` | the session cookie's proof      |
+//!
+//! The signing secret is `recipient_secret`, which is named after its other use, hashing addresses.
 
 use core::time::Duration;
 
@@ -57,12 +63,28 @@ impl Cookie {
     }
 
     fn set(&self, config: &Config, value: &str) -> String {
-        cookie(config, self.name, value, self.lifetime.as_secs())
+        self.header(config, value, self.lifetime.as_secs())
     }
 
     /// Returns the `Set-Cookie` value that deletes this cookie.
     pub(super) fn clear(&self, config: &Config) -> String {
-        cookie(config, self.name, "", 0)
+        self.header(config, "", 0)
+    }
+
+    /// Formats a cookie that scripts cannot read, and that needs HTTPS except on a local stack.
+    ///
+    /// `SameSite=Lax` lets links from other sites, such as a ticket system, work. That is safe because opening a link
+    /// changes nothing.
+    fn header(&self, config: &Config, value: &str, seconds: u64) -> String {
+        let is_local = config
+            .public_url
+            .as_deref()
+            .is_some_and(|url| url.starts_with("http://"));
+        let secure = if is_local { "" } else { "; Secure" };
+        format!(
+            "{}={value}; Path=/dashboard; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}",
+            self.name
+        )
     }
 }
 
@@ -81,7 +103,7 @@ impl<'a> Session<'a> {
     pub(super) fn begin(config: &Config, token: &Token, now: Millis) -> String {
         let proof = confirmation(
             &config.recipient_secret,
-            &session(&token.name, &token.hash()),
+            &session_data_to_sign(&token.name, &token.hash()),
             now.plus(SESSION.lifetime),
         );
         SESSION.set(config, &format!("{}.{proof}", token.name))
@@ -105,7 +127,13 @@ impl<'a> Session<'a> {
     pub(super) fn of(config: &'a Config, request: &Request<'_>, now: Millis) -> Option<Self> {
         let (name, proof) = SESSION.value_in(request.cookie?)?.split_once('.')?;
         let matches_cookie = |token: &&Token| {
-            token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
+            token.name == name
+                && is_confirmed(
+                    &config.recipient_secret,
+                    &session_data_to_sign(name, &token.hash()),
+                    proof,
+                    now,
+                )
         };
         let token = config.operators.tokens.all().iter().find(matches_cookie)?;
         // A token without a role is an admin, so the misspelt rule `helpdsk: role=support` would leave the token
@@ -199,23 +227,10 @@ impl<'a> Session<'a> {
 }
 
 /// Returns the data that the session cookie's signature covers.
-fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
+fn session_data_to_sign<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     ConfirmedRequest {
         operator: name,
         path: SESSION.purpose,
         body: token_hash,
     }
-}
-
-/// Formats a cookie that scripts cannot read, and that needs HTTPS except on a local stack.
-///
-/// `SameSite=Lax` lets links from other sites, such as a ticket system, work. That is safe because opening a link
-/// changes nothing.
-fn cookie(config: &Config, name: &str, value: &str, seconds: u64) -> String {
-    let local = config
-        .public_url
-        .as_deref()
-        .is_some_and(|url| url.starts_with("http://"));
-    let secure = if local { "" } else { "; Secure" };
-    format!("{name}={value}; Path=/dashboard; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}")
 }
