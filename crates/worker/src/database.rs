@@ -1,7 +1,12 @@
 //! Carries the core's database requests to Turso over HTTP, or to the Durable Object in `object/` over RPC.
 //!
-//! Both speak Turso's protocol, so the object's results are presented as HTTP responses. If the object's schema is too
-//! old, this module migrates it and repeats the request.
+//! The core has one database client, for Turso's protocol (Hrana), so the object's results are presented as HTTP
+//! responses. Two things happen only with the object:
+//!
+//! - It is migrated on demand. Each request names the schema version that it needs. If the object is behind, it runs
+//!   nothing, and this module applies the migrations and repeats the request.
+//! - A transaction that records a mail can carry an *offer*. If the object accepts, it sends the mail itself, which
+//!   saves the Worker's round trips to the database.
 
 use core::cell::{Cell, RefCell};
 use core::time::Duration;

@@ -1,4 +1,7 @@
 //! The fetch handler. It converts the platform's request into the core's plain `Request`, and the response back.
+//!
+//! Three kinds of request leave that path: the Worker's call to itself to deliver events, a backup's file transfer, and
+//! the download of an attachment. The last two are streamed to or from R2, without passing through Wasm memory.
 
 use wasm_bindgen::{JsCast as _, JsValue};
 use worker::worker_sys::Context as JsContext;
@@ -51,6 +54,7 @@ pub(super) async fn handle(
         Ok(config) => config,
         Err(error) => return to_platform(&not_configured(&error, &settings::Bindings(&env), &core_request)),
     };
+
     // A second handle to the context, which the background tasks below can own.
     let context_handle: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
     // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation. An
@@ -61,6 +65,7 @@ pub(super) async fn handle(
         context.wait_until(async move { webhook::run(&config, &env, &context_handle, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
+
     // The world bundles the database, providers and clock for the core.
     let world = EdgeWorld::new(&config, &env).with_group_commit(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
@@ -70,7 +75,8 @@ pub(super) async fn handle(
         Some(Err(refusal)) => return to_platform(&refusal),
         None => {}
     }
-    let parts = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
+
+    let body_chunks = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
     let respond_to_body = async |Body { text, uploads }| {
         let body = text.map(|body| in_utf8(core_request.content_type, body));
         let request_with_body = Request {
@@ -81,7 +87,8 @@ pub(super) async fn handle(
         respond(&world, &config, &request_with_body).await
     };
     // Read the body, extracting attachments into `uploads`, and then respond.
-    let mut response = with_body(&world, &config, &core_request, parts, respond_to_body).await;
+    let mut response = with_body(&world, &config, &core_request, body_chunks, respond_to_body).await;
+
     // The response is the download of an attachment in R2: stream it from there.
     if let Some(RawBody::File(file)) = response.content.as_deref()
         && let FileContent::Stored(file) = &file.content
@@ -94,6 +101,7 @@ pub(super) async fn handle(
         }
         return Ok(download.into());
     }
+
     // The work after the response: queue or send the new mails, deliver events to the app, and queue the existing mails
     // that this request made due (a sweep).
     let (starts_webhook, sweeps) = (response.starts_webhook(&method), response.sweeps);

@@ -121,8 +121,10 @@ impl ProviderMailer {
 
     /// Makes a call once, without retries. A call that could not be built (`None`) is reported as `Disconnected`.
     ///
-    /// `body` is the mail's stored request together with its files. `Call::Http` sends it unchanged, whereas
-    /// `Call::Post` brings a body that the provider's adapter has derived from it.
+    /// `body` is the mail's stored request together with its files. Each kind of call uses it differently:
+    ///
+    /// - `Http` and `Binding` send it unchanged.
+    /// - `Post` and `Smtp` bring their own data, which the provider's adapter has derived from it.
     async fn execute(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, extra_headers, derived_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
@@ -145,18 +147,18 @@ impl ProviderMailer {
             return CallResult::Disconnected;
         };
         let signal = time_limit(self.timeout);
-        let call =
+        let send =
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
-        // Without files, the body is sent as one string (the first two arms). With files it may be large, so its
-        // `pieces` are streamed, and `bytes` is their total size. A derived body takes precedence over the stored one.
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) =
             match (derived_body, body.filter(Assembled::has_files)) {
-                (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
-                (Some((_, pieces)), None) => return call(Some(pieces.collect::<String>().into())).await,
+                // A mail without files is sent as one string: the stored body, or else the derived one.
+                (None, None) => return send(body.map(|body| JsValue::from(&*body.whole()))).await,
+                (Some((_, pieces)), None) => return send(Some(pieces.collect::<String>().into())).await,
+                // With files it may be large, so its pieces are streamed. That needs their total size in advance.
                 (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
                 (Some(derived), Some(_)) => derived,
             };
-        let response = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
+        let response = with_stream(bytes, pieces, async |stream| send(Some(stream.into())).await);
         response.await.unwrap_or(CallResult::Disconnected)
     }
 }

@@ -5,9 +5,13 @@
 // limit of 1,000 MB, 850 MB used and 60 MB reserved, an ordinary mail is refused (above 90 %), while an urgent one is
 // accepted (below 95 %).
 //
-// A transaction is rolled back in two cases:
-// - It records new mails that do not fit. A repeated request records nothing, and so passes.
-// - It leaves less free space than the Worker demands for it. That stops sending when outcomes could not be stored.
+// Each request goes through three methods:
+// 1. `prepare` updates the limit. Cloudflare does not report it, so it is measured with trial writes. `state.reach` is
+//    the size that they have confirmed, and its `isLimit` says whether they hit the limit.
+// 2. `run` executes the transaction, and rolls it back if its new mails do not fit, or if it leaves less free space
+//    than the Worker demands. The second rule stops sending when the outcomes could not be stored.
+// 3. `report` tells the Worker how full the database is. After mails were refused (`state.refusal`), it counts as full
+//    until they would fit, or for an hour at most.
 import type { Storage } from 'cloudflare:workers';
 import { CleanUp } from './clean-up.ts';
 import type { Engine } from './engine.ts';
@@ -74,8 +78,8 @@ export class Capacity {
     state.sizes = withSize(state.sizes, { at: Date.now(), bytes: bytesBefore });
     this.#countNewMails();
     this.#confirmHeadroom(bytesBefore, request.length);
-    // A Worker of 0.5.0 does not state how much space its transactions need. So near the limit it may not claim a mail
-    // (lock it for sending), because the outcome might not fit.
+    // During an upgrade the caller can still be release 0.5.0, which passes no `freeBytesMin`. Near the limit it must
+    // not claim a mail (lock it for sending), because there might be no space to store the outcome.
     const mayClaim = freeBytesMin !== undefined || this.#limit.freeBytes >= MEASURE_BYTES_MAX;
     const claimsBefore = mayClaim ? 0 : countClaimed(this.#storage.sql);
     return this.runLeaving(request, freeBytesMin, () => {
@@ -150,7 +154,7 @@ export class Capacity {
     const neededBytes = this.#limit.usedBytes + this.#limit.bytes * (1 - SHARES[recorded.kind]);
     const fits = this.#fits((waiting) => neededBytes + reserveBytes(sum(waiting, recorded)) <= this.#limit.bytes);
     if (!fits && !this.#isRestoring()) {
-      // Store the need without the size before the transaction, because `report` adds the size at that later time.
+      // Store only the additional space that the request needs. `report` adds it to whatever the size is by then.
       state.refusal = { at: Date.now(), bytes: neededBytes - bytesBefore + reserveBytes(recorded) };
       throw NO_SPACE;
     }

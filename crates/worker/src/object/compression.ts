@@ -2,12 +2,16 @@
 // result is still JSON, and the members that SQL reads stay readable, so the same statements work here and on Turso.
 // MARK stands for a random string that is unique to the database:
 //
-// {"bytes":30412,"MARK":"help@shop.example",
-// "content":{"html":{"MARK":"eJzt…","MARK-end":0},"subject":"Hi","text":{"MARK":"","MARK-end":1}},…}
+//   given   {"content":{"html":"<p>Ask help@shop.example …","subject":"Hi","text":"Ask help@shop.example …"}}
 //
-// The first two members are the original size, and the email addresses inside the compressed parts, which `sealpost
-// forget` searches for to erase a person's data. All parts are deflated together and stored in the first, because the
-// text repeats the HTML's words. `MARK-end` is each part's index.
+//   stored  {"bytes":30412,                             the original size
+//            "MARK":"help@shop.example",                the addresses in the parts, to find a person's data for erasure
+//            "content":{
+//              "html":{"MARK":"eJzt…","MARK-end":0},    part 0, which holds the data of all parts
+//              "subject":"Hi",
+//              "text":{"MARK":"","MARK-end":1}}}        part 1
+//
+// The parts are deflated together, because the text repeats the HTML's words.
 import { deflateSync, inflateSync } from 'fflate';
 
 /** Shorter content is not compressed. */
@@ -46,12 +50,12 @@ export class Compression {
     const parts = spans.map((span) => json.slice(...span)).join(SEPARATOR);
     const addresses = new Set<string>();
     for (const [atDomain, localPart] of parts.matchAll(ADDRESS)) addresses.add(`${localPart}${atDomain}`);
-    const stream = deflateSync(new TextEncoder().encode(parts)).toBase64();
+    const deflated = deflateSync(new TextEncoder().encode(parts)).toBase64();
     // The new members include the opening brace, so copying starts at index 1.
     let output = `{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`;
     let copiedUpTo = 1;
     for (const [index, [start, end]] of spans.entries()) {
-      output += `${json.slice(copiedUpTo, start)}{"${this.#mark}":"${index === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${index}}`;
+      output += `${json.slice(copiedUpTo, start)}{"${this.#mark}":"${index === 0 ? deflated : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${index}}`;
       copiedUpTo = end;
     }
     output += json.slice(copiedUpTo);
@@ -64,10 +68,10 @@ export class Compression {
   expanded(text: string): string {
     if (!text.includes(this.#mark)) return text;
     let parts: string[] = [];
-    return text.replace(this.#head, '{').replace(this.#parts, (_, stream: string, index: string) => {
-      if (stream)
+    return text.replace(this.#head, '{').replace(this.#parts, (_, deflated: string, index: string) => {
+      if (deflated)
         parts = new TextDecoder('utf-8', { ignoreBOM: true })
-          .decode(inflateSync(Uint8Array.fromBase64(stream)))
+          .decode(inflateSync(Uint8Array.fromBase64(deflated)))
           .split(SEPARATOR);
       const part = parts[Number(index)];
       if (part === undefined) throw new Error('a statement has separated the text of a mail from its HTML');

@@ -1,10 +1,15 @@
 // Stores JSON bodies that exceed the Durable Object's 2 MB per row. A mail's content, an attachment or a stored
 // provider request can have 5 MB.
 //
-// Each *part* of such a body (a long string, or one mail of a batch) moves to `object_pieces`, cut into *pieces* that
-// fit into a row. A reference `{"MARK":"id"}` replaces the part. The body stays JSON, so SQL can read and change it as
-// on Turso (the other supported database), and the parts are put back into every result. Triggers count each part's
-// references in `object_parts`, and delete it with the last one.
+// The long values of such a body, its *parts*, are moved out and replaced by references. MARK is a random string:
+//
+//   given          {"subject":"Hi","html":"…3 MB…"}
+//   stored         {"subject":"Hi","html":{"MARK":"p1"}}
+//   object_parts   one row for p1, which counts its references
+//   object_pieces  the text of p1, cut into *pieces* that each fit into a row
+//
+// The stored body is still JSON, so SQL can read and change its short values. `whole` puts the parts back into query
+// results. Triggers keep the count, and delete a part with its last reference.
 import type { SqlStorage } from 'cloudflare:workers';
 import { deflateSync, inflateSync } from 'fflate';
 import { closingQuote } from './compression.ts';

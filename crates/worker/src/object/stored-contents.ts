@@ -1,11 +1,12 @@
 // Applies compression.ts to the table `letters`, which holds mails' contents: to new rows as they are inserted, and in
 // batches to the rows that release 0.4.0 stored uncompressed.
 //
-// The first row of the table `object_mark` holds the *mark*: a random string that labels compressed or split values.
+// The table `object_mark` has one column, `mark`, and up to two rows:
+// - Row 1 is a random string, by which compressed values are recognised.
+// - Row 2 is the progress of the batches: the last rowid of `letters` that they have examined.
 //
-// After a downgrade, 0.4.0 would mistake compressed content for damaged content. That release starts only if
-// `object_mark` has exactly one row, so the first compression adds a second row to lock it out. The second row's column
-// `mark` stores the last rowid of `letters` that the batches have examined.
+// Row 2 also prevents a downgrade to 0.4.0, which would take compressed content for damaged content. That release does
+// not start if the table has two rows, so the row is added as soon as anything is compressed.
 import type { Storage } from 'cloudflare:workers';
 import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';
@@ -34,10 +35,10 @@ export class StoredContents {
 
   /** Returns a content as it is to be stored. */
   compressed(content: string): string {
-    const short = this.#compression.compressed(content);
+    const stored = this.#compression.compressed(content);
     // Add the second row, which locks 0.4.0 out. Its 0 means that no old row has been examined.
-    if (short !== content) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
-    return short;
+    if (stored !== content) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
+    return stored;
   }
 
   /** Compresses the `text` of each item in a JSON list, which src/db/lists.rs has written. */
@@ -65,14 +66,14 @@ export class StoredContents {
     this.#hasOld = rows.length > 0;
     if (!this.#hasOld) return false;
     const changed = rows
-      .map((row) => ({ ...row, short: row.body && this.#compression.compressed(row.body) }))
-      .filter(({ body, short }) => short !== body);
+      .map((row) => ({ ...row, stored: row.body && this.#compression.compressed(row.body) }))
+      .filter(({ body, stored }) => stored !== body);
     // Setting the rowid makes SQLite delete the old row first, which frees pages for the new one. The subquery makes
     // `SQLITE_FULL` fail only this statement, instead of resetting the object.
     const update = 'UPDATE letters SET rowid = rowid, body = ? WHERE rowid IN (SELECT value FROM json_each(?))';
     try {
       this.#storage.transactionSync(() => {
-        for (const { place, short } of changed) sql.exec(update, short, `[${place}]`);
+        for (const { place, stored } of changed) sql.exec(update, stored, `[${place}]`);
         this.#saveProgress(rows);
       });
     } catch (error) {
