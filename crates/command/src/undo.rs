@@ -29,21 +29,25 @@ pub(super) fn is_requested(arguments: &Map<String, Value>) -> bool {
 
 /// Previews the retry with a dry run, applies it after confirmation, and returns the exit code.
 pub(super) async fn run(invocation: &Invocation<'_, impl Host>, arguments: Map<String, Value>) -> anyhow::Result<u8> {
-    let is_dry_run_only = invocation.has_flag(DRY);
-    let starts_with_dry_run = is_dry_run_only || !invocation.has_flag(YES);
-    let mut total = all_pages(invocation, arguments.clone(), starts_with_dry_run).await?;
-    if starts_with_dry_run && !is_dry_run_only && !total.is_refused() {
-        if !invocation.confirm(&total.body).await {
+    if invocation.has_flag(DRY) || !invocation.has_flag(YES) {
+        let preview = all_pages(invocation, arguments.clone(), true).await?;
+        if invocation.has_flag(DRY) || preview.is_refused() {
+            return Ok(print_total(invocation, &preview));
+        }
+        if !invocation.confirm(&preview.body).await {
             return Ok(NOT_CONFIRMED);
         }
-        // Confirmed, so repeat it without the dry run.
-        total = all_pages(invocation, arguments, false).await?;
     }
+    Ok(print_total(invocation, &all_pages(invocation, arguments, false).await?))
+}
+
+/// Prints the result of `all_pages`, and returns the exit code.
+fn print_total(invocation: &Invocation<'_, impl Host>, total: &Response) -> u8 {
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
-    match invocation.print_response(&total) {
+    match invocation.print_response(total) {
         // Some mails matched, but none of them could be retried.
-        DONE if is_zero("retried") && !is_zero("stayed") => Ok(NO_EFFECT),
-        code => Ok(code),
+        DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
+        code => code,
     }
 }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::{Extension, Path, Query, Request, State};
-use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
+use axum::http::{HeaderMap, HeaderValue, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use futures_util::stream::{self, StreamExt};
@@ -89,7 +89,7 @@ pub(super) fn header_text(headers: &HeaderMap, name: &str) -> Option<String> {
 
 async fn send(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
     let head = RequestHead::new(request.headers());
-    handle_send(shared, cut, head, request).await
+    read_body_and_send(shared, cut, head, request).await
 }
 
 async fn send_batch(State(shared): SharedState, Extension(cut): Extension<Cut>, request: Request) -> Response {
@@ -99,7 +99,7 @@ async fn send_batch(State(shared): SharedState, Extension(cut): Extension<Cut>, 
         )),
         ..RequestHead::new(request.headers())
     };
-    handle_send(shared, cut, head, request).await
+    read_body_and_send(shared, cut, head, request).await
 }
 
 /// `POST /binding`: stands in for Cloudflare's email binding when the Worker runs locally.
@@ -118,14 +118,18 @@ async fn send_by_binding(State(shared): SharedState, Extension(cut): Extension<C
     }
 }
 
-async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: Request) -> Response {
+async fn read_body_and_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: Request) -> Response {
     let Some(body) = whole_body(request).await else {
         let refusal = Refusal::new(
             413,
             ErrorName::PayloadTooLarge,
             "The request body is too large or was cut off.",
         );
-        return refuse_request(&shared, &head, "POST", head.call(b"").send_path(), refusal).into_response();
+        let call = head.call(b"");
+        return shared
+            .model()
+            .respond(shared.now(), &call, "POST", call.send_path(), Err(refusal))
+            .into_response();
     };
     send_and_respond(shared, cut, head, body).await
 }
@@ -134,7 +138,8 @@ async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: 
 async fn send_and_respond(shared: Arc<Shared>, cut: Cut, head: RequestHead, body: Bytes) -> Response {
     let is_binding = head.is_binding;
     // A separate task, because a real provider finishes the send even if the client disconnects.
-    let Some(Outcome { reply, wire }) = platform::run_detached(run_send(Arc::clone(&shared), head, body)).await else {
+    let Some(Outcome { reply, wire }) = platform::run_detached(run_in_model(Arc::clone(&shared), head, body)).await
+    else {
         return close_connection(&cut);
     };
     let reply = if is_binding { result_of(&reply) } else { reply };
@@ -162,7 +167,7 @@ async fn whole_body(request: Request) -> Option<Bytes> {
 }
 
 /// Runs one send through the model, and waits wherever the latency or a fault requires it.
-async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcome {
+async fn run_in_model(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcome {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
         return Outcome::whole(Refusal::new(500, ErrorName::InternalServerError, text).reply());
@@ -210,37 +215,25 @@ async fn list(State(shared): SharedState, Query(query): Query<PageQuery>, header
         .list(shared.now(), &RequestHead::new(&headers).call(b""), &query)
 }
 
-async fn unknown_endpoint(State(shared): SharedState, method: Method, uri: Uri, headers: HeaderMap) -> Reply {
+async fn unknown_endpoint(State(shared): SharedState, request: Request) -> Reply {
     let refusal = Refusal::new(404, ErrorName::NotFound, "The requested endpoint does not exist");
-    refuse_request(
-        &shared,
-        &RequestHead::new(&headers),
-        method.as_str(),
-        uri.path(),
-        refusal,
-    )
+    refuse_request(&shared, &request, refusal)
 }
 
-async fn wrong_method(State(shared): SharedState, method: Method, uri: Uri, headers: HeaderMap) -> Reply {
-    let refusal = Refusal::new(
-        405,
-        ErrorName::MethodNotAllowed,
-        "This endpoint does not support the specified HTTP method.",
-    );
-    refuse_request(
-        &shared,
-        &RequestHead::new(&headers),
-        method.as_str(),
-        uri.path(),
-        refusal,
-    )
+async fn wrong_method(State(shared): SharedState, request: Request) -> Reply {
+    let text = "This endpoint does not support the specified HTTP method.";
+    refuse_request(&shared, &request, Refusal::new(405, ErrorName::MethodNotAllowed, text))
 }
 
-/// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
-fn refuse_request(shared: &Shared, head: &RequestHead, method: &str, path: &str, refusal: Refusal) -> Reply {
-    shared
-        .model()
-        .respond(shared.now(), &head.call(b""), method, path, Err(refusal))
+/// Records and refuses a request. Authentication and the rate limit come first.
+fn refuse_request(shared: &Shared, request: &Request, refusal: Refusal) -> Reply {
+    shared.model().respond(
+        shared.now(),
+        &RequestHead::new(request.headers()).call(b""),
+        request.method().as_str(),
+        request.uri().path(),
+        Err(refusal),
+    )
 }
 
 /// Closes the connection. The returned response only satisfies the handler's type, and is never sent.

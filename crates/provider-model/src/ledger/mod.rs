@@ -128,13 +128,16 @@ pub struct Counts {
 }
 
 /// The lists of requests and accepted mails, each oldest first.
+///
+/// A mail's *position* is the number of mails accepted before it, and never changes. Its *index* in `sent` does: after
+/// two old mails have been dropped, position 5 is at index 3.
 #[derive(Debug)]
 pub struct Ledger {
     entries_max: usize,
     mail_bytes_max: usize,
     requests: VecDeque<RecordedRequest>,
     sent: VecDeque<Sent>,
-    /// Position of each listed mail, counted from the first mail ever.
+    /// The position of each listed mail, by its id.
     position: BTreeMap<String, u64>,
     counts: Counts,
     sent_bytes: usize,
@@ -230,11 +233,10 @@ impl Ledger {
     pub fn find_mut(&mut self, id: &str) -> Option<&mut Sent> {
         let index = self.index_of(id)?;
         // A mail that the inbox has not fetched yet needs no mark: it will be returned with its latest event.
-        self.changed.extend(
-            self.position
-                .get(id)
-                .filter(|position| **position < self.next_unfetched),
-        );
+        let position = *self.position.get(id)?;
+        if position < self.next_unfetched {
+            self.changed.insert(position);
+        }
         self.sent.get_mut(index)
     }
 

@@ -4,12 +4,16 @@
 //! because a real one takes time and other requests can arrive meanwhile. [`Model::arrive`] validates the request and
 //! locks its idempotency key, and [`Model::finish`] accepts the mail. The caller waits between them.
 //!
-//! The *result* of a send is the mail's id, or the whole response body of a batch. A *replay* repeats an earlier
-//! idempotency key and body. It gets that request's result, and sends nothing.
+//! For example, three requests have the same key and body:
 //!
-//! A *fault* is a failure that a test injects. `Wire` describes how a response reaches the client: whole, stalled, or
-//! not at all. A *release* is the test's signal that a request suspended by the fault `hold` or `hold_accepted` may
-//! continue.
+//! 1. A arrives, and locks the key.
+//! 2. B arrives, and gets 409 because A is in progress.
+//! 3. A finishes. Its *result* (the mail's id, or the response body of a batch) is stored under the key.
+//! 4. C arrives and finishes as a *replay*: it gets that result, and sends nothing.
+//!
+//! A test can inject a *fault*. Some faults end the request on arrival. The others let the mail through, and then
+//! change the response or its delivery (`Wire`). `Hold` delays the second step, and `HoldAccepted` the response, until
+//! the test *releases* the request.
 
 use std::collections::BTreeMap;
 
