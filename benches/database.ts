@@ -41,7 +41,7 @@ async function startRecordedOutbox(stack: Stack, variables: Record<string, strin
       await outbox.untilIdle();
       for (const event of await provider.events(mails, outbox.webhook.secret)) await outbox.postEvent(event);
     });
-  return { provider, outbox, recorder, during: recordDuring, send };
+  return { provider, outbox, recorder, recordDuring, send };
 }
 
 /**
@@ -107,7 +107,7 @@ export async function prunedRows(outbox: Outbox, requests: RecordedRequest[]): P
   return rowsWithPruning - (await rowsWrittenByTickAfter(PAST_RETENTION_MS));
 }
 
-function printStatements({ run }: Stack, requests: RecordedRequest[], entries: Map<Statement, string[]>): void {
+function printStatements({ run }: Stack, requests: RecordedRequest[], indexNames: Map<Statement, string[]>): void {
   const formatCounts = (statements: Statement[]): string =>
     `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
   for (const [index, { body, statements: allStatements }] of requests.entries()) {
@@ -115,7 +115,7 @@ function printStatements({ run }: Stack, requests: RecordedRequest[], entries: M
     say(`${formatCounts(statements)}  transaction ${index + 1}: ${statements.length} statements, ${body.length} bytes`);
     for (const statement of statements)
       say(
-        `${formatCounts([statement])}    ${run.build.nameOf(statement.stmt.sql)}  ${entries.get(statement)?.join(', ') ?? ''}`.trimEnd(),
+        `${formatCounts([statement])}    ${run.build.nameOf(statement.stmt.sql)}  ${indexNames.get(statement)?.join(', ') ?? ''}`.trimEnd(),
       );
   }
 }
@@ -133,7 +133,7 @@ async function indexesWrittenBy(sqldUrl: string, requests: RecordedRequest[]): P
     substr(sql, instr(sql, name) + length(name)),
     ' ON ' || tbl_name || ' (' || (SELECT group_concat(i.name) FROM pragma_index_info(s.name) i) || ')') AS definition
     FROM sqlite_schema s WHERE type = 'index'`);
-  const entries = new Map(statements.map((statement): [Statement, string[]] => [statement, []]));
+  const indexNames = new Map(statements.map((statement): [Statement, string[]] => [statement, []]));
   for (const { name, definition } of indexes) {
     const stmts = [
       { sql: 'BEGIN' },
@@ -146,10 +146,11 @@ async function indexesWrittenBy(sqldUrl: string, requests: RecordedRequest[]): P
     const replayed = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
     for (const [index, statement] of statements.entries()) {
       const extraWrites = (replayed[index]?.written ?? 0) - statement.written;
-      if (extraWrites !== 0) entries.get(statement)?.push(extraWrites === 1 ? `${name}` : `${name} (${extraWrites})`);
+      if (extraWrites !== 0)
+        indexNames.get(statement)?.push(extraWrites === 1 ? `${name}` : `${name} (${extraWrites})`);
     }
   }
-  return entries;
+  return indexNames;
 }
 
 /** Replays recorded requests in order, and returns the time taken (ms). Throws if the number of writes differs. */
@@ -169,7 +170,7 @@ export async function playBack(sqldUrl: string, requests: RecordedRequest[]): Pr
  * is never idle. The requests are therefore replayed back to back, with nothing else running.
  */
 export async function databaseThroughput(stack: Stack): Promise<Result[]> {
-  const { provider, outbox, during: recordDuring, send } = await startRecordedOutbox(stack, NO_RATE_LIMITS);
+  const { provider, outbox, recordDuring, send } = await startRecordedOutbox(stack, NO_RATE_LIMITS);
   const singleRequests = await send('ordinary', SINGLE_MAILS);
   const batchRequests = await recordDuring(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
   await provider.untilAllAccepted();

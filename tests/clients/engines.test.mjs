@@ -1,6 +1,8 @@
-// Compares the two database engines, libSQL and a Durable Object's SQLite: the same requests must get the same
-// responses, and every statement the same query plan. tests/paths/plans.rs checks that those plans are efficient. The
-// object's splitting of long values and its compression of contents (the table `letters`) must be invisible to SQL.
+// Sealpost runs the same SQL on two engines: libSQL, and the SQLite of a Durable Object ("the object"). These tests
+// check that both give the same responses and query plans. tests/paths/plans.rs checks that those plans are efficient.
+//
+// The object stores two things differently, which no query may notice. Its rows hold at most 2 MB, so it moves long
+// JSON strings into side tables. It also compresses each mail's content, which is JSON in the table `letters`.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -42,6 +44,7 @@ async function transact(engine, sqlAndArgs, { end = 'COMMIT', version } = {}) {
     sql,
     named_args: Object.entries(args).map(([name, value]) => ({ name, value: toHrana(value) })),
   });
+  // Each step runs only if the previous one succeeded. The final ROLLBACK runs if the transaction is still open.
   const steps = [{ sql: 'BEGIN IMMEDIATE' }, ...sqlAndArgs.map(toStatement), { sql: end }].map((stmt, index) => ({
     stmt,
     condition: index > 0 ? { type: 'ok', step: index - 1 } : null,
@@ -190,6 +193,7 @@ test('the object runs every statement with the same indexes as libSQL, and no in
 });
 
 describe('a body over 2 MB in the object', () => {
+  /** Stores the JSON body of a provider request. The parameter name `long_text` lets the object split it. */
   const insertBody = (id, body) => [
     'INSERT INTO provider_requests VALUES (:id, 1, :long_text, 1) ON CONFLICT DO NOTHING',
     { id, long_text: body },
@@ -197,7 +201,7 @@ describe('a body over 2 MB in the object', () => {
   const execute = (sql, args, options) => transact(object, [[sql, args]], { version: 1, ...options });
   const readBody = async (id) =>
     (await queryRows(object, 'SELECT body FROM provider_requests WHERE id = :id', { id }))[0][0];
-  /** Counts the parts (long values moved out of a body), and the pieces of 500,000 characters that store them. */
+  /** A part is one long string moved out of a body. It is stored in pieces of up to 500,000 characters. */
   const countPartsAndPieces = async () => {
     const sql = 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces';
     const [[parts, pieces]] = await queryRows(object, sql);
@@ -250,10 +254,10 @@ describe('a body over 2 MB in the object', () => {
 
 describe('a compressed content in the object', () => {
   const sqlOf = (name) => statements().find(({ file }) => file === `${name}.sql`).sql;
-  const recordSql = sqlOf('intake/record_contents');
+  const insertContentsSql = sqlOf('intake/record_contents');
   const searchContentsSql = sqlOf('operate/contents_to_search');
   const searchTextsSql = sqlOf('operate/texts_to_search');
-  const revealSql = sqlOf('operate/reveal_mails');
+  const listMailsSql = sqlOf('operate/reveal_mails');
   const idOf = (index) => `content-${index}`;
   /** Inserts the mails to which the contents belong. */
   const insertMails = (count) => [
@@ -261,16 +265,17 @@ describe('a compressed content in the object', () => {
       letter_bytes, created_at, updated_at, relay_at) SELECT value, 'f', 'f', 1, 'k', 'team', value, 'pending', 'recorded', 1, 1, 1, 1 FROM json_each(:ids)`,
     { ids: JSON.stringify(Array.from({ length: count }, (_, index) => idOf(index))) },
   ];
-  const toLettersArgument = (contents) => JSON.stringify(contents.map((text, index) => ({ id: idOf(index), text })));
+  const toContentList = (contents) => JSON.stringify(contents.map((text, index) => ({ id: idOf(index), text })));
   const typicalContent = (seed, bytes) =>
     JSON.stringify({ content: { html: mailHtml(seed, bytes), subject: 'News' }, v: 1 });
 
   /**
-   * Inserts the contents on both engines, the last one as `:long_text`, and asserts that `reads` return the same.
-   * Returns their results, and the object's stored size as a share of libSQL's.
+   * Inserts the contents on both engines, and asserts that the statements `reads` return the same. Returns their
+   * results, and the object's stored size divided by libSQL's.
    */
   async function compareEngines(contents, reads, what) {
-    const write = [recordSql, { letters: toLettersArgument(contents.with(-1, null)), long_text: contents.at(-1) }];
+    // Cover both ways to pass content: in the JSON list, and separately as `:long_text` for an item that is null.
+    const write = [insertContentsSql, { letters: toContentList(contents.with(-1, null)), long_text: contents.at(-1) }];
     const steps = [
       insertMails(contents.length),
       write,
@@ -290,7 +295,7 @@ describe('a compressed content in the object', () => {
     assert.ok(isDeepStrictEqual(onObject.bodies, onLibsql.bodies), what);
     assert.ok(isDeepStrictEqual(onObject.results, onLibsql.results), what);
     assert.ok(isDeepStrictEqual(onObject.bodies.flat(), contents), what);
-    return { share: onObject.storedBytes / onLibsql.storedBytes, results: onObject.results };
+    return { sizeRatio: onObject.storedBytes / onLibsql.storedBytes, results: onObject.results };
   }
 
   test('gives the same query and update results as on libSQL, for random and damaged JSON', async () => {
@@ -336,14 +341,21 @@ describe('a compressed content in the object', () => {
           '"big":18446744073709551615,"9":1.0',
         ),
       );
+      // SQL must still see inside compressed JSON: to list mails with or without their template data, to read single
+      // fields, and to change one.
       const reads = [
-        ...[5_000, 500_000].map((max) => [revealSql, { ids: JSON.stringify([0, 1].map(idOf)), data_bytes_max: max }]),
+        ...[5_000, 500_000].map((max) => [
+          listMailsSql,
+          { ids: JSON.stringify([0, 1].map(idOf)), data_bytes_max: max },
+        ]),
         [
           `SELECT instr(body, '"secret":') > 0, body -> '$.secret', body -> '$.data.secret' <> 'null' IS 1, body -> '$.content.from' FROM letters`,
         ],
         ["UPDATE letters SET body = json_set(body, '$.secret', json_object('code', 'earlier')) RETURNING body"],
       ];
-      assert.ok((await compareEngines(seed % 2 ? contents : contents.toReversed(), reads, `seed ${seed}`)).share < 0.2);
+      assert.ok(
+        (await compareEngines(seed % 2 ? contents : contents.toReversed(), reads, `seed ${seed}`)).sizeRatio < 0.2,
+      );
       const damaged = contents.flatMap((json) => [
         json.slice(0, randomBelow(json.length)).toWellFormed(),
         json.replace(pieces[randomBelow(10)], word()),
@@ -368,13 +380,13 @@ describe('a compressed content in the object', () => {
       { content: { html: mailHtml(1), text } },
       { data: { list: [mailHtml(2), text] } },
     ]);
-    // Both statements find contents that may mention a person, one page of about `bytes_max` at a time. `teamSearch`
-    // runs the one that `sealpost forget` uses.
-    const searchPage = (bytes) => [
+    // `sealpost forget` runs both statements to find contents that may mention a person, one page of about `bytes_max`
+    // at a time. The second covers mails to the site's team, to whom `insertMails` has addressed all of these.
+    const searchAllMails = (bytes) => [
       searchContentsSql,
       { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes },
     ];
-    const teamSearch = [
+    const searchTeamMails = [
       searchTextsSql,
       {
         recipient_hash: 'ann',
@@ -388,7 +400,7 @@ describe('a compressed content in the object', () => {
     ];
     const { results } = await compareEngines(
       contents.map((json) => JSON.stringify(json)),
-      [searchPage(1_000_000), searchPage(70_000), teamSearch],
+      [searchAllMails(1_000_000), searchAllMails(70_000), searchTeamMails],
     );
     // Eight contents have the address. Each has about 30 kB uncompressed, so three fill 70 kB and two fill 40 kB.
     assert.deepEqual(

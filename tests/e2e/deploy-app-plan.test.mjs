@@ -1,5 +1,8 @@
-// Tests how `deploy` orders the uploads of Sealpost and an app, `shop`, that have service bindings to each other.
-// Cloudflare refuses a binding to a Worker that does not exist, so a first deployment uploads Sealpost twice.
+// Tests how `deploy` orders the uploads of Sealpost and an app, `shop`. The app sends mail through a service binding to
+// Sealpost, and Sealpost reports events through a binding to the app's handler.
+//
+// Cloudflare refuses a binding to a Worker that does not exist. So a first deployment uploads Sealpost without its
+// binding, runs the app's deploy script, and uploads Sealpost again. The tests write that as 'unbound run bound'.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Api } from '../../npm/deploy/api.ts';
@@ -30,7 +33,7 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
  * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
  * - `local`: undefined if there is no app folder, or the error if it is unreadable.
  * - `events` and `vars`: Sealpost's service bindings and variables.
- * - `deployed` and `deployedVars`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
+ * - `deployedBinding` and `deployedVars`: the `APP_EVENTS` binding and the variables of a running Sealpost.
  * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
  * - `hasCloudflarePlugin`: whether the app builds with Cloudflare's Vite plugin.
  * - `productionWorkers`: the Workers that receive production's events.
@@ -44,16 +47,16 @@ function plan({
   events = [EVENTS_BINDING],
   vars,
   shell,
-  deployed,
+  deployedBinding,
   deployedVars,
   hasCloudflarePlugin = true,
   ...app
 } = {}) {
   const world = new World();
   const machine = { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...deployedVars } };
-  if (deployed) {
+  if (deployedBinding) {
     world.deploy(machine);
-    world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployed }]);
+    world.publish([...world.deployed.bindings, { name: 'APP_EVENTS', ...deployedBinding }]);
   }
   const facts = world.facts({
     ...machine,
@@ -78,8 +81,10 @@ const PLACEHOLDER_BINDING = { type: 'plain_text', text: 'waits for shop' };
 const REAL_BINDING = { type: 'service', service: 'shop' };
 
 /**
- * Summarises a plan. `bound` and `unbound` are uploads of Sealpost with and without its binding to the app. `run`,
- * `ask` and `say` mean that the app's deploy script is run, offered, or left to the user. `retry` resends events.
+ * Summarises a plan with one word for each step:
+ * - `bound`, `unbound`: upload Sealpost with all its bindings, or without the one to the app.
+ * - `run`, `ask`, `say`: run the app's deploy script, ask before running it, or tell the user to deploy the app.
+ * - `retry`: deliver the events that failed while the binding was missing.
  */
 function stepSummary(options) {
   const { steps, deferred, pendingApp } = plan(options);
@@ -94,9 +99,9 @@ function stepSummary(options) {
 
 test('a first deployment resumes where it was interrupted, and a later one keeps the binding', () => {
   assert.equal(stepSummary(), 'unbound run bound');
-  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING }), 'unbound run bound retry');
-  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING, shop: DEPLOYED_APP }), 'bound retry');
-  assert.equal(stepSummary({ deployed: REAL_BINDING, shop: DEPLOYED_APP }), 'bound');
+  assert.equal(stepSummary({ deployedBinding: PLACEHOLDER_BINDING }), 'unbound run bound retry');
+  assert.equal(stepSummary({ deployedBinding: PLACEHOLDER_BINDING, shop: DEPLOYED_APP }), 'bound retry');
+  assert.equal(stepSummary({ deployedBinding: REAL_BINDING, shop: DEPLOYED_APP }), 'bound');
   assert.equal(stepSummary({ events: [] }), 'bound run');
   assert.equal(stepSummary({ local: undefined }), 'unbound bound');
   assert.equal(stepSummary(STAGING), 'unbound run bound');
@@ -115,7 +120,10 @@ test('an app that may be live is never replaced without asking', () => {
   );
   assert.equal(stepSummary({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
   assert.equal(stepSummary({ env: 'staging', config: { env: '' } }), 'unbound say bound');
-  assert.equal(stepSummary({ deployed: PLACEHOLDER_BINDING, shell: { WORKERS_CI: '1' } }), 'unbound say bound retry');
+  assert.equal(
+    stepSummary({ deployedBinding: PLACEHOLDER_BINDING, shell: { WORKERS_CI: '1' } }),
+    'unbound say bound retry',
+  );
   assert.equal(stepSummary({ ...STAGING, hasCloudflarePlugin: false }), 'unbound say bound');
 });
 
@@ -159,7 +167,7 @@ test('bindings that do not agree are refused', () => {
     [withChangedBinding({ props: { app: 'Shop' } }), /sends as "Shop", which BINDING_APPS/],
     [{ vars: {}, events: [] }, /sends as "shop", which BINDING_APPS/],
     [{ config: { account_id: 'other' } }, /another account_id/],
-    [{ deployed: REAL_BINDING }, /the deployed binding to shop would be lost/],
+    [{ deployedBinding: REAL_BINDING }, /the deployed binding to shop would be lost/],
     [{ ...STAGING, events: [{ ...EVENTS_BINDING, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
     [{ ...STAGING, local: undefined, productionWorkers: ['shop'] }, /gets the events of production/],
   ])
@@ -167,14 +175,15 @@ test('bindings that do not agree are refused', () => {
 });
 
 /**
- * The fix depends on whether the app is restricted to its own mails (`mails=own`). That rule may be stored with a
+ * Once `BINDING_APPS` lists a second app, the handler of `shop` needs the name `APP_EVENTS_SHOP`. The fix depends on
+ * whether the app is isolated, that is, restricted to its own mails (`mails=own`). That rule may be stored with a
  * token, so the refusal must describe both fixes.
  */
 const LOSES_HANDLER =
   /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
 
 test('a second app is refused while the first would lose its handler, and accepted with a copy of the binding', () => {
-  const twoApps = { deployed: REAL_BINDING, shop: DEPLOYED_APP, vars: { BINDING_APPS: 'shop, blog' } };
+  const twoApps = { deployedBinding: REAL_BINDING, shop: DEPLOYED_APP, vars: { BINDING_APPS: 'shop, blog' } };
   assert.throws(() => plan(twoApps), LOSES_HANDLER);
   assert.equal(
     stepSummary({ ...twoApps, events: [EVENTS_BINDING, { ...EVENTS_BINDING, binding: 'APP_EVENTS_SHOP' }] }),
@@ -184,7 +193,7 @@ test('a second app is refused while the first would lose its handler, and accept
 
 test('an isolated app gets the same refusal, and is accepted with the binding renamed; a removed app must lose its binding', () => {
   const isolatedApp = {
-    deployed: REAL_BINDING,
+    deployedBinding: REAL_BINDING,
     shop: DEPLOYED_APP,
     local: undefined,
     deployedVars: { PRODUCER_RULES: 'shop: mails=own' },
@@ -201,7 +210,7 @@ test('an isolated app gets the same refusal, and is accepted with the binding re
 test('lost bindings and an unreadable app cause warnings, unless the app uses a token', () => {
   const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
   assert.match(
-    plan({ ...withToken, deployed: REAL_BINDING }).warnings.join(),
+    plan({ ...withToken, deployedBinding: REAL_BINDING }).warnings.join(),
     /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/,
   );
   assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);

@@ -1,10 +1,15 @@
 // Tests the planner of `sealpost deploy` against `World`, an in-memory model of Cloudflare. A seeded simulation mixes
-// deployments, crashes, rollbacks, backups and changes of database; single cases follow it. A database is open while it
-// accepts and sends mail, so two open ones could send a mail twice.
+// deployments, crashes, rollbacks, backups and changes of database; single cases follow it.
 //
-// The planner's input is `facts`, in which `running` is the deployed Worker and `saved` the machine's deployed.json. A
-// plan has `steps`, and `databasePlan` for the database: `loss` says why it counts as lost, `retire` closes the old one
-// for a move, `awaited` names the backup to restore, and `epoch` rises with each change of database.
+// Each version of the Worker names a database, which is "open" while it accepts and sends mail. At most one may be
+// open, and it must have every accepted mail. For example, a user moves from A to B: they close A with a backup, deploy
+// a version with B, and restore the backup there. If they then roll the Worker back, A must stay closed, or its waiting
+// mails would go out twice. The flag `--leave-mails` gives the old mails up instead of moving them.
+//
+// `planOf(facts)` throws a refusal, or returns the `steps` and a `databasePlan`. The main facts are:
+// - `running`: the deployed version. `running.state` is its report on its database, if it responded.
+// - `saved`: the secrets and notes that `deploy` has stored on this machine.
+// - `turso`: the database in wrangler.toml, if it is hosted at Turso and is not a Durable Object.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
@@ -27,6 +32,7 @@ const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:
 /** The secrets that the user passes to a first deployment. */
 const PASSED_SECRETS = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
+/** Classifies a deployment. `loss` is evidence of lost mails, and `retire` marks the old database as replaced. */
 function outcomeOf(databasePlan, running) {
   if (databasePlan.loss) return 'loss';
   if (databasePlan.retire?.backup) return 'move';
@@ -35,7 +41,10 @@ function outcomeOf(databasePlan, running) {
   return 'deployed';
 }
 
-/** Simulates two laptops and CI acting in random order, and adds each outcome that it reaches to `outcomes`. */
+/**
+ * Simulates two laptops and CI acting in random order, and checks the rules after each event. `outcomes` collects the
+ * situations reached, to show that the seeds cover the rare ones. `trace` is printed on a failure.
+ */
 function simulate(seed, outcomes, trace) {
   let draws = 0;
   // Picks a seeded random element.
@@ -73,10 +82,11 @@ function simulate(seed, outcomes, trace) {
     // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
     if (running?.state && oneTimeIn(8)) options.flag = 'leave-mails';
     const secretsBefore = world.versions.at(-1)?.secrets;
-    // `branch` is a version that was uploaded but not deployed. `hasMoved` means a rollback to before a move.
+    // The planner must start from the version whose database has the mails. After a rollback past a move, that is the
+    // newest version. It is never a `branch`, which was uploaded but not deployed.
     const newestVersion = world.versions.at(-1);
     const { branch } = world;
-    const hasMoved = running && world.state(world.deployed).move;
+    const isRolledBackPastMove = running && world.state(world.deployed).move;
     try {
       const { databasePlan, running: startingVersion } = world.deploy(machine, options);
       trace.push(
@@ -87,7 +97,7 @@ function simulate(seed, outcomes, trace) {
         ]),
       );
       if (startingVersion?.isRolledBack) recordOutcome('forward to the newest version');
-      if (hasMoved && !branch)
+      if (isRolledBackPastMove && !branch)
         assert.equal(
           startingVersion.database,
           newestVersion.running.database,
@@ -99,7 +109,7 @@ function simulate(seed, outcomes, trace) {
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       recordOutcome(running?.state?.move ? 'refused after a rollback' : 'refused');
-      if (error.message.includes('versions upload')) followAdvice(machine, newestVersion);
+      if (error.message.includes('versions upload')) resolveAmbiguousVersion(machine, newestVersion);
     }
     // CI keeps no files between runs.
     if (machine.shell.CI) machine.saved = {};
@@ -117,8 +127,11 @@ function simulate(seed, outcomes, trace) {
     }
   }
 
-  /** Follows the refusal's advice, which must unblock `deploy` even while the Worker does not respond. */
-  function followAdvice(machine, newestVersion) {
+  /**
+   * `deploy` refuses if it cannot tell a rollback from an uploaded branch. Its advice is to return to the version with
+   * the mails, and to upload a newer one over any branch. That must work even while the Worker does not respond.
+   */
+  function resolveAmbiguousVersion(machine, newestVersion) {
     recordOutcome(world.branch ? 'unsure after a branch' : 'unsure after a rollback');
     world.deployed = newestVersion;
     if (world.branch) world.uploadBranch({ ...newestVersion.running.vars, DEPLOYMENT_ID: '', AWAITED_BACKUP: '' });
@@ -131,10 +144,10 @@ function simulate(seed, outcomes, trace) {
     function editProject(machine) {
       machine.vars = { ...pick(DATABASES), APP_WEBHOOK_URL: ENDPOINTS.slice(0, pick([0, 1, 2, 3])).join() };
     },
-    function pull(machine) {
+    function pullWranglerToml(machine) {
       machine.vars = pick(machines).vars;
     },
-    function copyFile() {
+    function shareSavedSecrets() {
       machines[1].saved = { ...machines[0].saved };
     },
   ];
@@ -191,7 +204,7 @@ function simulate(seed, outcomes, trace) {
         ...pick(changes),
       });
     },
-    function perhapsDelete() {
+    function perhapsDeleteWorker() {
       if (oneTimeIn(5)) world.deleteWorker();
     },
   ];
@@ -202,7 +215,8 @@ function simulate(seed, outcomes, trace) {
     trace.push(`\n${machine} ${event.name}`);
     event(machines[machine]);
     const open = openDatabases();
-    // Nothing can close a deleted Worker's database at Turso, so the manual has the user destroy it.
+    // A deleted Worker can leave an open database at Turso, which nothing can close. Once another is open, destroy it,
+    // as the manual tells the user to.
     for (const [name, { isClosed }] of open.length > 0 ? Object.entries(world.databases) : []) {
       if (!isClosed && world.versions.every(({ running }) => running.database !== name)) delete world.databases[name];
     }
@@ -256,11 +270,13 @@ function deployedWith(vars, next = vars) {
 
 test('a database that may be a copy is verified first, refused if that is impossible, and never closed', () => {
   const facts = deployedWith(TURSO_ONE, TURSO_TWO);
-  // An equal creation time means the same database under another URL, or a copy of it.
+  // An equal creation time means the same database under another URL, or a copy of it. The plan treats it as the same:
+  // `epoch`, which rises with each change of database, stays 0.
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
   const { steps, databasePlan } = planOf(facts);
   assert.deepEqual([steps[0][0], databasePlan], ['verify', { epoch: 0, verifiesAddress: true }]);
   const saved = { ...facts.saved, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
+  // Verification is impossible if the Worker does not respond, or if its database is closed.
   for (const state of [undefined, { ...facts.running.state, isClosed: true, expects: 'bkp_1' }])
     assert.throws(
       () => planOf({ ...facts, saved, running: { ...facts.running, state } }),
@@ -302,7 +318,8 @@ test('a Worker of an earlier release is upgraded before it moves', () => {
 test('versions of 0.4.0 with two databases stop a deployment, unless the deployed one is seen to be open', () => {
   const facts = deployedWith({});
   const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
-  // The newest version uses Turso, and the deployed one the Durable Object. `body` is the response of `/health`.
+  // The newest version uses Turso, and the deployed one the Durable Object. With no `DEPLOYMENT_ID` or `state`, the
+  // only clues are the `body` of `/health`, and whether the newest version awaited a backup, as it does in a move.
   const planWith = (body, AWAITED_BACKUP) => () => {
     const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
     return planOf({ ...facts, running: { ...facts.running, vars, state: undefined }, newest, health: { body } });

@@ -50,26 +50,30 @@ export class World {
     return this.database(running.database);
   }
 
-  /** Returns a database, creating it if needed. `restored` lists the backup ids and `AWAITED_BACKUP` values used up. */
+  /**
+   * Returns a database, creating it if needed. A version keeps its `AWAITED_BACKUP` after the restore, so the database
+   * lists in `usedBackups` the values that no longer make a version wait.
+   */
   database(name) {
     // The planner identifies a database by `createdAt`, so any unique value will do.
-    this.databases[name] ??= { mails: [], restored: [], createdAt: name };
+    this.databases[name] ??= { mails: [], usedBackups: [], createdAt: name };
     return this.databases[name];
   }
 
-  /** A version's response to `/v1/backup/state`. It has no `phase`, like that of release 0.5.0. */
+  /**
+   * A version's report on its database (`/v1/backup/state`), in the format of release 0.5.0. `awaits` is the backup
+   * that it must get before it accepts mail, and `expects` the one whose restore would lose nothing.
+   */
   state(version) {
     const database = this.databaseOf(version);
     const { AWAITED_BACKUP: awaitedSetting, DATABASE_EPOCH: epoch } = version.running.vars;
-    // `pending` is the version's `AWAITED_BACKUP`, unless it is empty or used up.
-    const pending = (!database.restored.includes(awaitedSetting) && awaitedSetting) || undefined;
-    const awaits = awaitsBackup(pending) ? pending : undefined;
+    const unusedSetting = (!database.usedBackups.includes(awaitedSetting) && awaitedSetting) || undefined;
+    const awaits = awaitsBackup(unusedSetting) ? unusedSetting : undefined;
     return {
       awaits,
       holdsData: database.mails.length > 0,
       isClosed: Boolean(database.isClosed || awaits),
-      // The backup whose restore would lose nothing. `closedBy` is the backup that closed this database.
-      expects: (pending ? awaits : database.closedBy) ?? null,
+      expects: (unusedSetting ? awaits : database.closingBackupId) ?? null,
       // Only versions from before a move see the database as moved.
       move: database.move?.epoch > Number(epoch) ? database.move : null,
       createdAt: database.createdAt,
@@ -82,9 +86,10 @@ export class World {
     const database = this.databaseOf(version);
     const state = this.state(version);
     if (state.awaits || state.move) return undefined;
-    if (!state.isClosed) database.restored.push(version.running.vars.AWAITED_BACKUP);
-    Object.assign(database, { isClosed: true, closedBy: `bkp_${this.now++}` });
-    return { id: database.closedBy, mails: [...database.mails] };
+    // The database was in use under this version, so a `none_…` must not hide the closing backup from `expects`.
+    if (!state.isClosed) database.usedBackups.push(version.running.vars.AWAITED_BACKUP);
+    Object.assign(database, { isClosed: true, closingBackupId: `bkp_${this.now++}` });
+    return { id: database.closingBackupId, mails: [...database.mails] };
   }
 
   /**
@@ -95,19 +100,21 @@ export class World {
     const database = this.databaseOf(version);
     const { awaits, expects, move, holdsData } = this.state(version);
     // A restore must not overwrite a database in use, and during a move it needs exactly the awaited backup.
-    const mayLoad = (database.isClosed || !holdsData) && (!awaits?.startsWith('bkp_') || awaits === file?.id);
+    const mayRestore = (database.isClosed || !holdsData) && (!awaits?.startsWith('bkp_') || awaits === file?.id);
     // Reopening is safe if no other database was used since the closing, or if there is nothing to send or await.
-    const mayReopen = database.isClosed && (expects === database.closedBy || (!holdsData && !awaits));
-    if (move || !(file ? mayLoad : mayReopen)) return undefined;
-    const isComplete = !file || (expects === file.id && !database.restored.includes(file.id));
-    database.restored.push(...[version.running.vars.AWAITED_BACKUP, database.closedBy, file?.id].filter(Boolean));
+    const mayReopen = database.isClosed && (expects === database.closingBackupId || (!holdsData && !awaits));
+    if (move || !(file ? mayRestore : mayReopen)) return undefined;
+    const hasAllMails = !file || (expects === file.id && !database.usedBackups.includes(file.id));
+    database.usedBackups.push(
+      ...[version.running.vars.AWAITED_BACKUP, database.closingBackupId, file?.id].filter(Boolean),
+    );
     Object.assign(database, {
       isClosed: false,
-      closedBy: undefined,
+      closingBackupId: undefined,
       move: undefined,
       mails: [...(file ?? database).mails],
     });
-    return isComplete ? 'open' : 'paused';
+    return hasAllMails ? 'open' : 'paused';
   }
 
   /** Deploys a version. Its secrets are those of the newest, with these changes. */
@@ -158,7 +165,7 @@ export class World {
       wrangler: (args) => `wrangler ${args}`,
     });
     const { deployed, queues } = this;
-    const isAdmin =
+    const hasAdminToken =
       deployed &&
       [saved.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
         Object.values(deployed.secrets).includes(sha256(`${token}`)),
@@ -167,7 +174,7 @@ export class World {
       ...deployed.running,
       isNewest: !this.branch && deployed === this.versions.at(-1),
       // The database's state is available only with an admin token, and only if the deployed version responds.
-      ...(isAdmin && respondingVersion === deployed && !isDown && { state: this.state(deployed) }),
+      ...(hasAdminToken && respondingVersion === deployed && !isDown && { state: this.state(deployed) }),
     };
     const targetDatabase = this.databases[environment.database];
     const turso = vars.DATABASE_URL && {
@@ -202,7 +209,6 @@ export class World {
     const facts = this.facts(machine, options);
     const { environment } = facts;
     const plan = planOf(facts);
-    // `databasePlan` is the plan's part about the database. The step `retire` marks the old database as moved.
     const { databasePlan, secrets } = plan;
     for (const [step] of plan.steps) {
       if (step === crashesAt) break;
@@ -210,6 +216,7 @@ export class World {
       if (step === 'secrets') machine.saved = { ...secrets.saved };
       if (step === 'reserve') this.reservation = [RESERVATION];
       if (step === 'queues') this.queues = ['outbox'];
+      // Mark the old database as moved, so that no earlier version can reopen it.
       if (step === 'retire')
         Object.assign(this.databaseOf(this.deployed), {
           isClosed: true,

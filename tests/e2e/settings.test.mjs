@@ -72,11 +72,15 @@ test('the local stack drops the rules of apps without a local token, but does no
   assert.deepEqual([rulesFor('far: families=none'), rulesFor('far: mail=own')], [{}, {}]);
 });
 
-/** Returns a Worker secret that holds one named token with its own rules. */
+/** Returns a Worker secret, such as `PRODUCER_TOKEN_SHOP_0123ABCD`, that holds one named token with its own rules. */
 const tokenSecret = (kind, name, rules) => ({
   [`${secretStem(kind, name)}0123ABCD`]: `${name}:${sha256(name)} ${rules}`,
 });
-const SECRETS = {
+/**
+ * The deployed Worker's tokens. `shop` and `help-desk` each have a secret whose name reveals them. The apps `app` and
+ * `legacy`, the operator `monitor` and an unnamed operator are in lists, which only the Worker can read.
+ */
+const DEPLOYED_SECRETS = {
   PRODUCER_TOKENS: `app:${sha256('app')},legacy:${sha256('legacy')}`,
   OPERATOR_TOKENS: `${sha256('first')},monitor:${sha256('monitor')}`,
   ...tokenSecret('app', 'shop', 'mails=own families=a'),
@@ -94,10 +98,10 @@ const SECRETS = {
  */
 function findings({ situation, setting, before, after }) {
   const runningVars = situation === 'first' ? undefined : { [setting]: before };
-  const listing = ['admin', '0.4.0'].includes(situation) ? listingFrom(runningVars, SECRETS) : undefined;
+  const listing = ['admin', '0.4.0'].includes(situation) ? listingFrom(runningVars, DEPLOYED_SECRETS) : undefined;
   if (situation === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
   // A first deployment has only the two token lists.
-  const secretNames = Object.keys(SECRETS).slice(0, runningVars ? undefined : 2);
+  const secretNames = Object.keys(DEPLOYED_SECRETS).slice(0, runningVars ? undefined : 2);
   const { refusals, warnings } = tokenFindings(
     { title: 'production', config: { vars: { [setting]: after } } },
     { runningVars, secretNames, listing },
@@ -105,6 +109,8 @@ function findings({ situation, setting, before, after }) {
   return [...refusals.map((text) => `refused: ${text}`), ...warnings].join('\n');
 }
 
+// A rule for `shpo` would leave `shop` unrestricted. So a new name without a token is refused if it looks like a typo,
+// or if the Worker confirms that it has none. In `expected`, text without "refused:" is a warning, and /^$/ is neither.
 test('deploy refuses a rule for an unknown name if a typo could leave a real token unrestricted', () => {
   for (const { expected, ...change } of [
     {
@@ -205,6 +211,7 @@ test('a bound app needs no token, and deploy warns of a new app name that may be
   }
 });
 
+// An entry in a setting replaces the rules stored with a token, so adding an entry can remove a restriction too.
 test('deploy reports each restriction that the new settings would remove', () => {
   for (const { expected, ...change } of [
     {

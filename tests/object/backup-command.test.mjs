@@ -61,13 +61,13 @@ async function assertCommand(expectedExit, line) {
   return output;
 }
 
-let child;
+let commandProcess;
 
 /** Like `assertCommand`, but in a new process. `expectedExit` may also be the name of a signal. */
 async function assertInNewProcess(expectedExit, line, variables = {}) {
   const env = { PATH: process.env.PATH, SEALPOST_OPERATOR_TOKEN: operatorToken, ...variables };
   const [error, ...output] = await new Promise((resolve) => {
-    child = execFile(pinnedNode, [sealpostCommand, ...argsOf(line)], { cwd: clone, env }, (...results) =>
+    commandProcess = execFile(pinnedNode, [sealpostCommand, ...argsOf(line)], { cwd: clone, env }, (...results) =>
       resolve(results),
     );
   });
@@ -78,7 +78,7 @@ async function assertInNewProcess(expectedExit, line, variables = {}) {
 /** Returns the URL of a proxy to the Worker, which sends `signal` to the command when it requests `step`. */
 async function startKillingProxy(context, step, signal) {
   const proxy = await serve('127.0.0.1:0', async (call, response) => {
-    if (call.url.endsWith(step)) return child.kill(signal);
+    if (call.url.endsWith(step)) return commandProcess.kill(signal);
     const { method, headers } = call;
     const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
       method,
@@ -177,27 +177,29 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
     stack,
     notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
+  // `forget` erases a person's data. This erasure precedes the backup, so the restore must not list it as undone.
   await assertCommand(OK, 'forget --address earlier@example.org --yes');
   await assertCommand(OK, 'backup --file mail.db');
-  // Make changes that the backup lacks. `forget` erases a person's data, and `purge` cancels mails in bulk.
+  // Make changes that the backup lacks: two cancellations (one by `forget`), an erasure, a bulk cancellation (`purge`),
+  // a blocked address and two new mails.
   await assertCommand(OK, `cancel ${ids[0]} --yes`);
   await assertCommand(OK, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
   await assertCommand(OK, 'purge --family report --note wrong --yes');
   await assertCommand(OK, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
-  const plan = await assertCommand(OK, 'restore --file mail.db --dry-run');
+  const dryRunOutput = await assertCommand(OK, 'restore --file mail.db --dry-run');
   assert.match(
-    plan,
+    dryRunOutput,
     /\n2 accepted mails would be dropped: 2 of them still waiting.*\n103 mails of the backup would become unknown/,
   );
   assert.match(
-    plan,
+    dryRunOutput,
     /undoes 2 cancellations.*undoes 1 erasure\..*brings back 100 purged mails.*retry-dead --scope purged/s,
   );
   await record(stack, notices('still-open', 1));
 
   // The recommended command closes the database, and saves its current state as present.db.
-  await assertCommand(OK, suggestedCommand(plan, '--close'));
+  await assertCommand(OK, suggestedCommand(dryRunOutput, '--close'));
   assert.match(
     await assertCommand(OK, 'restore --file present.db --dry-run'),
     /0 accepted mails would be dropped, and 0 would/,
@@ -206,6 +208,7 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+103/i);
   // Without --yes, the command must change nothing.
   await assertCommand(4, 'resolve --restored --verdict send_again --note asked');
+  /** Decides all unknown mails with this verdict, and returns their number. `send_again` creates a replacement mail. */
   const resolveAndCount = async (args) => {
     const json = await assertCommand(OK, `resolve --restored --note decided --yes --json --verdict ${args}`);
     return /"resolved": ?(\d+)/.exec(json)[1];
@@ -219,16 +222,17 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
     ['100', '3', '0'],
   );
   // The restore lists what it has undone, on indented lines: the canceled mails' ids, then the erased address's hash.
-  const [hash, ...canceled] = output.match(/(?<=^ {2})\w+$/gm).toReversed();
+  const [erasedHash, ...canceled] = output.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
-  // Canceling an unknown mail exits with 6 and leaves it unknown, but cancels the mail that was to be sent in its
-  // place.
+  // Repeat these with the recommended commands. `ids[0]` is unknown and stays so (exit code 6), but its replacement is
+  // canceled.
   for (const id of canceled)
     await assertCommand(id === scheduled ? 0 : 6, `${suggestedCommand(output, 'cancel').replace('ID', id)} --yes`);
   assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
     { status: 'canceled' },
   ]);
-  await assertCommand(OK, `${suggestedCommand(output, 'forget').replace('HASH', hash)} --yes`);
+  await assertCommand(OK, `${suggestedCommand(output, 'forget').replace('HASH', erasedHash)} --yes`);
+  // The content (`letters`) is erased again, and the blocked address has survived the restore.
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
   await assertCommand(OK, `${suggestedCommand(output, 'lift-pause')} --yes`);

@@ -1,8 +1,10 @@
-// Tests a Durable Object of 3 MB as it fills up: which new mails it refuses, that accepted mails are not lost, and that
-// it can still be backed up. Also tests the Worker's retries when the object is reset or overloaded.
+// Tests a Durable Object ("the object"), the Worker's database, as it fills up. Sending a mail writes more rows, so the
+// object must refuse new mails while it still has space to send the accepted ones, and must allow a backup even when
+// full. Also tests the Worker's retries when the object is reset or overloaded.
 //
-// `TEST_PAGES` imposes that size on SQLite, and `fillFreeSpace` fills the free space with a table named `weight`.
-// `notices` builds mails, `record` submits them, and `settled` waits for their final states.
+// - `TEST_PAGES` makes SQLite fail at 3 MB. `DATABASE_LIMIT_MB` tells the object its limit; otherwise it measures it.
+// - `fillFreeSpace` pads the database with a table named `weight`. The table `letters` holds the mails' content.
+// - `notices` builds mails, `record` submits them, and `settled` waits for their final states.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
@@ -201,7 +203,8 @@ test('an object that 0.4.0 has filled with tiny mails is backed up with all thei
   assert.deepEqual(new BackupFile(join(stack.home, 'tiny.db')).column('SELECT count(*) FROM letters'), [ids.length]);
 });
 
-// `claim_failed` is logged if the mails cannot be reserved, and `open_failed` if their requests cannot be stored.
+// Before it calls the provider, the Worker locks (claims) the mails, and then stores the requests. With little space
+// the first step fails (`claim_failed`), and with more the second (`open_failed`).
 for (const { bytesLeft, failure } of [
   { bytesLeft: 200_000, failure: 'claim_failed' },
   { bytesLeft: 550_000, failure: 'open_failed' },
@@ -278,17 +281,17 @@ describe('a call of the object', async () => {
 });
 
 test("Cloudflare's own limit is recognised by its message, even if only the Worker gets the error", async () => {
-  const exec = () => {
+  const throwSizeError = () => {
     throw new Error('Exceeded the maximum database size.');
   };
-  assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
-  // This fake storage of 1 GB accepts every write, and `run` stands in for the object. The Worker's first call fails
-  // with Cloudflare's error. Its next call reports that in `wasRefused`, and the object then treats its current size
-  // as the limit.
+  assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec: throwSizeError } }, 1e6), 0);
+  // This fake storage of 1 GB accepts every write, so the object cannot find the limit itself. `run` stands in for the
+  // object: the first call fails, the Worker reports that in its next call (`wasRefused`), and the object then treats
+  // its current size as the limit.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (_body, _version, _offer, _limitBytes, wasRefused) => {
-    if (!wasRefused) exec();
+    if (!wasRefused) throwSizeError();
     capacity.hitPlanLimit();
     return capacity.report();
   };

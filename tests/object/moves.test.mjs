@@ -1,8 +1,12 @@
-// Tests the steps of `/v1/backup/…` that keep two databases from sending the same mails during a move.
+// Tests the steps of `/v1/backup/…` that keep two databases from sending the same mails when a deployment switches from
+// one to the other (a move). A closed database accepts and sends no mail.
 //
-// Before `deploy` switches databases, `retire` closes the old one and stores the new `DATABASE_EPOCH` in it. A Worker
-// with a lower epoch can then read that database, but not reopen it. `unretire` undoes this after a failed upload.
-// `stack.configure` imitates a deployment; an `AWAITED_BACKUP` with `none_` means that it brings no mails along.
+// Each move raises the Worker's `DATABASE_EPOCH`. For example, before `deploy` replaces epoch 5 with 6, it requests
+// `retire`, which closes the old database and stores 6 in it. After a rollback to 5, `reopen` therefore fails with
+// `database_moved`. `unretire` removes the 6 if the upload has failed.
+//
+// `stack.configure` imitates a deployment. Its `AWAITED_BACKUP` names the backup that brings the mails along, or starts
+// with `none_` if there is none. The tests share one database, and run in order.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { objectOf } from '../../crates/worker/src/object/calls.ts';
@@ -14,16 +18,16 @@ after(() => stack.stop());
 
 const requestStep = async (name, body = {}) =>
   (await stack.fetch(`/v1/backup/${name}`, { method: 'POST', token: stack.secrets.operatorToken, body })).body;
-/** Asserts the error code of a step, or 'ok'. */
+/** Requests the step `name`, and asserts that it fails with `code`, or succeeds if that is 'ok'. */
 const assertStep = async (code, name, body) => assert.equal((await requestStep(name, body)).code ?? 'ok', code, name);
-const moveOf = (epoch) => ({ epoch, to: 'another', awaited: null });
+const moveToEpoch = (epoch) => ({ epoch, to: 'another', awaited: null });
 /** Requests `retire` for a move to this epoch, and asserts the result. */
 const assertRetire = (code, epoch, overrides) =>
-  assertStep(code, 'retire', { deployment: null, move: moveOf(epoch), ...overrides });
+  assertStep(code, 'retire', { deployment: null, move: moveToEpoch(epoch), ...overrides });
 const isClosed = async () => (await requestStep('state')).isClosed;
 
 /** Closes the database to new mail, with the steps of `backup --close`. `backup` is the backup's id. */
-async function close(backup) {
+async function closeWithBackup(backup) {
   for (const name of ['begin', 'close', 'end']) await assertStep('ok', name, { backup });
 }
 
@@ -38,7 +42,7 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
   await assertRetire('database_moved', 7, { deployment: 'one' });
   const { deployment, move, createdAt } = await requestStep('state');
   const [{ applied_at: appliedAt }] = await stack.sql('SELECT applied_at FROM schema_migrations WHERE version = 1');
-  assert.deepEqual([deployment, move, createdAt], ['one', moveOf(6), String(appliedAt)]);
+  assert.deepEqual([deployment, move, createdAt], ['one', moveToEpoch(6), String(appliedAt)]);
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
   await assertStep('database_moved', 'reopen');
 
@@ -50,10 +54,11 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
 });
 
 test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
+  // Submit one mail.
   await record(stack, notices('first', 1));
   await assertRetire('database_in_use', 10);
   // Reopening makes this backup outdated, so it cannot justify a move.
-  await close('bkp_outdated');
+  await closeWithBackup('bkp_outdated');
   await assertStep('ok', 'reopen');
   await assertRetire('database_in_use', 10, { backup: 'bkp_outdated' });
 
@@ -70,7 +75,7 @@ test('a database with mails is retired only with its closing backup or by force,
 });
 
 test('a moved database can be read, and opens again only for a later version that awaits its backup', async () => {
-  await close('bkp_moving');
+  await closeWithBackup('bkp_moving');
   await assertRetire('ok', 20, { backup: 'bkp_moving' });
   for (const name of ['begin', 'changes']) await assertStep('ok', name, { backup: 'bkp_reading' });
   for (const name of ['close', 'reopen', 'begin-restore'])
@@ -93,6 +98,7 @@ test('a move ends a restore that is under way', async () => {
   // Another jurisdiction selects a new, empty Durable Object.
   await stack.configure({ DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: backup });
   assert.equal((await requestStep('state')).holdsData, false);
+  // Although it is empty, it awaits mails, so retiring it needs their backup.
   await assertRetire('database_in_use', 30);
   await assertStep('ok', 'begin-restore', { backup });
   await assertRetire('ok', 30, { backup });

@@ -8,7 +8,7 @@ import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 
 /** The longest that a queue may keep messages on the free plan. */
 const FREE_RETENTION_S = 86_400;
-const VERSION = '11111111-1111-1111-1111-111111111111';
+const DEPLOYED_VERSION_ID = '11111111-1111-1111-1111-111111111111';
 const ZONE = '2'.repeat(32);
 
 export const API_TOKEN = 'cloudflare-token';
@@ -191,7 +191,7 @@ async function respond(account, method, path, query, body) {
   const isUpload = `${method} ${subpath}` === 'PUT ' || `${method} ${subpath}` === 'POST /versions';
   return isUpload
     ? upload(account, name, await body.formData())
-    : handleWorker(account, method, { kind, name, rest: subpath }, body);
+    : handleWorker(account, method, { kind, name, subpath }, body);
 }
 
 async function handleBucket(account, method, bucketName, body) {
@@ -209,7 +209,7 @@ async function handleBucket(account, method, bucketName, body) {
 }
 
 /** Handles `/workers/{kind}/{name}{subpath}`, except for uploads. */
-async function handleWorker(account, method, { kind, name, rest: subpath }, body) {
+async function handleWorker(account, method, { kind, name, subpath }, body) {
   const worker = account.workers[name];
   if (!worker && name + subpath === account.withoutVersion)
     throw new ApiError(404, 10222, 'This Worker has no versions.');
@@ -251,15 +251,15 @@ async function handleWorker(account, method, { kind, name, rest: subpath }, body
   });
   // A test sets `hidesSettings` to make the Worker's bindings unreadable.
   if (subpath === '/settings' && account.hidesSettings) throw new ApiError(500, 10013, 'An unknown error has occurred');
-  // `VERSION` is always the deployed version. After a rollback, the newest one has another id.
-  if (subpath === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
+  // After a rollback, the newest version is not the deployed one.
+  if (subpath === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : DEPLOYED_VERSION_ID }] };
   const deployed = worker.rolledBackTo ?? worker;
   const script = { named_handlers: deployed.entrypoints?.map((each) => ({ name: each })) };
-  if (subpath === `/versions/${VERSION}`)
-    return { id: VERSION, metadata: {}, resources: { ...bindingsOf(deployed), script } };
+  if (subpath === `/versions/${DEPLOYED_VERSION_ID}`)
+    return { id: DEPLOYED_VERSION_ID, metadata: {}, resources: { ...bindingsOf(deployed), script } };
   const deployments = account.hidesSettings
     ? []
-    : [{ id: 'deployment', versions: [{ version_id: VERSION, percentage: 100 }] }];
+    : [{ id: 'deployment', versions: [{ version_id: DEPLOYED_VERSION_ID, percentage: 100 }] }];
   const results = {
     '/secrets': secretsOf(worker),
     '/subdomain': subdomain,
@@ -291,10 +291,11 @@ async function upload(account, name, form) {
         `Service binding '${binding}' references Worker '${service}' which was not found.`,
       );
   }
-  // A bundler names all exports in one list at the end.
-  const exported = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
+  // The Worker's entrypoints are its named exports, which the bundler lists in a final `export { a as B, C }`.
+  const exportList = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
   const previous = account.workers[name];
-  // An upload keeps earlier bindings singly (type `inherit`) or by type (`keep_bindings`).
+  // An upload replaces all bindings, with two exceptions: one of type `inherit` takes its previous value, and
+  // `keep_bindings` lists types to carry over, such as secrets (`secret_text`) and variables (`plain_text`).
   const inherited = (binding) =>
     previous?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
   metadata.bindings = metadata.bindings.map((binding) => (binding.type === 'inherit' ? inherited(binding) : binding));
@@ -302,25 +303,25 @@ async function upload(account, name, form) {
     metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]),
   );
   const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && previous?.secrets), ...uploaded };
-  const isKept = (old) =>
+  const isCarriedOverVariable = (old) =>
     old.type === 'plain_text' &&
     metadata.keep_bindings?.includes(old.type) &&
     !metadata.bindings.some((each) => each.name === old.name);
-  metadata.bindings.push(...(previous?.metadata.bindings.filter(isKept) ?? []));
+  metadata.bindings.push(...(previous?.metadata.bindings.filter(isCarriedOverVariable) ?? []));
   account.workers[name] = {
     ...previous,
     rolledBackTo: undefined,
     metadata,
     migrationTag: metadata.migrations?.new_tag ?? previous?.migrationTag,
     modules: [...form].filter(([each]) => each !== 'metadata'),
-    entrypoints: exported?.match(/\w+(?=\s*(,|$))/g).filter((each) => each !== 'default'),
+    entrypoints: exportList?.match(/\w+(?=\s*(,|$))/g).filter((each) => each !== 'default'),
     uploaded,
     secrets,
   };
   return {
-    id: VERSION,
+    id: DEPLOYED_VERSION_ID,
     etag: 'etag',
-    deployment_id: VERSION.replaceAll('-', ''),
+    deployment_id: DEPLOYED_VERSION_ID.replaceAll('-', ''),
     startup_time_ms: 10,
     resources: { script: { etag: 'etag' } },
     metadata: {},

@@ -189,6 +189,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     writeFileSync(join(project.home, 'wrangler.toml'), originalConfig);
     project.setVars(validVars);
 
+    // Mistakes in the Cloudflare login and account.
     await assertRefused('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
     await assertRefused(
       'CLOUDFLARE_API_TOKEN=expired npx sealpost deploy',
@@ -204,6 +205,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await assertRefused('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
     await assertRefused(`CF_ACCOUNT_ID=${'2'.repeat(32)} npx sealpost deploy`, /DATABASE_TOKEN is missing/);
     account.accounts = 1;
+    // Missing or malformed secrets, and the settings that need them.
     await assertRefused('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
     project.editConfig('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
     await assertCommand(
@@ -236,6 +238,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
     project.setVars({ DATABASE_URL: (await project.stopAfterTest(startNewEngine())).url });
     await assertRefused(`${FIRST_SECRETS} npx sealpost deploy`, /Turso's new engine/);
+    // Staging inherits this top-level route, and must not take it from production.
     project.editConfig(/^/, 'routes = [{ pattern = "mail.acme.example", custom_domain = true }]\n');
     for (const PUBLIC_URL of ['https://change-me.invalid', 'https://sealpost-staging.acme.workers.dev']) {
       project.setVars({ DATABASE_URL: database.url, PUBLIC_URL, MAIL_FROM }, STAGING_VARS);
@@ -307,6 +310,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       /stopped at "delivered".*create-topic/s,
     );
 
+    // SES reports deliveries through an SNS topic. Once that is set, the advice must use its ARN.
     const topic = 'arn:aws:sns:eu-west-1:123456789012:sealpost-events';
     project.editConfig('# SES_TOPIC_ARN = ""', `SES_TOPIC_ARN = "${topic}"`);
     const secondOutput = await deploy('', 0, /SES_CONFIGURATION_SET is not set/);
@@ -318,6 +322,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     // `uploaded` holds the secrets that the last upload set. This one changed none.
     assert.deepEqual(account.workers.sealpost.uploaded, {});
 
+    // SES now refuses the key, so the Worker pauses SES and sends through SMTP.
     isKeyRefused = true;
     const fallbackOutput = await assertCommand(
       'npx sealpost check',
@@ -362,11 +367,11 @@ suite('a deployment', { concurrency: 2 }, () => {
   });
 
   test('resumes after a failure, and never cuts stored mails off from their files or secrets', async (context) => {
-    // Start from the project that release 0.3.0 generated.
+    // Start from the project that release 0.3.0 generated. Its first upload fails after `deploy` has saved new secrets.
     const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
     const { account, assertCommand } = project;
     const resend = await project.stopAfterTest(startProvider({ home: project.home }));
-    // No Worker "nobody" is ever uploaded, so `nothing.url` responds with 404.
+    // No Worker "nobody" is ever uploaded, so `emptyEdge.url` responds with 404.
     const edge = await project.startEdge('sealpost', resend.url);
     const emptyEdge = await project.startEdge('nobody');
     addReportFamily(project);
@@ -386,6 +391,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
     const { keySecrets, recipientSecret, APP_WEBHOOK_SECRETS: appSecret } = project.readSaved();
 
+    // The second run reuses those secrets and the queues. It uploads a working Worker, but reports the wrong URL.
     account.failsUploads = false;
     assert.doesNotMatch(
       await assertCommand('npx sealpost deploy --wait 0', 1, /was uploaded, but .*responds with 404.*PUBLIC_URL/),
@@ -424,7 +430,8 @@ suite('a deployment', { concurrency: 2 }, () => {
       [appSecret, false, false, `${sharedSecret},app:${appOnlySecret}`],
     );
 
-    const withFiles = account.workers.sealpost;
+    // The large attachment is in R2, so each deployment that would lose access to the bucket is refused.
+    const workerWithFiles = account.workers.sealpost;
     for (const { right, wrong, pattern } of [
       { right: '"FILES"', wrong: '"OTHER"', pattern: /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/ },
       {
@@ -443,7 +450,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       1,
       /have files in the bucket sealpost-files, but your Cloudflare account has no R2/,
     );
-    assert.equal(account.workers.sealpost, withFiles, 'nothing was uploaded');
+    assert.equal(account.workers.sealpost, workerWithFiles, 'nothing was uploaded');
 
     // Somebody else deployed it: this machine knows no secrets, and its token may not use R2.
     Object.assign(account, { hasR2: true, mayUseR2: false });

@@ -67,7 +67,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const init = '--database cloudflare --provider cloudflare --from noreply@acme.example';
     const project = await newProject(context, { init, verifiedAddresses: ['Ada@example.org'] });
     const { account, assertCommand } = project;
-    // This problem means that provider events are not set up, so the check does not wait for one.
+    // `check` sends a test mail and expects the provider's delivery event. This fake Worker reports the mail as sent,
+    // and that it cannot receive events (`receipt_door_closed`), so that the check does not wait.
     const health = { status: 'troubled', troubles: ['receipt_door_closed'], schemaVersion: 1 };
     const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }] };
     const url = await startJsonServer(context, (call) => [
@@ -78,8 +79,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const check = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
     await assertCommand(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
 
-    // Subscribe to events. A missing event is then excused only for Ada: Cloudflare may send none for verified
-    // addresses.
+    // With a subscription, a missing event is excused only for Ada: Cloudflare may send none for verified addresses.
     account.queues.events = { queue_id: 'id', queue_name: /^EVENTS_QUEUE_NAME = "(.*?)"/m.exec(project.config())[1] };
     account.subscriptions.push({ id: '0', source: { type: 'email.sending' }, destination: { queue_id: 'id' } });
     await assertCommand(
@@ -96,6 +96,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       /^delivered +is not known: .*verified destination/m,
     );
 
+    // Cloudflare now responds with a bot challenge, which must not be blamed on a wrong URL.
     const zone = await serve('127.0.0.1:0', async (_, response) =>
       response.writeHead(403, { 'cf-mitigated': 'challenge' }).end(),
     );
@@ -227,12 +228,14 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     // Projects of earlier releases lack the flag that lets a Worker call another in its zone, so `deploy` must add it.
     project.editConfig(/^compatibility_flags.*$/m, '');
     project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
+    // A key that may only send leaves the webhook to the user. With `re_full`, below, `deploy` creates it.
     await assertCommand('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
     // The free plan limits the Durable Object to 1 GB.
     assert.equal(
       account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
       '1000',
     );
+    // A mistyped URL must be refused before a webhook is created for it.
     project.setVars({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
     await assertCommand(
       'RESEND_API_KEY=re_full npx sealpost deploy',
@@ -259,15 +262,15 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     appStatus = 200;
     await assertCommand('npx sealpost retry-events --env production --yes', 0);
     await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted the event email\.delivered/m);
+    // Store a mail and an attachment, which must survive the moves below.
     const { id } = (await postNotice(edge.url, project.readSaved())).body.intents[0];
     await sendFile(edge.url, project.readSaved(), randomBytes(100_000));
 
-    // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones
-    // itself.
+    // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones.
     project.editConfig(/^/, 'keep_vars = true\n');
     const objectConfig = project.config();
     const deployed = account.workers.sealpost;
-    const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), objectConfig);
+    const switchToObject = () => writeFileSync(join(project.home, 'wrangler.toml'), objectConfig);
     const deleteObject = () =>
       appendFileSync(
         join(project.home, 'wrangler.toml'),
@@ -280,13 +283,13 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.setVars({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
     await assertCommand('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
     await assertCommand(onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
-    restoreConfig();
+    switchToObject();
     deleteObject();
     await assertCommand('npx sealpost deploy', 1, /deletes or renames the class/);
     account.hidesSettings = true;
     await assertCommand('npx sealpost deploy', 1, /Cloudflare did not say which database/);
     account.hidesSettings = false;
-    restoreConfig();
+    switchToObject();
     switchToTurso();
     const refused = await assertCommand(
       'DATABASE_TOKEN=token npx sealpost deploy',
@@ -295,7 +298,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     );
     assert.deepEqual([account.workers.sealpost === deployed, Object.keys(account.workers)], [true, ['sealpost']]);
 
-    const beginMove = async (file) => {
+    /**
+     * A move has three commands: a backup that closes the old database to new mail, `deploy`, and a restore into the
+     * new database. This runs the first two.
+     */
+    const backUpAndDeploy = async (file) => {
       await assertCommand(
         suggestedCommand(refused, 'backup').replace('mail.db', file),
         0,
@@ -307,8 +314,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       return output;
     };
     // Abandon a move halfway: return to the object and reopen it.
-    await beginMove('lost.db');
-    restoreConfig();
+    await backUpAndDeploy('lost.db');
+    switchToObject();
     await assertCommand(
       suggestedCommand(await assertCommand('npx sealpost deploy', 0), '--reopen'),
       0,
@@ -316,18 +323,19 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     );
     switchToTurso();
 
-    const move = async (file) => {
-      const output = await beginMove(file);
+    const moveAndVerify = async (file) => {
+      const output = await backUpAndDeploy(file);
       assert.equal((await postNotice(edge.url, project.readSaved())).status, 503);
       await assertCommand(suggestedCommand(output, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
       const [repeated] = (await postNotice(edge.url, project.readSaved())).body.intents;
       assert.deepEqual([repeated.id, repeated.duplicate], [id, true]);
     };
-    await move('there.db');
+    await moveAndVerify('there.db');
     await assertCommand('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
-    restoreConfig();
+    switchToObject();
     await assertCommand('npx sealpost deploy', 1, /the first has mails/);
-    await move('back.db');
+    await moveAndVerify('back.db');
+    // A later deployment at a new URL clears the move's variables, and updates the webhook.
     project.hosts['mail.acme.example'] = edge.url;
     project.setVars({ PUBLIC_URL: 'https://mail.acme.example' });
     assert.doesNotMatch(await assertCommand('npx sealpost deploy', 0), /takes no mail|Left to do/);
