@@ -124,7 +124,7 @@ pub enum Kind {
     PreparesSending,
     /// Opens attempts for this many mails, which permits their provider calls.
     OpensAttempts(usize),
-    /// Changes the schema. It must leave enough space for a backup.
+    /// Changes a schema from which a backup is possible. It must leave enough space for a backup.
     Migration,
     /// Prepares or takes a backup, or retires or reopens the database. It also runs in a Durable Object that is too full
     /// to be migrated, and may use the last free page.

@@ -168,7 +168,11 @@ test('an object that 0.4.0 has filled to its last pages is migrated as far as a 
   const inserts = [ADD_SUPPRESSIONS, ADD_MAILS];
   const { stack } = await startOldObject(context, { schema: 15, inserts, freeBytes: 10_000 });
   await runCommand(stack, 'backup --close --file old.db');
-  await stack.configure({ AWAITED_BACKUP: new BackupFile(join(stack.home, 'old.db')).info().id });
+  const file = new BackupFile(join(stack.home, 'old.db'));
+  assert.deepEqual(file.column('SELECT max(version) BETWEEN 21 AND 22 FROM schema_migrations'), [1]);
+  // Finished mails lose their content only until the backup fits.
+  assert.ok(file.column('SELECT count(*) FROM letters')[0] > 100);
+  await stack.configure({ AWAITED_BACKUP: file.info().id });
   await runCommand(stack, 'restore --file old.db');
   const counts = `SELECT count(*) AS mails, count(body) FILTER (WHERE settled_at IS NULL) AS waitingContents
     FROM outbox LEFT JOIN letters ON outbox_id = id`;

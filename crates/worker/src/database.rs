@@ -96,8 +96,10 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: Kind) -> Result<R
     let mut reply = object.call(body, kind, version, offer.as_ref()).await?;
     if reply.status == TRY_AGAIN {
         let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
-        // Call even after a failure, because a backup needs only the earlier migrations.
-        reply = object.call(body, kind, version, offer.as_ref()).await?;
+        // A backup needs only the earlier migrations, so it may run even if a later one has failed.
+        if migrated.is_ok() || kind == Kind::Backup {
+            reply = object.call(body, kind, version, offer.as_ref()).await?;
+        }
         if reply.status == TRY_AGAIN
             && let Err(failure) = migrated
         {
