@@ -2,12 +2,7 @@
 // can catch them. Any other survivor fails the run.
 
 /** Each entry allows one mutant, named as cargo-mutants prints it but without line and column. */
-export const EXCUSED: [mutant: string, reason: string][] = [
-  [
-    'smtp/recipients.rs: replace > with >= in obstacle',
-    'The place of a refused recipient is never that of the last accepted one.',
-  ],
-];
+export const EXCUSED: [mutant: string, reason: string][] = [];
 
 /** Returns an error message for each survivor that is not listed, and for each entry that matches no survivor. */
 export function faultsOf(survivors: string[], excused = EXCUSED): string[] {
