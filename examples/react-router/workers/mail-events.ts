@@ -11,6 +11,6 @@ export class MailEvents extends WorkerEntrypoint {
     //
     // An app with users would also mark the address as bad after a permanent bounce, unless
     // `data.sealpost.recipientUnclear` is set: the bounce may then concern any of the mail's recipients.
-    await news().broadcast(event.data.email_id);
+    await news().tell(event.data.email_id);
   }
 }

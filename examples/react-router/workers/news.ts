@@ -11,7 +11,7 @@ export class News extends DurableObject {
   }
 
   /** Notifies each page that this mail has a new event. */
-  broadcast(mailId: string): void {
+  tell(mailId: string): void {
     for (const socket of this.ctx.getWebSockets()) if (socket.readyState === WebSocket.OPEN) socket.send(mailId);
   }
 }
