@@ -85,9 +85,7 @@ pub fn start(sim: &Rc<Sim>) {
                 // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
                 at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
             }
-            let caller = Rc::clone(sim);
-            sim.kernel.spawn(async move {
-                caller.kernel.sleep(at).await;
+            sim.spawn_after(at, async move |caller| {
                 call(&caller, Request { facts }).await;
             });
         }
@@ -97,9 +95,7 @@ pub fn start(sim: &Rc<Sim>) {
 /// Submits the run's backlog, if it has one: many mails of a family (mail type) on hold, which must not delay others.
 fn crowd(sim: &Rc<Sim>) {
     for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
-        let facts = chunk.iter().map(|fact| (fact.clone(), false)).collect();
-        let caller = Rc::clone(sim);
-        sim.kernel.spawn(async move { call(&caller, Request { facts }).await });
+        submit(sim, chunk.to_vec());
     }
 }
 
@@ -124,11 +120,7 @@ pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
 /// Submits every fact again. Used after retention has ended, when duplicates must still be recognised.
 pub fn repeat_everything(sim: &Rc<Sim>) {
     for fact in &sim.setting.facts {
-        let request = Request {
-            facts: vec![(fact.clone(), false)],
-        };
-        let caller = Rc::clone(sim);
-        sim.kernel.spawn(async move { call(&caller, request).await });
+        submit(sim, vec![fact.clone()]);
     }
 }
 
@@ -226,11 +218,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     });
     let response = Rc::new(RefCell::new(None));
     // The await, from the first to the ninth, at which the handler crashes, if it does.
-    let crashes_in = sim.active_faults().and_then(|mix| {
-        sim.choices
-            .chance(Subject::Crashes, mix.crash_permille)
-            .then(|| sim.choices.below(Subject::Crashes, 9) + 1)
-    });
+    let crashes_in = sim.draw_crash(Subject::Crashes, 9);
     let (slot_on_crash, world) = (Rc::clone(&response), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);

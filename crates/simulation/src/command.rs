@@ -162,8 +162,15 @@ const MODES: [&str; 9] = [
     "help",
 ];
 
-/// Parses the arguments into a mode, `Ok(Ok(..))`, or into name filters for the self-tests, `Ok(Err(..))`.
-fn parse_arguments(mut words: Vec<String>) -> Result<Result<Cli, Vec<String>>, clap::Error> {
+/// What the arguments ask for.
+#[derive(Debug)]
+enum Job {
+    Simulate(Mode),
+    /// Run the self-tests whose names contain one of these filters.
+    SelfTests(Vec<String>),
+}
+
+fn parse_arguments(mut words: Vec<String>) -> Result<Job, clap::Error> {
     let first = words.first().map(String::as_str).unwrap_or_default();
     // These three flags imply the mode `seeds`.
     let seeds = first
@@ -175,24 +182,24 @@ fn parse_arguments(mut words: Vec<String>) -> Result<Result<Cli, Vec<String>>, c
     } else if !MODES.contains(&first) {
         // Run by `cargo test`: ignore its flags, such as `--nocapture`.
         words.retain(|word| !word.starts_with('-'));
-        return Ok(Err(words));
+        return Ok(Job::SelfTests(words));
     }
-    let words = Cli::try_parse_from(std::iter::once("simulation".to_owned()).chain(words))?;
-    if let Mode::Seeds(seeds) = &words.mode
+    let Cli { mode } = Cli::try_parse_from(std::iter::once("simulation".to_owned()).chain(words))?;
+    if let Mode::Seeds(seeds) = &mode
         && seeds.seed.is_none()
         && (seeds.trace || seeds.keep.is_some())
     {
         let what = "--trace and --keep are about one seed: name it with --seed";
         return Err(Cli::command().error(ErrorKind::MissingRequiredArgument, what));
     }
-    Ok(Ok(words))
+    Ok(Job::Simulate(mode))
 }
 
 /// Runs the mode that the arguments select.
 pub fn main() -> ExitCode {
     let mode = match parse_arguments(std::env::args().skip(1).collect()) {
-        Ok(Ok(words)) => words.mode,
-        Ok(Err(filters)) => return exit_code(checks::run(&filters)),
+        Ok(Job::Simulate(mode)) => mode,
+        Ok(Job::SelfTests(filters)) => return exit_code(checks::run(&filters)),
         Err(error) => error.exit(),
     };
     match mode {
@@ -200,26 +207,21 @@ pub fn main() -> ExitCode {
         Mode::Finds => exit_code(replay()),
         Mode::Same(RangeArgs { from, seeds }) => exit_code(compare(from, seeds)),
         Mode::Planted(words) => exit_code(catch_planted_bugs(&words)),
-        // Both searches return 0 if they found no failure.
         Mode::Exhaustive(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            exit_code(
-                match words.as_slice() {
-                    [] => exhaustive::main(None),
-                    [only] => exhaustive::main(Some(only)),
-                    [name, plan @ ..] => exhaustive::repeat(name, plan),
-                } == 0,
-            )
+            exit_code(match words.as_slice() {
+                [] => exhaustive::main(""),
+                [only] => exhaustive::main(only),
+                [name, plan @ ..] => exhaustive::repeat(name, plan),
+            })
         }
         Mode::Interleavings(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            exit_code(
-                match words.as_slice() {
-                    [] => interleave::main(None),
-                    [name, grain, response, decisions] => interleave::repeat(name, grain, response, decisions),
-                    [only, ..] => interleave::main(Some(only)),
-                } == 0,
-            )
+            exit_code(match words.as_slice() {
+                [] => interleave::main(""),
+                [name, grain, response, decisions] => interleave::repeat(name, grain, response, decisions),
+                [only, ..] => interleave::main(only),
+            })
         }
         Mode::Digest(RangeArgs { from, seeds }) => {
             println!(
@@ -277,9 +279,7 @@ fn compare(from: u64, seeds: u64) -> bool {
 pub fn check_arguments() {
     let words = |text: &str| parse_arguments(text.split_whitespace().map(str::to_owned).collect());
     let seeds = |text: &str| match words(text) {
-        Ok(Ok(Cli {
-            mode: Mode::Seeds(words),
-        })) => words,
+        Ok(Job::Simulate(Mode::Seeds(words))) => words,
         other => panic!("{text}: {other:?}"),
     };
     assert_eq!(seeds("--seeds 10000").seeds, 10_000);
@@ -287,9 +287,11 @@ pub fn check_arguments() {
     assert_eq!(seeds("--seeds=5 --from 7").from, 7);
     assert!(seeds("--seeds 5 --shrink").shrink);
     assert!(seeds("seeds --seed 9 --trace").trace);
-    assert!(matches!(words("finds"), Ok(Ok(Cli { mode: Mode::Finds }))));
+    assert!(matches!(words("finds"), Ok(Job::Simulate(Mode::Finds))));
     for filters in ["", "some_test --nocapture", "some_test -q --test-threads=1"] {
-        assert!(matches!(words(filters), Ok(Err(names)) if names.len() <= 1 && names.iter().all(|n| n == "some_test")));
+        assert!(
+            matches!(words(filters), Ok(Job::SelfTests(names)) if names.len() <= 1 && names.iter().all(|n| n == "some_test"))
+        );
     }
     for wrong in [
         "--seeds many",

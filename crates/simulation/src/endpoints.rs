@@ -54,11 +54,7 @@ pub type Responded = Option<(u16, Json)>;
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
-    let crashes_in = sim.active_faults().and_then(|mix| {
-        sim.choices
-            .chance(Subject::EventsAndPeople, mix.crash_permille)
-            .then(|| sim.choices.below(Subject::EventsAndPeople, AWAITS) + 1)
-    });
+    let crashes_in = sim.draw_crash(Subject::EventsAndPeople, AWAITS);
     request_instance(sim, role, sim_request, instance, crashes_in).await
 }
 

@@ -4,7 +4,6 @@
 //! A file holds the run's *tapes*, the lists of its random decisions, because a seed produces a different run when the
 //! simulation changes. It also holds the trace, for people to read.
 
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::choices::{NAMES, Subject, Tapes};
@@ -38,15 +37,14 @@ impl Find {
     /// Formats the find as the text of its file.
     pub fn text(&self) -> String {
         let mut text = String::new();
-        let mut field = |name: &str, value: &str| writeln!(text, "{}", format!("{name}: {value}").trim_end());
-        let written = [
-            field("broke", &self.broke.name()),
-            field("why", &self.why),
-            field("fixed by", &self.fixed_by),
-            field("seed", &self.seed.to_string()),
-        ];
-        // Writing to a `String` cannot fail.
-        assert!(written.iter().all(Result::is_ok), "a text takes everything");
+        let mut field = |name: &str, value: &str| {
+            text.push_str(format!("{name}: {value}").trim_end());
+            text.push('\n');
+        };
+        field("broke", &self.broke.name());
+        field("why", &self.why);
+        field("fixed by", &self.fixed_by);
+        field("seed", &self.seed.to_string());
         for (name, tape) in NAMES.iter().zip(&self.tapes) {
             if !tape.is_empty() {
                 text.push_str(&format!("tape {name}: {}\n", encode_tape(tape)));
@@ -198,7 +196,7 @@ pub fn check_replay() {
     let folder = tempfile::tempdir().expect("a folder");
     // With this bug, the consumer acknowledges messages that need a retry. Find the first seed that exposes it.
     let (bug, kind) = (&super::shrink::FORGETS, Kind::Promise(super::shrink::FORGETS.breaks));
-    let (seed, ran) = super::shrink::first_broken(&mut Lane::new(bug), kind, 0);
+    let (seed, ran) = super::shrink::first_broken(&mut Lane::new(bug), kind);
     let mut find = Find {
         broke: kind,
         why: String::new(),

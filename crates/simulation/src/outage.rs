@@ -104,16 +104,28 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
-    // A provider in this map fails every call with the given fault.
-    let failing_providers = &sim.setting.fallback.scenario_faults;
     // Turn off the randomly slow round trips for the whole scenario, whether or not it checks deadlines.
     sim.recovery.is_timed.set(true);
     if is_untimed {
-        // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
+        scene.play_without_deadlines(fallback);
+    } else {
+        scene.play_with_deadlines(sandboxed_fallback);
+    }
+    sim.setting.fallback.scenario_faults.take();
+    run::run_until_finished(sim);
+    scene.check_return_to_primary();
+    sim.recovery.is_timed.set(false);
+    true
+}
+
+impl Scene<'_> {
+    /// Checks only that a mail is sent eventually, because rate limits or pauses may rightly delay it.
+    fn play_without_deadlines(&mut self, fallback: Option<&str>) {
+        let sim = self.sim;
         if fallback.is_some() {
-            failing_providers.borrow_mut().insert(primary, Kind::InvalidKey);
+            self.fail_every_call(self.primary, Kind::InvalidKey);
         }
-        let fact = scene.new_mail();
+        let fact = self.new_mail();
         // A tick may retry an earlier mail that was given up. If that has two reply addresses, Cloudflare cannot send
         // it, so do not wait for it.
         run::run_until_finished_except(sim, |row| {
@@ -123,32 +135,33 @@ pub fn play(sim: &Rc<Sim>) -> bool {
             fallback == Some("cloudflare") && content.is_some_and(|content| has_two_reply_addresses(&content))
         });
         sim.oracle.check_sent(&fact, A3, "although a provider works");
-    } else {
+    }
+
+    fn play_with_deadlines(&mut self, sandboxed_fallback: Option<&'static str>) {
+        let (sim, primary) = (self.sim, self.primary);
         // First let any pause from the fault phase end, so that the outage starts from a healthy state.
-        scene.check_return_to_primary();
-        scene.check_refused_mail();
+        self.check_return_to_primary();
+        self.check_refused_mail();
         sim.note(|| format!("an outage of {primary} begins"));
-        failing_providers.borrow_mut().insert(primary, scene.fault);
+        self.fail_every_call(primary, self.fault);
         if let Some(fallback) = sandboxed_fallback {
-            failing_providers.borrow_mut().insert(fallback, Kind::Conflict);
+            self.fail_every_call(fallback, Kind::Conflict);
         }
         let began = sim.now();
         // The outage lasts 3, 12 or 39 minutes. The longest exceeds F2's half hour.
         for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
-            scene.send_during_outage(began);
+            self.send_during_outage(began);
         }
         sim.note(|| format!("the outage of {primary} ends"));
-        failing_providers.borrow_mut().remove(primary);
-        scene.check_recovery();
+        sim.setting.fallback.scenario_faults.borrow_mut().remove(primary);
+        self.check_recovery();
     }
-    failing_providers.take();
-    run::run_until_finished(sim);
-    scene.check_return_to_primary();
-    sim.recovery.is_timed.set(false);
-    true
-}
 
-impl Scene<'_> {
+    fn fail_every_call(&self, provider: &'static str, fault: Kind) {
+        let failing_providers = &self.sim.setting.fallback.scenario_faults;
+        failing_providers.borrow_mut().insert(provider, fault);
+    }
+
     fn new_mail(&mut self) -> String {
         let number = FACTS_FROM + self.facts.len() as u32;
         let fact = submit(self.sim, number..number + 1, self.family).remove(0).name;
@@ -195,24 +208,7 @@ impl Scene<'_> {
     fn send_during_outage(&mut self, since: i64) {
         let (sim, was_paused) = (self.sim, self.is_paused());
         let (fact, began) = (self.new_mail(), sim.now());
-        // Check for a hanging call halfway, because the shortest provider timeout ends before `FAILOVER_MS`.
-        wait(sim, FAILOVER_MS / 2);
-        let is_running = || sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended);
-        let hangs = is_running();
-        let rate_limits = if self.fault == Kind::RateLimit {
-            RATE_LIMITS_MS
-        } else {
-            0
-        };
-        wait(sim, began + FAILOVER_MS + rate_limits - sim.now());
-        if hangs || is_running() {
-            // After the final dot of a message, the SMTP client waits longer for the reply.
-            let is_after_final_dot = self.primary == "smtp" && self.is_in_doubt(&fact);
-            wait(
-                sim,
-                ms(sim.config(Program::Last).timing.provider_timeout) * if is_after_final_dot { 3 } else { 1 },
-            );
-        }
+        self.wait_for_failover(&fact);
         let is_in_doubt = self.is_in_doubt(&fact);
         // This fault only delays the last reply, so a client that waits long enough is never in doubt.
         if is_in_doubt && (self.primary, self.fault) == ("smtp", Kind::Slow) {
@@ -248,6 +244,29 @@ impl Scene<'_> {
         wait(sim, began + TICK_MS - sim.now());
         self.ticks(APART_TICKS - 1, || false);
         schedule::start_tick(sim);
+    }
+
+    /// Waits as long as a newly submitted mail may need to reach the fallback.
+    fn wait_for_failover(&self, fact: &str) {
+        let (sim, began) = (self.sim, self.sim.now());
+        // Check for a hanging call halfway, because the shortest provider timeout ends before `FAILOVER_MS`.
+        wait(sim, FAILOVER_MS / 2);
+        let is_running = || sim.oracle.calls_for(fact).first().is_some_and(|call| !call.has_ended);
+        let hangs = is_running();
+        let rate_limits = if self.fault == Kind::RateLimit {
+            RATE_LIMITS_MS
+        } else {
+            0
+        };
+        wait(sim, began + FAILOVER_MS + rate_limits - sim.now());
+        if hangs || is_running() {
+            // After the final dot of a message, the SMTP client waits longer for the reply.
+            let is_after_final_dot = self.primary == "smtp" && self.is_in_doubt(fact);
+            wait(
+                sim,
+                ms(sim.config(Program::Last).timing.provider_timeout) * if is_after_final_dot { 3 } else { 1 },
+            );
+        }
     }
 
     /// Checks that the waiting mails go out once the outage is over.

@@ -56,9 +56,7 @@ pub fn start(sim: &Rc<Sim>) {
     let operators = 1 + sim.choices.below(subject, 3);
     for _ in 0..operators {
         let at = i64::from(sim.choices.below(subject, BUSY_MS));
-        let world = Rc::clone(sim);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
+        sim.spawn_after(at, async move |world| {
             operator(&world).await;
         });
     }

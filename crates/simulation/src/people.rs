@@ -57,9 +57,7 @@ pub fn start(sim: &Rc<Sim>) {
     let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.people.operations {
         let at = i64::from(sim.choices.below(Subject::EventsAndPeople, fault_phase_ms));
-        let world = Rc::clone(sim);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
+        sim.spawn_after(at, async move |world| {
             perform_random_operation(&world).await;
         });
     }

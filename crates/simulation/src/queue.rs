@@ -182,11 +182,7 @@ impl Queue {
             )
         });
         // The await, from the first to the sixteenth, at which the consumer crashes, if it does.
-        let crashes_in = sim.active_faults().and_then(|mix| {
-            sim.choices
-                .chance(Subject::Crashes, mix.crash_permille)
-                .then(|| sim.choices.below(Subject::Crashes, 16) + 1)
-        });
+        let crashes_in = sim.draw_crash(Subject::Crashes, 16);
         let (world, messages) = (Rc::clone(sim), batch.clone());
         let on_crash: Box<dyn FnOnce()> = Box::new(move || {
             world.count_fault(INVOCATION_CRASH);

@@ -159,7 +159,7 @@ impl Intervals {
 
     /// Computes the intervals from the settings, independently of the Worker's own calculation.
     pub fn of(setting: &Setting) -> Self {
-        let version = setting.version(Program::First);
+        let config = setting.version(Program::First);
         // The rolled-back version lacks the family `invitation`, so that family's limit cannot be checked.
         let rolled_back = setting.programs.contains(&Program::RolledBack);
         // The interval for `count` sends per period, rounded up.
@@ -170,8 +170,8 @@ impl Intervals {
                 (period_ms + i64::from(count) - 1) / i64::from(count)
             }
         };
-        let timing = &version.config.timing;
-        let families = version.config.policy.families();
+        let timing = &config.timing;
+        let families = config.policy.families();
         let urgent_families = setting.urgency.urgent();
         // If some family is urgent, half of any rate above one call a second is reserved for urgent mails.
         let urgent_rate = match timing.calls_per_second {

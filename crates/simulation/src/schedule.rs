@@ -43,9 +43,7 @@ pub fn start(sim: &Rc<Sim>) {
     let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.setting.mix.instance_crashes {
         let at = i64::from(sim.choices.below(Subject::Crashes, fault_phase_ms));
-        let world = Rc::clone(sim);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
+        sim.spawn_after(at, async move |world| {
             restart(&world);
         });
     }
@@ -55,9 +53,7 @@ pub fn start(sim: &Rc<Sim>) {
         let which = sim
             .choices
             .below(Subject::Operators, u32::try_from(sim.setting.facts.len()).expect("few"));
-        let world = Rc::clone(sim);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
+        sim.spawn_after(at, async move |world| {
             world.suppress(&world.setting.facts[which as usize].to);
         });
     }
@@ -68,9 +64,7 @@ pub fn start(sim: &Rc<Sim>) {
             .choices
             .one(Subject::Operators, &["*", "notice", "invitation", HELD_FAMILY]);
         let lasts = sim.choices.one(Subject::Operators, &[60_000, 600_000, 3_600_000]);
-        let world = Rc::clone(sim);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
+        sim.spawn_after(at, async move |world| {
             world.pause(scope, lasts);
         });
     }
@@ -98,11 +92,7 @@ pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
     let invocation = worker.who.invocation;
     sim.note(|| format!("the schedule fires #{invocation} ({})", instance.program.name()));
     // The await, from the first to the tenth, at which the tick crashes, if it does.
-    let crashes_in = sim.active_faults().and_then(|mix| {
-        sim.choices
-            .chance(Subject::Crashes, mix.crash_permille)
-            .then(|| sim.choices.below(Subject::Crashes, 10) + 1)
-    });
+    let crashes_in = sim.draw_crash(Subject::Crashes, 10);
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);

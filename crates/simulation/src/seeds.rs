@@ -222,9 +222,9 @@ fn print_shrunk(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) 
             "seed {seed}, shrunk in {} runs from {} lines and {} decisions to {} and {}; it breaks {}: {}",
             shrunk.runs,
             ran.first(shrunk.kind).map_or(ran.lines, |broken| broken.line),
-            shrink::weight(&ran.tapes),
+            shrink::nonzero_decisions(&ran.tapes),
             shrunk.line(),
-            shrink::weight(&shrunk.ran.tapes),
+            shrink::nonzero_decisions(&shrunk.ran.tapes),
             shrunk.kind.name(),
             shrunk.what()
         );

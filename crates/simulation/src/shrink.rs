@@ -22,11 +22,16 @@ const STEPS_MAX: u64 = 20_000_000;
 /// The most rounds of all passes. Few shrinks improve after the third.
 const ROUNDS_MAX: usize = 6;
 
-/// The most tape entries that `recount` assumes to belong to one counted item.
+/// The most tape entries that `remove_counted_items` assumes to belong to one counted item.
 const COUNTED_MAX: usize = 6;
 
-/// The size to minimise, compared in this order: trace lines until the failure, non-zero decisions, and their sum.
-type Size = (usize, usize, u64);
+/// The size to minimise. Its fields are compared in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Size {
+    lines_until_failure: usize,
+    nonzero_decisions: usize,
+    sum_of_decisions: u64,
+}
 
 /// The smallest run that was found.
 pub struct Shrunk {
@@ -52,8 +57,7 @@ impl Shrunk {
     }
 }
 
-/// The number of non-zero decisions.
-pub fn weight(tapes: &Tapes) -> usize {
+pub fn nonzero_decisions(tapes: &Tapes) -> usize {
     tapes.iter().flatten().filter(|value| **value != 0).count()
 }
 
@@ -86,12 +90,12 @@ pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Opti
     };
     for _ in 0..ROUNDS_MAX {
         let before = shrinker.size;
-        shrinker.empty();
-        shrinker.truncate();
-        shrinker.zero();
-        shrinker.drop();
-        shrinker.lower();
-        shrinker.recount();
+        shrinker.clear_tapes();
+        shrinker.cut_ends();
+        shrinker.zero_ranges();
+        shrinker.delete_ranges();
+        shrinker.lower_entries();
+        shrinker.remove_counted_items();
         if shrinker.size == before || shrinker.is_out_of_runs() {
             break;
         }
@@ -103,8 +107,11 @@ pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Opti
 }
 
 fn size(line: usize, tapes: &Tapes) -> Size {
-    let sum = tapes.iter().flatten().map(|value| u64::from(*value)).sum();
-    (line, weight(tapes), sum)
+    Size {
+        lines_until_failure: line,
+        nonzero_decisions: nonzero_decisions(tapes),
+        sum_of_decisions: tapes.iter().flatten().map(|value| u64::from(*value)).sum(),
+    }
 }
 
 /// Removes trailing zeros, because a replay reads zeros past the end of a tape anyway.
@@ -153,14 +160,14 @@ impl Shrinker<'_> {
     }
 
     /// Tries to clear each whole tape.
-    fn empty(&mut self) {
+    fn clear_tapes(&mut self) {
         for subject in 0..SUBJECTS {
             self.try_one(self.changed_tapes(subject, Vec::clear));
         }
     }
 
     /// Tries to cut off the end of each tape.
-    fn truncate(&mut self) {
+    fn cut_ends(&mut self) {
         for subject in 0..SUBJECTS {
             let mut cut = self.best[subject].len() / 2;
             while cut > 0 && !self.is_out_of_runs() {
@@ -174,12 +181,12 @@ impl Shrinker<'_> {
     }
 
     /// Tries to zero ranges of entries, halving their length down to one.
-    fn zero(&mut self) {
+    fn zero_ranges(&mut self) {
         self.try_on_ranges(|tape, from, to| tape[from..to].fill(0));
     }
 
     /// Tries to delete ranges of entries, halving their length down to one.
-    fn drop(&mut self) {
+    fn delete_ranges(&mut self) {
         self.try_on_ranges(|tape, from, to| {
             tape.drain(from..to);
         });
@@ -203,7 +210,7 @@ impl Shrinker<'_> {
     }
 
     /// Tries smaller values for single entries.
-    fn lower(&mut self) {
+    fn lower_entries(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
             while at < self.best[subject].len() && !self.is_out_of_runs() {
@@ -221,9 +228,9 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Treats each entry as a count of items: decrements it, and deletes the following entries, which describe one
-    /// item.
-    fn recount(&mut self) {
+    /// Tries to remove one item from a list that was drawn as a count followed by its items. For example, `2 7 7 9 9`
+    /// (two items of two decisions each) becomes `1 9 9`. Any entry might be such a count, so each is tried.
+    fn remove_counted_items(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
             while at < self.best[subject].len() && !self.is_out_of_runs() {
@@ -269,9 +276,9 @@ const CHECK_SEEDS_MAX: u64 = 200;
 /// The self-test starts from a trace with at least this many lines before the failure.
 const CHECK_LINES_MIN: usize = 60;
 
-/// Returns the first seed, starting at `from`, that fails with this kind, and its result.
-pub fn first_broken(lane: &mut Lane, kind: Kind, from: u64) -> (u64, Ran) {
-    (from..from + CHECK_SEEDS_MAX)
+/// Returns the first seed that fails with this kind, and its result.
+pub fn first_broken(lane: &mut Lane, kind: Kind) -> (u64, Ran) {
+    (0..CHECK_SEEDS_MAX)
         .map(|seed| (seed, lane.seed(seed, false)))
         .find(|(_, ran)| ran.first(kind).is_some())
         .expect("the planted bug shows itself soon")
@@ -296,7 +303,7 @@ pub fn check_shrinks() {
         "{}",
         shrunk.line()
     );
-    assert!(weight(&shrunk.ran.tapes) * 4 <= weight(&long.tapes));
+    assert!(nonzero_decisions(&shrunk.ran.tapes) * 4 <= nonzero_decisions(&long.tapes));
     assert!(shrunk.trace().last().is_some_and(|line| line.contains("BROKEN I11")));
     // Without the bug, the same decisions give a clean run.
     assert!(Lane::new(&NOTHING).tapes(&shrunk.ran.tapes, false).broken.is_empty());
@@ -305,7 +312,7 @@ pub fn check_shrinks() {
 /// Self-test: a panic is caught, later runs still work, and the panicking run can be shrunk.
 pub fn check_panics() {
     let mut lane = Lane::new(&PANICS);
-    let (_, long) = first_broken(&mut lane, Kind::Panic, 0);
+    let (_, long) = first_broken(&mut lane, Kind::Panic);
     assert!(long.broken[0].what.contains("planted panic"), "{:?}", long.broken);
     let shrunk = shrink(&mut lane, &long.tapes, Kind::Panic, CHECK_RUNS_MAX).expect("it panics");
     assert!(shrunk.line() < long.lines && !shrunk.trace().is_empty());

@@ -114,7 +114,7 @@ impl Sim {
             (setting.perhaps_limited(&choices), apps)
         };
         let kernel = Kernel::starting_at(setting.start_ms);
-        let config = &setting.version(Program::First).config;
+        let config = setting.version(Program::First);
         let timing = config.timing_of(config.providers.usual);
         let oracle = Oracle::new(oracle::Settings {
             // How long each provider's idempotency keys can be relied on.
@@ -202,6 +202,21 @@ impl Sim {
             .filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
+    /// During the fault phase, draws whether an invocation crashes, and at which await from 1 to `awaits_max`.
+    pub fn draw_crash(&self, subject: Subject, awaits_max: u32) -> Option<u32> {
+        let crashes = self.choices.chance(subject, self.active_faults()?.crash_permille);
+        crashes.then(|| self.choices.below(subject, awaits_max) + 1)
+    }
+
+    /// Runs `work` in the background after a delay. It belongs to no Worker instance, so it never crashes.
+    pub fn spawn_after(self: &Rc<Self>, delay_ms: i64, work: impl AsyncFnOnce(Rc<Self>) + 'static) {
+        let sim = Rc::clone(self);
+        self.kernel.spawn(async move {
+            sim.kernel.sleep(delay_ms).await;
+            work(sim).await;
+        });
+    }
+
     /// Draws whether this fault of the queue strikes now.
     pub fn draws_queue_fault(&self, fault: QueueFault) -> bool {
         self.active_faults()
@@ -283,7 +298,7 @@ impl Sim {
     }
 
     pub fn config(&self, program: Program) -> &'static Config {
-        &self.setting.version(program).config
+        self.setting.version(program)
     }
 
     /// Calls `work` with the provider model of the account `scope`.

@@ -62,6 +62,15 @@ impl Setting {
     }
 }
 
+/// The result of a scripted run.
+pub struct ScriptedRun {
+    pub outcome: Outcome,
+    /// The IO steps that the run took after `begin`.
+    pub taken: Vec<Taken>,
+    /// How many of the planned faults were injected.
+    pub injected: usize,
+}
+
 /// One scripted run. Its queues deliver nothing by themselves until `end`.
 pub struct Stage {
     pub sim: Rc<Sim>,
@@ -286,9 +295,8 @@ impl Stage {
         self.sim.script.arm(plan);
     }
 
-    /// Resumes the queues and runs until all mails are finished. Returns the result, the IO steps, and the number of
-    /// faults injected.
-    pub fn end(self) -> (Outcome, Vec<Taken>, usize) {
+    /// Resumes the queues and runs until all mails are finished.
+    pub fn end(self) -> ScriptedRun {
         let sim = self.sim;
         // Undo a search's control over scheduling: wake tasks in time order again, and at every await.
         sim.kernel.schedule_by(None);
@@ -302,8 +310,11 @@ impl Stage {
             run_until(&sim, sim.now() + LATEST_MS + PATH_MS);
             run_until_finished(&sim);
         }
-        let (taken, done) = (sim.script.taken(), sim.script.done());
-        (finish(&sim), taken, done)
+        ScriptedRun {
+            taken: sim.script.taken(),
+            injected: sim.script.done(),
+            outcome: finish(&sim),
+        }
     }
 }
 

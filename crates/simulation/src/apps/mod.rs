@@ -52,7 +52,7 @@ const HANGING_PERMILLE: u32 = 200;
 /// The webhook's subrequest budget in those runs. It is so low that the healthy endpoint needs several invocations.
 const HANGING_SUBREQUESTS: u32 = 10;
 /// How long the webhook needs to detect a hanging endpoint, in ms.
-const NOTICED_MS: i64 = 1_000;
+const HANG_DETECTION_MS: i64 = 1_000;
 /// This many events must be posted within [`SOON_MS`].
 ///
 /// With the smallest subrequest budget, an invocation posts three events in up to 180 ms, and then starts a successor.
@@ -80,7 +80,7 @@ pub struct Apps {
     /// The index of an endpoint that is down for a while, and the period.
     pub outage: Option<(usize, Outage)>,
     /// The endpoints keep refusing the n-th distinct event until this is cleared.
-    pub refuses: Cell<Option<usize>>,
+    pub refused_event: Cell<Option<usize>>,
     readers: RefCell<Vec<Rc<feed::Reader>>>,
 }
 
@@ -100,24 +100,30 @@ impl Apps {
             let until = from + choices.one(SUBJECT, &[60_000, 600_000, 7_200_000, 72_000_000]);
             (choices.one(SUBJECT, &[0, 1]), Outage { from, until })
         });
+        let fault_permille = choices.one(SUBJECT, &[0, 100, 500]);
         let apps = Self {
             is_on: true,
             routes,
             is_calm,
             hanging: None,
-            fault_permille: choices.one(SUBJECT, &[0, 100, 500]) * u32::from(!is_calm),
+            fault_permille: if is_calm { 0 } else { fault_permille },
             outage,
-            refuses: Cell::new(choices.chance(SUBJECT, 300).then(|| choices.below(SUBJECT, 4) as usize)),
+            refused_event: Cell::new(choices.chance(SUBJECT, 300).then(|| choices.below(SUBJECT, 4) as usize)),
             readers: RefCell::default(),
         };
-        if !choices.chance(SUBJECT, HANGING_PERMILLE) {
-            return apps;
+        if choices.chance(SUBJECT, HANGING_PERMILLE) {
+            apps.with_hanging_endpoint(choices.one(SUBJECT, &[0, 1]))
+        } else {
+            apps
         }
-        let hanging = choices.one(SUBJECT, &[0, 1]);
+    }
+
+    /// Configures both endpoints, turns random faults off, and makes one endpoint hang for the first ten minutes.
+    fn with_hanging_endpoint(self, hanging: usize) -> Self {
         Self {
             routes: Routes {
                 has_endpoint: [true; 2],
-                ..routes
+                ..self.routes
             },
             is_calm: true,
             hanging: Some(hanging),
@@ -129,7 +135,7 @@ impl Apps {
                     until: 600_000,
                 },
             )),
-            ..apps
+            ..self
         }
     }
 
@@ -210,26 +216,28 @@ pub fn start_webhook(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
-    run(sim, RunState::default());
+    spawn_webhook_invocation(sim, RunState::default());
     // Check the deadline, except with a large backlog of mails (`crowd`), whose events take longer.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
-        let (world, started) = (Rc::clone(sim), sim.now());
-        sim.kernel.spawn(async move {
-            let hanging = world.apps.hanging;
-            // Only the events beyond `SOON_EVENTS` may still be unposted at the deadline. One more is a violation.
-            let may_wait = world
-                .oracle
-                .unposted(started, hanging)
-                .len()
-                .saturating_sub(SOON_EVENTS);
-            world.kernel.sleep(SOON_MS + hanging.map_or(0, |_| NOTICED_MS)).await;
-            world.oracle.report().checked(E4);
-            if let Some(late) = world.oracle.unposted(started, hanging).get(may_wait) {
-                world
-                    .oracle
-                    .report_violation(E4, format!("{late} is not posted in time"));
-            }
-        });
+        sim.kernel.spawn(check_posted_in_time(Rc::clone(sim), sim.now()));
+    }
+}
+
+/// Checks E4 for the events that were waiting when the webhook `started`, except those for a hanging endpoint.
+///
+/// For example, if 35 were waiting, `SOON_EVENTS` (30) must be posted by the deadline, and five may be left.
+async fn check_posted_in_time(sim: Rc<Sim>, started: i64) {
+    let unposted = || sim.oracle.unposted(started, sim.apps.hanging);
+    let may_be_left = unposted().len().saturating_sub(SOON_EVENTS);
+    let detection_ms = if sim.apps.hanging.is_some() {
+        HANG_DETECTION_MS
+    } else {
+        0
+    };
+    sim.kernel.sleep(SOON_MS + detection_ms).await;
+    sim.oracle.report().checked(E4);
+    if let Some(late) = unposted().get(may_be_left) {
+        sim.oracle.report_violation(E4, format!("{late} is not posted in time"));
     }
 }
 
@@ -238,22 +246,22 @@ fn any_instance(sim: &Sim) -> Instance {
 }
 
 /// Runs one webhook invocation, which may crash or start a successor. `before` is its predecessor's state.
-fn run(sim: &Rc<Sim>, before: RunState) {
+fn spawn_webhook_invocation(sim: &Rc<Sim>, before: RunState) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
     let invocation = worker.who.invocation;
-    let crashes_in = sim.active_faults_for(Role::Webhook).and_then(|mix| {
-        sim.choices
-            .chance(SUBJECT, mix.crash_permille)
-            .then(|| sim.choices.below(SUBJECT, AWAITS) + 1)
-    });
+    // In a calm run, the webhook crashes neither by itself nor with its instance.
+    let (group, crashes_in) = if sim.apps.is_calm {
+        (NO_INSTANCE, None)
+    } else {
+        (instance.group, sim.draw_crash(SUBJECT, AWAITS))
+    };
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);
         world.oracle.report().event("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });
-    let group = if sim.apps.is_calm { NO_INSTANCE } else { instance.group };
     sim.kernel
         .spawn_crashable(group, crashes_in, Some(on_crash), async move {
             let (sim, mut config) = (&worker.sim, worker.config());
@@ -262,7 +270,7 @@ fn run(sim: &Rc<Sim>, before: RunState) {
             }
             let start_next = async |next| {
                 sim.oracle.report().event("app: a run started the next");
-                run(sim, next);
+                spawn_webhook_invocation(sim, next);
             };
             deliver_events(&worker, &config, before, start_next).await;
         });
@@ -288,7 +296,7 @@ fn send_again(sim: &Rc<Sim>) {
     let Some(id) = sim.oracle.long_refused(sim.now()) else {
         return;
     };
-    sim.apps.refuses.take();
+    sim.apps.refused_event.take();
     let (world, operation) = (Rc::clone(sim), json!({ "event": id }));
     sim.kernel.spawn(async move {
         let path = "/v1/webhook/retry".to_owned();

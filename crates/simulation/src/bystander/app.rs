@@ -65,7 +65,7 @@ impl App<'_> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
             // `Fact::new` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
-            // code and then gets its own name. `(None, None)` means no send window, and `true` complete data.
+            // code and then gets its own name.
             let base_family = if family == PLAIN_FAMILY { family } else { CODES };
             let mut fact = Fact::new(number, base_family);
             (fact.family, fact.intent["family"]) = (family, family.into());

@@ -94,9 +94,7 @@ pub fn start(sim: &Rc<Sim>) {
                 continue;
             }
             let at = from + i64::from(sim.choices.below(SUBJECT, deploys.every_ms as u32));
-            let world = Rc::clone(sim);
-            sim.kernel.spawn(async move {
-                world.kernel.sleep(at).await;
+            sim.spawn_after(at, async move |world| {
                 responses::call(&world, &world.setting.deploys.requests[request]).await;
             });
         }

@@ -89,7 +89,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
             recorded: request.mails.iter().map(is_recorded).collect(),
         };
         if has_applied {
-            match send_request(sim, Role::Intake, &what(sim, request, is_other_way)).await {
+            match send_request(sim, Role::Intake, &build_request(sim, request, is_other_way)).await {
                 Some((..300, response)) => return this.check_acceptance(&response),
                 Some((status @ ..500, response)) => {
                     return this.check_refusal(status, &response["code"], 0..request.mails.len());
@@ -102,7 +102,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
 }
 
 /// Builds the HTTP request for the endpoint that `request.way` names.
-fn what(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
+fn build_request(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
     let to = |path: &str| build_post(sim, request, false, path, &request.body);
     let form = |path| build_post(sim, request, is_other_way, path, &request.body);
     let keyed = |path, key| SimRequest {
@@ -155,9 +155,13 @@ impl Attempt<'_> {
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let lists = ["intents", "data", "mails", "colleagues", "notices"];
         let list = lists.iter().find_map(|name| response[name].as_array());
-        // Without a list, the response describes a single mail, either under `mail` or at its top level.
-        let one = (!is_form).then(|| response.get("mail").unwrap_or(response));
-        let mut items = list.into_iter().flatten().chain(one.filter(|_| list.is_none()));
+        let mut items = match list {
+            Some(list) => list.as_slice(),
+            None if is_form => &[],
+            // The response describes a single mail, either under `mail` or at its top level.
+            None => std::slice::from_ref(response.get("mail").unwrap_or(response)),
+        }
+        .iter();
         for (at, mail) in request.mails.iter().enumerate() {
             // A permissive batch accepts its valid mails even if others are refused. It lists a refused mail under
             // `errors`, and has no item for it.
@@ -180,7 +184,13 @@ impl Attempt<'_> {
                 sim.oracle.report_violation(D1, what);
             }
         }
-        for fact in &request.replaces {
+        self.check_replaced_notices();
+    }
+
+    /// Checks that the notices which this request corrects no longer wait, and records the time for the final check.
+    fn check_replaced_notices(&self) {
+        let sim = self.sim;
+        for fact in &self.request.replaces {
             let status = sim.oracle.row_of(fact).map(|row| row.status).unwrap_or_default();
             // Check now: a later repetition could still cancel the notice and hide the bug.
             if status == "pending" {

@@ -73,13 +73,30 @@ enum Families {
     OtherTemplates,
 }
 
+/// The shop's entries in `PRODUCER_RULES`, such as `mails=own`. An absent rule is empty.
+#[derive(Clone, Copy, Debug)]
+struct Rules {
+    mails: &'static str,
+    families: &'static str,
+    senders: &'static str,
+}
+
+impl Rules {
+    fn is_isolated(self) -> bool {
+        !self.mails.is_empty()
+    }
+
+    fn text(self) -> String {
+        [self.mails, self.families, self.senders].join(" ")
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Deployment {
     /// The base version of the Worker, which determines the provider and the sender.
     pub(super) program: Program,
     token: Token,
-    /// The shop's `mails=own`, `families=` and `senders=`; empty where it has no such rule.
-    rules: [&'static str; 3],
+    rules: Rules,
     families: Families,
     /// Whether `ALLOWED_RECIPIENTS` is set.
     pub is_restricted: bool,
@@ -108,11 +125,11 @@ impl Deployment {
             age += usize::from(choices.chance(SUBJECT, 500));
             let now_and_then = || number < last && choices.chance(SUBJECT, 300);
             let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
-            let rules = [
-                choices.one(SUBJECT, &["", "mails=own"]),
-                rule(&["families=report_test", "families=emails,notice,invitation"]),
-                rule(&["senders=example.com", "senders=shop.example"]),
-            ];
+            let rules = Rules {
+                mails: choices.one(SUBJECT, &["", "mails=own"]),
+                families: rule(&["families=report_test", "families=emails,notice,invitation"]),
+                senders: rule(&["senders=example.com", "senders=shop.example"]),
+            };
             let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
             // Two draws raise the chance from 30% to about half.
             let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
@@ -124,7 +141,7 @@ impl Deployment {
                 families: families.unwrap_or(Families::Usual),
                 is_restricted,
                 has_store: !now_and_then(),
-                parsed: Rc::new(parsed(token, &rules.join(" "), is_restricted)),
+                parsed: Rc::new(parsed(token, &rules.text(), is_restricted)),
             }
         };
         (0..=last).map(draw).collect()
@@ -141,7 +158,8 @@ impl Deployment {
 
     /// Whether these settings may refuse a new mail. Only the shop has rules for families and senders.
     pub(super) fn may_refuse(&self, is_shop: bool) -> bool {
-        self.families != Families::Usual || (is_shop && self.rules[1..] != ["", ""])
+        let is_shop_restricted = !self.rules.families.is_empty() || !self.rules.senders.is_empty();
+        self.families != Families::Usual || (is_shop && is_shop_restricted)
     }
 
     pub fn removes_families(&self) -> bool {
@@ -150,22 +168,21 @@ impl Deployment {
 
     /// Whether the shop has `mails=own` or `families=`. Either denies it the endpoints for people's applications.
     pub(super) fn hides_applications(&self) -> bool {
-        self.rules[..2] != ["", ""]
+        self.rules.is_isolated() || !self.rules.families.is_empty()
     }
 
     /// The names in `CHANGES` of everything that differs from the deployment `old`.
     pub(super) fn changes_from(&self, old: &Self) -> impl Iterator<Item = &'static str> {
-        // An absent rule is the empty string, which sorts first. So `>` means added, and `<` removed.
-        let gets_own = self.rules[0] > old.rules[0];
+        let gets_isolated = self.rules.is_isolated() && !old.rules.is_isolated();
         let gets_name = old.token == Token::Unnamed && self.token != old.token;
         let gets = |families| self.families == families && old.families != families;
         let changed = [
-            gets_own,
-            self.rules[0] < old.rules[0],
-            self.rules[1] != old.rules[1],
-            self.rules[2] != old.rules[2],
+            gets_isolated,
+            old.rules.is_isolated() && !self.rules.is_isolated(),
+            self.rules.families != old.rules.families,
+            self.rules.senders != old.rules.senders,
             gets_name,
-            gets_name && gets_own,
+            gets_name && gets_isolated,
             self.token != old.token && self.is_rotated(),
             self.token != old.token && !gets_name && !self.is_rotated(),
             self.program != old.program,
@@ -212,7 +229,7 @@ impl Deployment {
 
 impl std::fmt::Display for Deployment {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (program, rules) = (self.program.name(), self.rules.join(" "));
+        let (program, rules) = (self.program.name(), self.rules.text());
         write!(out, "{program}, token {:?}, rules {:?}", self.token, rules.trim())?;
         write!(out, ", families {:?}", self.families)?;
         write!(out, ", allow list {}, store {}", self.is_restricted, self.has_store)

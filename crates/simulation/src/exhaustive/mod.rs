@@ -8,17 +8,18 @@
 mod paths;
 mod self_check;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Instant;
 
 use super::faults::DatabaseFault;
 use super::oracle::{Role, Violation};
 use super::planted::{NOTHING, Planted};
+use super::run::Outcome;
 use super::runner::parallel_map;
 use super::script::{Injection, Io, Step, Taken};
 use super::setting::{Fact, Profile};
-use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE, database_injections, provider_injections};
+use super::stage::{LOST_RESPONSE, REFUSED, ScriptedRun, Stage, UNAVAILABLE, database_injections, provider_injections};
 use super::store::Store;
 
 /// How many steps after the first fault a second one may be injected. This covers the rest of the invocation and the
@@ -49,19 +50,15 @@ pub struct Path {
     pub pairs: bool,
 }
 
-/// The result of running a path once.
-struct Run {
-    violations: Vec<Violation>,
-    /// The steps that the run took.
-    taken: Vec<Taken>,
-    /// How many of the planned faults were injected.
-    injected: usize,
-    trace: Vec<String>,
-}
-
 /// Runs a path once. `plan` lists step numbers with the fault to inject at each. `planted` is a deliberate bug, or
 /// `NOTHING`.
-fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize, Injection)], trace: bool) -> Run {
+fn run(
+    path: &Path,
+    store: &Rc<Store>,
+    planted: &'static Planted,
+    plan: &[(usize, Injection)],
+    trace: bool,
+) -> ScriptedRun {
     let stage = Stage::new(path.profile, (path.facts)(), store, planted, trace);
     (path.prepare)(&stage);
     stage.begin(
@@ -70,30 +67,22 @@ fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize
             .collect(),
     );
     (path.start)(&stage);
-    let (outcome, taken, injected) = stage.end();
-    Run {
-        violations: outcome.violations,
-        taken,
-        injected,
-        trace: outcome.trace,
-    }
+    stage.end()
 }
 
 /// Returns the numbers of the steps that the invocations under test took.
 fn steps_under_test(path: &Path, taken: &[Taken]) -> Vec<usize> {
-    let mut invocations: Vec<u64> = Vec::new();
-    let is_under_test = |invocations: &mut Vec<u64>, step: &Taken| {
-        if step.role != path.role {
-            return false;
+    let mut invocations = BTreeSet::new();
+    let mut steps = Vec::new();
+    for (number, step) in taken.iter().enumerate().filter(|(_, step)| step.role == path.role) {
+        if invocations.len() < path.invocations {
+            invocations.insert(step.invocation);
         }
-        if !invocations.contains(&step.invocation) && invocations.len() < path.invocations {
-            invocations.push(step.invocation);
+        if invocations.contains(&step.invocation) {
+            steps.push(number);
         }
-        invocations.contains(&step.invocation)
-    };
-    (0..taken.len())
-        .filter(|at| is_under_test(&mut invocations, &taken[*at]))
-        .collect()
+    }
+    steps
 }
 
 /// Returns every fault that can be injected at this kind of step.
@@ -156,9 +145,8 @@ pub struct Totals {
     pub pairs: usize,
     /// For each run that broke an invariant: the injected faults and the first violation.
     pub broken: Vec<(Vec<(usize, Injection)>, Violation)>,
-    /// Errors of the test harness itself, such as a planned injection that never happened. These are not the injected
-    /// faults.
-    pub faults: Vec<String>,
+    /// Defects of the search itself, such as a planned fault that was never injected.
+    pub harness_errors: Vec<String>,
 }
 
 /// Runs a path without faults, with each single fault, and optionally with pairs of faults.
@@ -179,7 +167,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
                 path.name,
                 io.name()
             );
-            totals.faults.push(what);
+            totals.harness_errors.push(what);
         }
     }
     for step in &steps {
@@ -209,19 +197,17 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
 }
 
 impl Totals {
-    fn record_run(&mut self, plan: &[(usize, Injection)], run: &Run) {
+    fn record_run(&mut self, plan: &[(usize, Injection)], run: &ScriptedRun) {
         if run.injected < plan.len() {
-            self.faults.push(format!(
+            self.harness_errors.push(format!(
                 "{} of {} faults found their step: {plan:?}",
                 run.injected,
                 plan.len()
             ));
         }
-        self.broken.extend(
-            run.violations
-                .first()
-                .map(|violation| (plan.to_vec(), violation.clone())),
-        );
+        if let Some(violation) = run.outcome.violations.first() {
+            self.broken.push((plan.to_vec(), violation.clone()));
+        }
     }
 
     fn line(&self, name: &str) -> String {
@@ -241,16 +227,12 @@ impl Totals {
     }
 }
 
-/// Runs all paths, or those whose name contains `only`, and returns the exit code.
-#[allow(
-    clippy::disallowed_methods,
-    reason = "how fast it was is said aside, and decides nothing"
-)]
-pub fn main(only: Option<&str>) -> i32 {
+/// Runs all paths, or those whose name contains `only`, and returns whether all passed.
+#[allow(clippy::disallowed_methods, reason = "the elapsed time is only printed")]
+pub fn main(only: &str) -> bool {
     let began = Instant::now();
-    let (mut runs, mut violations, mut faults) = (0, 0, 0);
-    let wanted = |path: &&Path| only.is_none_or(|text| path.name.contains(text));
-    let paths: Vec<&Path> = paths::all().filter(wanted).collect();
+    let (mut runs, mut violations, mut harness_errors) = (0, 0, 0);
+    let paths: Vec<&Path> = paths::all().filter(|path| path.name.contains(only)).collect();
     let results = parallel_map(
         paths.len(),
         // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
@@ -267,12 +249,12 @@ pub fn main(only: Option<&str>) -> i32 {
                 repeat_arguments(path, plan)
             );
         }
-        for fault in totals.faults.iter().take(SHOWN_MAX) {
-            println!("  the harness: {fault}");
+        for error in totals.harness_errors.iter().take(SHOWN_MAX) {
+            println!("  the harness: {error}");
         }
         runs += 1 + totals.singles + totals.pairs;
         violations += totals.broken.len();
-        faults += totals.faults.len();
+        harness_errors += totals.harness_errors.len();
     }
     eprintln!(
         "{:?}, {:.0} runs a second",
@@ -280,16 +262,17 @@ pub fn main(only: Option<&str>) -> i32 {
         runs as f64 / began.elapsed().as_secs_f64()
     );
     // Check that this search finds some deliberately planted bugs. Each miss counts as an error of the harness.
-    faults += self_check::main(only.unwrap_or_default());
-    println!("crash points: {runs} runs, {violations} violations, {faults} faults of the harness");
-    i32::from(violations + faults > 0)
+    harness_errors += self_check::main(only);
+    println!("crash points: {runs} runs, {violations} violations, {harness_errors} faults of the harness");
+    violations + harness_errors == 0
 }
 
-/// Repeats one run of the path `name`, prints its trace and returns the exit code. `plan` alternates between a step
+/// Repeats one run of the path `name`, prints its trace and returns whether it passed. `plan` alternates between a step
 /// number and the name of the fault to inject there.
-pub fn repeat(name: &str, plan: &[&str]) -> i32 {
+pub fn repeat(name: &str, plan: &[&str]) -> bool {
     let Some(path) = paths::all().find(|path| path.name == name) else {
-        return unknown("path", name, paths::all().map(|path| path.name));
+        print_unknown("path", name, paths::all().map(|path| path.name));
+        return false;
     };
     let kinds = [Io::Database, Io::Provider, Io::Queue, Io::Sleep, Io::Acknowledge];
     let all: Vec<Injection> = kinds.into_iter().flat_map(all_faults).collect();
@@ -302,28 +285,32 @@ pub fn repeat(name: &str, plan: &[&str]) -> i32 {
         match (step, injection) {
             (Ok(step), Some(injection)) => steps.push((step, *injection)),
             _ => {
-                return unknown("step with a fault", &pair.join(" "), all.iter().map(|one| one.name()));
+                print_unknown("step with a fault", &pair.join(" "), all.iter().map(|one| one.name()));
+                return false;
             }
         }
     }
     let store = Rc::new(Store::open(&[], &[]));
-    let run = run(path, &store, &NOTHING, &steps, true);
-    for line in run.trace {
-        println!("{line}");
-    }
-    for violation in &run.violations {
-        println!("{:?}: {}", violation.invariant, violation.what);
-    }
-    i32::from(!run.violations.is_empty())
+    print_outcome(&run(path, &store, &NOTHING, &steps, true).outcome)
 }
 
-/// Reports an unknown command-line argument, lists the valid values, and returns the exit code.
-pub fn unknown(what: &str, name: &str, valid_values: impl Iterator<Item = impl std::fmt::Display>) -> i32 {
+/// Prints a run's trace and violations, and returns whether it passed.
+pub fn print_outcome(outcome: &Outcome) -> bool {
+    for line in &outcome.trace {
+        println!("{line}");
+    }
+    for violation in &outcome.violations {
+        println!("{:?}: {}", violation.invariant, violation.what);
+    }
+    outcome.violations.is_empty()
+}
+
+/// Reports an unknown command-line argument, and lists the valid values.
+pub fn print_unknown(what: &str, name: &str, valid_values: impl Iterator<Item = impl std::fmt::Display>) {
     println!("there is no {what} {name:?}; there are:");
     for one in valid_values {
         println!("  {one}");
     }
-    2
 }
 
 /// Returns the command-line arguments that repeat a run.

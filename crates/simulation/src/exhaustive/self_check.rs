@@ -50,7 +50,6 @@ static TRUSTS_KEYS: Planted = Planted {
             false,
             Default::default(),
         )
-        .config
         .providers
         .clone()
     },

@@ -16,10 +16,12 @@ use std::time::Instant;
 
 use decider::Decider;
 
-use super::kernel::TaskId;
+use super::exhaustive::{print_outcome, print_unknown};
+use super::kernel::{Scheduler, TaskId};
 use super::oracle::Violation;
 use super::planted::{NOTHING, Planted};
 use super::ports::ms;
+use super::run::Outcome;
 use super::runner::parallel_map;
 use super::script::{Injection, Io, Step};
 use super::setting::{Fact, Profile, Program};
@@ -68,69 +70,60 @@ pub enum Grain {
     Responses,
 }
 
-/// Runs a pair in the order that begins with the decisions in `prefix`. Returns the decisions made, the violations and
-/// the trace.
-///
-/// `response` is the fault of the first provider call, if any. `planted` is a deliberate bug, or `NOTHING`.
-fn run(
-    pair: &Pair,
-    store: &Rc<Store>,
-    planted: &'static Planted,
-    (grain, response, prefix): (Grain, Option<Injection>, Vec<usize>),
-    trace: bool,
-) -> (Decider, Vec<Violation>, Vec<String>) {
+/// Everything that distinguishes one run of a pair from another.
+struct Order {
+    grain: Grain,
+    /// The fault of the first provider call, if any.
+    provider_fault: Option<Injection>,
+    /// The scheduling decisions with which the run begins.
+    prefix: Vec<usize>,
+}
+
+/// Runs a pair once, and returns its scheduling decisions and its outcome. `planted` is a deliberate bug, or `NOTHING`.
+fn run(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, order: Order, trace: bool) -> (Decider, Outcome) {
     let stage = Stage::new(pair.profile, (pair.facts)(), store, planted, trace);
     (pair.prepare)(&stage);
-    let sim = Rc::clone(&stage.sim);
-    sim.script.coarse.set(grain == Grain::Effects);
-    stage.begin(
-        response
-            .map(|response| (Step::NthOf(Io::Provider, 0), response))
-            .into_iter()
-            .collect(),
-    );
+    let sim = &stage.sim;
+    sim.script.coarse.set(order.grain == Grain::Effects);
+    let first_call = Step::NthOf(Io::Provider, 0);
+    stage.begin(Vec::from_iter(order.provider_fault.map(|fault| (first_call, fault))));
     (pair.start)(&stage);
-    let decider = Rc::new(RefCell::new(Decider {
-        prefix,
-        switches_left: if grain == Grain::Effects {
-            SWITCHES_MAX
-        } else {
-            SWITCHES_FINE_MAX
-        },
-        standstills_left: if grain == Grain::Effects { 0 } else { STANDSTILLS_MAX },
-        ..Decider::default()
+
+    let decider = Rc::new(RefCell::new(match order.grain {
+        Grain::Effects => Decider::new(order.prefix, SWITCHES_MAX, 0),
+        Grain::Responses => Decider::new(order.prefix, SWITCHES_FINE_MAX, STANDSTILLS_MAX),
     }));
-    let participants = participants(&sim);
-    let (shared_decider, world, pair_tasks) = (Rc::clone(&decider), Rc::clone(&sim), participants.clone());
+    let pair_tasks = participants(sim);
+    let scheduler = scheduler(Rc::clone(sim), Rc::clone(&decider), pair_tasks.clone());
+    sim.kernel.schedule_by(Some(scheduler));
+    for _ in 0..STEPS_MAX {
+        let is_racing = sim.kernel.worker_tasks().iter().any(|task| pair_tasks.contains(task));
+        if !is_racing {
+            break;
+        }
+        sim.kernel.step();
+    }
+    let outcome = stage.end().outcome;
+    (decider.take(), outcome)
+}
+
+/// Lets `decider` choose between the pair's tasks. The kernel (the simulation's executor) calls the returned closure
+/// with all suspended tasks, and resumes the one whose index it returns.
+fn scheduler(sim: Rc<Sim>, decider: Rc<RefCell<Decider>>, pair_tasks: Vec<TaskId>) -> Scheduler {
     let standstill = standstill_ms(&sim);
-    // The kernel is the simulation's executor. It calls this closure with the suspended tasks, and resumes the one
-    // whose index is returned.
-    sim.kernel.schedule_by(Some(Box::new(move |tasks| {
+    Box::new(move |tasks| {
         let mut waiting: Vec<TaskId> = tasks.iter().copied().filter(|task| pair_tasks.contains(task)).collect();
         waiting.sort_unstable();
         if waiting.is_empty() {
             return 0;
         }
-        let (task, stands_still) = shared_decider.borrow_mut().decide(&waiting);
-        if stands_still {
-            world.note(|| format!("everything stands still for {} s", standstill / 1_000));
-            world.kernel.stand_still(standstill);
+        let turn = decider.borrow_mut().decide(&waiting);
+        if turn.after_standstill {
+            sim.note(|| format!("everything stands still for {} s", standstill / 1_000));
+            sim.kernel.stand_still(standstill);
         }
-        tasks.iter().position(|other| *other == task).unwrap_or(0)
-    })));
-    for _ in 0..STEPS_MAX {
-        if sim
-            .kernel
-            .worker_tasks()
-            .iter()
-            .all(|task| !participants.contains(task))
-        {
-            break;
-        }
-        sim.kernel.step();
-    }
-    let (outcome, _, _) = stage.end();
-    (decider.take(), outcome.violations, outcome.trace)
+        tasks.iter().position(|task| *task == turn.task).unwrap_or(0)
+    })
 }
 
 /// Returns the pair's two tasks, each suspended at its first `await`.
@@ -212,16 +205,21 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
             Grain::Effects => RESPONSES.len(),
             Grain::Responses => FINE_RESPONSE_COUNT,
         };
-        for (number, (_, response)) in RESPONSES.iter().enumerate().take(variants) {
-            let mut prefix = Some(Vec::new());
-            while let Some(decisions) = prefix {
-                let (decider, violations, _) = run(pair, store, planted, (grain, *response, decisions), false);
+        for (number, (_, provider_fault)) in RESPONSES.into_iter().enumerate().take(variants) {
+            let mut next_prefix = Some(Vec::new());
+            while let Some(prefix) = next_prefix {
+                let order = Order {
+                    grain,
+                    provider_fault,
+                    prefix,
+                };
+                let (decider, outcome) = run(pair, store, planted, order, false);
                 match grain {
                     Grain::Effects => totals.effects += 1,
                     Grain::Responses => totals.responses += 1,
                 }
-                if let Some(violation) = violations.into_iter().next() {
-                    let prefix = decider.taken.iter().map(|(chosen, _)| *chosen).collect();
+                if let Some(violation) = outcome.violations.into_iter().next() {
+                    let prefix = decider.chosen_options();
                     totals.broken.push(FailedRun {
                         grain,
                         response: number,
@@ -232,58 +230,55 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
                         return totals;
                     }
                 }
-                prefix = decider.next();
+                next_prefix = decider.next_prefix();
             }
         }
     }
     totals
 }
 
-/// Repeats one order, prints its trace and returns the exit code. `grain` is `effects` or `answers`, `response` is an
-/// index into `RESPONSES`, and `decisions` is a comma-separated list.
-pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
+/// Repeats one order, prints its trace and returns whether it passed. `grain` is `effects` or `answers`, `response` is
+/// an index into `RESPONSES`, and `decisions` is a comma-separated list.
+pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> bool {
     let store = Rc::new(Store::open(&[], &[]));
     let Some(pair) = pairs::ALL.iter().find(|pair| pair.name == name) else {
-        return crate::exhaustive::unknown("pair", name, pairs::ALL.iter().map(|pair| pair.name));
+        print_unknown("pair", name, pairs::ALL.iter().map(|pair| pair.name));
+        return false;
     };
     let grain = if grain == "effects" {
         Grain::Effects
     } else {
         Grain::Responses
     };
-    let Some((_, response)) = response
+    let Some((_, provider_fault)) = response
         .parse()
         .ok()
         .and_then(|number: usize| RESPONSES.get(number))
         .copied()
     else {
-        return crate::exhaustive::unknown("answer", response, 0..RESPONSES.len());
+        print_unknown("answer", response, 0..RESPONSES.len());
+        return false;
     };
-    let decisions = decisions.split(',').filter_map(|one| one.parse().ok()).collect();
-    let (_, violations, trace) = run(pair, &store, &NOTHING, (grain, response, decisions), true);
-    for line in trace {
-        println!("{line}");
-    }
-    for violation in &violations {
-        println!("{:?}: {}", violation.invariant, violation.what);
-    }
-    i32::from(!violations.is_empty())
+    let prefix = decisions.split(',').filter_map(|one| one.parse().ok()).collect();
+    let order = Order {
+        grain,
+        provider_fault,
+        prefix,
+    };
+    let (_, outcome) = run(pair, &store, &NOTHING, order, true);
+    print_outcome(&outcome)
 }
 
-/// Runs all pairs, or those whose name contains `only`, and returns the exit code.
-#[allow(
-    clippy::disallowed_methods,
-    reason = "how fast it was is said aside, and decides nothing"
-)]
-pub fn main(only: Option<&str>) -> i32 {
+/// Runs all pairs, or those whose name contains `only`, and returns whether all passed.
+#[allow(clippy::disallowed_methods, reason = "the elapsed time is only printed")]
+pub fn main(only: &str) -> bool {
     let began = Instant::now();
-    // `faults` counts defects of the search itself: too few orders, or a deliberate bug that it missed.
-    let (mut runs, mut violations, mut faults) = (0, 0, 0);
+    // A harness error is a defect of the search itself: too few orders, or a deliberate bug that it missed.
+    let (mut runs, mut violations, mut harness_errors) = (0, 0, 0);
     println!(
         "orders of effects with up to {SWITCHES_MAX} switches; of answers with up to {SWITCHES_FINE_MAX} switches and {STANDSTILLS_MAX} standstill"
     );
-    let wanted = |pair: &&Pair| only.is_none_or(|text| pair.name.contains(text));
-    let pairs: Vec<&Pair> = pairs::ALL.iter().filter(wanted).collect();
+    let pairs: Vec<&Pair> = pairs::ALL.iter().filter(|pair| pair.name.contains(only)).collect();
     let results = parallel_map(
         pairs.len(),
         // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
@@ -307,7 +302,7 @@ pub fn main(only: Option<&str>) -> i32 {
                 "  the harness: at least {} orders of effects are documented",
                 pair.at_least
             );
-            faults += 1;
+            harness_errors += 1;
         }
         runs += totals.effects + totals.responses;
         violations += totals.broken.len();
@@ -317,7 +312,7 @@ pub fn main(only: Option<&str>) -> i32 {
         began.elapsed(),
         runs as f64 / began.elapsed().as_secs_f64()
     );
-    faults += self_check::main(only.unwrap_or_default());
-    println!("interleavings: {runs} runs, {violations} violations, {faults} faults of the harness");
-    i32::from(violations + faults > 0)
+    harness_errors += self_check::main(only);
+    println!("interleavings: {runs} runs, {violations} violations, {harness_errors} faults of the harness");
+    violations + harness_errors == 0
 }

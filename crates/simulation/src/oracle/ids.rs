@@ -49,6 +49,35 @@ struct SharedId {
     last_event_state: Option<String>,
 }
 
+impl SharedId {
+    fn apply(&mut self, change: &EventRow) {
+        match self.rows.iter_mut().find(|(row, _)| *row == change.outbox_id) {
+            Some((_, state)) => state.clone_from(&change.to),
+            None => self.rows.push((change.outbox_id.clone(), change.to.clone())),
+        }
+    }
+
+    fn combined_state(&self, latest_change: &EventRow) -> String {
+        // The first group that has a row wins, and within it the newest row. `external` means sent by another system.
+        const PRECEDENCE: [&[&str]; 4] = [
+            &["sent", "external"],
+            &["unknown"],
+            &["dead_letter"],
+            &["pending", "enqueued", "processing", "retry"],
+        ];
+        for group in PRECEDENCE {
+            if let Some((_, state)) = self.rows.iter().rfind(|(_, state)| group.contains(&state.as_str())) {
+                return state.clone();
+            }
+        }
+        // Every row has ended unsent. The latest change decides, but a row that was replaced defers to its copy.
+        match self.rows.last() {
+            Some((_, state_of_copy)) if latest_change.cause == "replaced_by_copy" => state_of_copy.clone(),
+            _ => latest_change.to.clone(),
+        }
+    }
+}
+
 impl State {
     /// Applies and checks a transaction's state changes. Returns those that alter an id's combined state, each with the
     /// new state.
@@ -69,21 +98,10 @@ impl State {
                 .clone();
             self.ids.app_visible_id.insert(row.clone(), app_visible_id.clone());
             let id = self.ids.ids.entry(app_visible_id).or_default();
-            match id.rows.iter_mut().find(|(other, _)| other == row) {
-                Some((_, state)) => state.clone_from(&change.to),
-                None => id.rows.push((row.clone(), change.to.clone())),
-            }
-            let newest = |states: &[&str]| id.rows.iter().rfind(|(_, state)| states.contains(&state.as_str()));
-            // The states in order of precedence (`external` means sent by another system). If every row has ended
-            // unsent, the latest change decides, except that a row that was replaced defers to its copy.
-            let state = newest(&["sent", "external"])
-                .or_else(|| newest(&["unknown"]))
-                .or_else(|| newest(&["dead_letter"]))
-                .or_else(|| newest(&["pending", "enqueued", "processing", "retry"]))
-                .or(id.rows.last().filter(|_| change.cause == "replaced_by_copy"))
-                .map_or(&change.to, |(_, state)| state)
-                .clone();
-            if std::mem::replace(&mut id.state, state.clone()) != state {
+            id.apply(change);
+            let state = id.combined_state(change);
+            if id.state != state {
+                id.state.clone_from(&state);
                 state_changes.push((change, state));
             }
             id.last_event_state = store

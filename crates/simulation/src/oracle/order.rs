@@ -11,7 +11,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sealpost::mail::envelope::Envelope;
-use sealpost::mail::family::{Family, find};
+use sealpost::mail::family::find;
 
 use super::{Oracle, Role, State, Who};
 use crate::report::Invariant;
@@ -28,21 +28,26 @@ pub(super) struct Tracker {
     still_admitted: BTreeMap<u64, BTreeSet<String>>,
 }
 
-fn family(row: &OutboxRow) -> Option<&'static Family> {
-    find(&row.family)
-}
-
-fn is_bulk(row: &OutboxRow) -> bool {
-    row.bulk
+impl Tracker {
+    /// Narrows a relay run's `still_admitted` to the mails that are admitted `after` a transaction, and returns it.
+    fn update_still_admitted(&mut self, who: Who, after: &BTreeMap<String, OutboxRow>) -> BTreeSet<String> {
+        let admitted = after.values().filter(|row| is_admitted(row));
+        let mut ids: BTreeSet<String> = admitted.map(|row| row.id.clone()).collect();
+        if let Some(earlier) = self.still_admitted.get(&who.invocation) {
+            ids.retain(|id| earlier.contains(id));
+        }
+        self.still_admitted.insert(who.invocation, ids.clone());
+        ids
+    }
 }
 
 /// Whether a bulk mail needs admission. One that the provider may have accepted (`doubts`) is retried without it.
 fn awaits_admission(row: &OutboxRow) -> bool {
-    is_bulk(row) && row.doubts == 0 && ["pending", "retry"].contains(&row.status.as_str())
+    row.bulk && row.doubts == 0 && ["pending", "retry"].contains(&row.status.as_str())
 }
 
 fn is_admitted(row: &OutboxRow) -> bool {
-    is_bulk(row) && ["enqueued", "processing"].contains(&row.status.as_str())
+    row.bulk && ["enqueued", "processing"].contains(&row.status.as_str())
 }
 
 impl Oracle {
@@ -52,7 +57,7 @@ impl Oracle {
         let row = Envelope::read(Some(body))
             .ok()
             .and_then(|envelope| state.rows.get(&envelope.outbox_id).cloned());
-        let Some(row) = row.filter(is_bulk) else { return };
+        let Some(row) = row.filter(|row| row.bulk) else { return };
         state.report.checked(Invariant::P2);
         // A single mail that an operator sends again is queued at once.
         if ![Role::Relay, Role::People].contains(&who.role) {
@@ -75,11 +80,7 @@ impl State {
         if who.role != Role::Relay {
             return;
         }
-        let admitted_ids = after.values().filter(|row| is_admitted(row)).map(|row| row.id.clone());
-        let admitted_ids: BTreeSet<String> = admitted_ids.collect();
-        let still_admitted = self.order.still_admitted.get(&who.invocation).unwrap_or(&admitted_ids);
-        let still_admitted: BTreeSet<String> = still_admitted.intersection(&admitted_ids).cloned().collect();
-        self.order.still_admitted.insert(who.invocation, still_admitted.clone());
+        let still_admitted = self.order.update_still_admitted(who, after);
         let is_newly_admitted = |row: &OutboxRow| {
             let old = before.get(&row.id);
             let is_over = row.not_after.is_some_and(|end| end <= now + who.skew);
@@ -159,7 +160,7 @@ impl State {
         if is_urgent && intervals.urgent > 0 {
             return;
         }
-        let Some(priority) = family(row).map(|family| if is_urgent { 0 } else { family.priority }) else {
+        let Some(priority) = find(&row.family).map(|family| if is_urgent { 0 } else { family.priority }) else {
             return;
         };
         let id = row.id.clone();

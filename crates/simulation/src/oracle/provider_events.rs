@@ -12,7 +12,7 @@
 use super::{Oracle, State};
 use crate::full_messages::REQUESTED_FAMILY;
 use crate::report::Invariant;
-use crate::store::{EventRow, Store};
+use crate::store::{EventRow, OutboxRow, Store};
 
 /// An event that the simulated provider reports about a mail.
 #[derive(Clone, Debug)]
@@ -309,49 +309,57 @@ impl State {
                 continue;
             };
             self.report.checked(Invariant::I1);
-            // If the deciding bounce may be an out-of-office reply, an unacknowledged delivery may have canceled it.
-            // The lowest acceptable weight is then that delivery's.
-            let arrivals = self.occurred_events.iter().filter(|reported| {
-                deciding_event.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
-            });
-            let lowest_weight = arrivals.map(weight).fold(weight(deciding_event), Ord::min);
-            let candidates = self
-                .occurred_events
-                .iter()
-                .filter(|reported| reported.message_id == *message_id && counts(reported))
-                .filter(|reported| weight(reported) >= lowest_weight);
-            // If the mail went out through two providers, the other copy's events may decide.
-            let other_copy_events = self
-                .occurred_events
-                .iter()
-                .filter(|reported| {
-                    reported.message_id != *message_id
-                        && self.row_by_message_id.get(&reported.message_id) == Some(&row.id)
-                })
-                .filter(|reported| self.other_copy_wins(reported, deciding_event, &row.id));
-            // An accepted copy without further events also outweighs a dropped one.
-            let has_other = self
-                .row_by_message_id
-                .iter()
-                .any(|(other, row_id)| other != message_id && *row_id == row.id);
-            if is_dropped(deciding_event) && has_other && row.delivery.as_deref() == Some("sent") {
-                continue;
-            }
-            if !candidates
-                .chain(other_copy_events)
-                .any(|reported| row.delivery.as_deref() == Some(delivery_status(reported.event_type)))
-            {
-                problems.push((
-                    Invariant::I1,
-                    format!(
-                        "{} is {:?} at its recipient, and the provider said {}",
-                        row.id, row.delivery, deciding_event.event_type
-                    ),
-                ));
+            if !self.is_delivery_justified(row, deciding_event, counts) {
+                let what = format!(
+                    "{} is {:?} at its recipient, and the provider said {}",
+                    row.id, row.delivery, deciding_event.event_type
+                );
+                problems.push((Invariant::I1, what));
             }
         }
         for (invariant, what) in problems {
             self.add_violation(invariant, what);
         }
+    }
+
+    /// Whether a row's delivery status comes from `deciding_event`, the weightiest acknowledged event, or from one that
+    /// may override it. `counts` is false for an out-of-office reply that must be ignored.
+    fn is_delivery_justified(
+        &self,
+        row: &OutboxRow,
+        deciding_event: &ReportedEvent,
+        counts: impl Fn(&&ReportedEvent) -> bool,
+    ) -> bool {
+        let message_id = &deciding_event.message_id;
+        // If the deciding bounce may be an out-of-office reply, an unacknowledged delivery may have canceled it.
+        // The lowest acceptable weight is then that delivery's.
+        let arrivals = self.occurred_events.iter().filter(|reported| {
+            deciding_event.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
+        });
+        let lowest_weight = arrivals.map(weight).fold(weight(deciding_event), Ord::min);
+        let candidates = self
+            .occurred_events
+            .iter()
+            .filter(|reported| reported.message_id == *message_id && counts(reported))
+            .filter(|reported| weight(reported) >= lowest_weight);
+        // If the mail went out through two providers, the other copy's events may decide.
+        let other_copy_events = self
+            .occurred_events
+            .iter()
+            .filter(|reported| {
+                reported.message_id != *message_id && self.row_by_message_id.get(&reported.message_id) == Some(&row.id)
+            })
+            .filter(|reported| self.other_copy_wins(reported, deciding_event, &row.id));
+        // An accepted copy without further events also outweighs a dropped one.
+        let has_other = self
+            .row_by_message_id
+            .iter()
+            .any(|(other, row_id)| other != message_id && *row_id == row.id);
+        if is_dropped(deciding_event) && has_other && row.delivery.as_deref() == Some("sent") {
+            return true;
+        }
+        candidates
+            .chain(other_copy_events)
+            .any(|reported| row.delivery.as_deref() == Some(delivery_status(reported.event_type)))
     }
 }

@@ -70,7 +70,7 @@ impl SimDatabase {
         self.sim.count_fault(WORKER_SUSPENSION);
         // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
         // over.
-        let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
+        let lease = self.sim.config(Program::First).timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
         let (least, extra) = choices.one(self.subject(), &lengths);

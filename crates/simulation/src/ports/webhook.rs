@@ -78,7 +78,7 @@ fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault
     {
         return Some(EndpointFault::Outage);
     }
-    if apps.refuses.get() == Some(number) {
+    if apps.refused_event.get() == Some(number) {
         return Some(EndpointFault::EventAlwaysRefused);
     }
     if sim.faults_are_over.get() || !sim.choices.chance(SUBJECT, apps.fault_permille) {

@@ -6,8 +6,9 @@ mod versions;
 
 use facts::fact;
 pub use facts::{Fact, crowd, hash_of};
+use sealpost::config::Config;
 pub use sealpost_testkit::START_MS;
-use versions::{PROFILES, SECOND_PROGRAMS, Version};
+use versions::{PROFILES, SECOND_PROGRAMS};
 pub use versions::{Profile, Program, SMTP_URL, version};
 
 use super::bystander::Bystander;
@@ -177,7 +178,7 @@ impl Setting {
     }
 
     /// The configuration of one Worker version in this run.
-    pub fn version(&self, program: Program) -> &'static Version {
+    pub fn version(&self, program: Program) -> &'static Config {
         version(
             self.profile,
             self.rate_limit,

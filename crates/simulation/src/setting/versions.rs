@@ -21,11 +21,6 @@ use crate::urgent::Urgency;
 /// The address of the simulated mail server. No real socket is opened.
 pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";
 
-/// A version of the program with its settings.
-pub struct Version {
-    pub config: Config,
-}
-
 /// Settings that the versions of a run share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
@@ -223,8 +218,8 @@ pub fn version(
     program: Program,
     has_fallback: bool,
     routes: Routes,
-) -> &'static Version {
-    static CACHE: Mutex<BTreeMap<([u8; 5], Routes), &Version>> = Mutex::new(BTreeMap::new());
+) -> &'static Config {
+    static CACHE: Mutex<BTreeMap<([u8; 5], Routes), &Config>> = Mutex::new(BTreeMap::new());
     let key = [
         profile as u8,
         rate_limit as u8,
@@ -262,6 +257,6 @@ pub fn version(
         }
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
         config.timing = config.timing.for_families(config.policy);
-        Box::leak(Box::new(Version { config }))
+        Box::leak(Box::new(config))
     })
 }

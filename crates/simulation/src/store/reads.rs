@@ -10,6 +10,18 @@ use super::{AttemptRow, EventRow, OutboxRow, PauseRow, ProviderEventRow, Store};
 use crate::full_messages::REQUESTED_FAMILY;
 
 impl Store {
+    /// Runs a query, and collects what `read` makes of each row.
+    fn query<T, C: FromIterator<T>>(
+        &self,
+        sql: &str,
+        arguments: impl rusqlite::Params,
+        read: impl FnMut(&rusqlite::Row<'_>) -> rusqlite::Result<T>,
+    ) -> C {
+        let mut statement = self.connection.prepare_cached(sql).expect(sql);
+        let rows = statement.query_map(arguments, read).expect(sql);
+        rows.map(|row| row.expect(sql)).collect()
+    }
+
     /// The rows of the outbox, by id. The same `Rc` is returned until the table is written.
     pub fn outbox(&self) -> Rc<BTreeMap<String, OutboxRow>> {
         self.cache.outbox.or_read(|| self.read_outbox())
@@ -17,55 +29,46 @@ impl Store {
 
     fn read_outbox(&self) -> BTreeMap<String, OutboxRow> {
         // A mail sent alone has its idempotency key as `request_id`, so the `iif` yields an id only for a batch.
-        let mut statement = self
-            .connection
-            .prepare_cached(
-                "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
+        let sql = "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
                    next_attempt_at, not_before, not_after, request_sha256, provider_scope, provider_message_id, recipient_hash,
                    updated_at, delivery, resend_of, resolved_at, iif(request_id <> idempotency_key, request_id, NULL), seq,
                    publish_count, doubts, revision, bulk, provider, copy_of, priority, created_at, request_position
-                 FROM outbox",
-            )
-            .expect("the schema is as the oracle knows it");
-        let rows = statement
-            .query_map([], |row| {
-                Ok(OutboxRow {
-                    id: row.get(0)?,
-                    key: row.get(1)?,
-                    family: row.get(2)?,
-                    status: row.get(3)?,
-                    cause: row.get(4)?,
-                    token: row.get(5)?,
-                    expires_at: row.get(6)?,
-                    relay_at: row.get(7)?,
-                    next_attempt_at: row.get(8)?,
-                    not_before: row.get(9)?,
-                    not_after: row.get(10)?,
-                    sha256: row.get(11)?,
-                    scope: row.get(12)?,
-                    message_id: row.get(13)?,
-                    recipient_hash: row.get(14)?,
-                    updated_at: row.get(15)?,
-                    delivery: row.get(16)?,
-                    resend_of: row.get(17)?,
-                    resolved_at: row.get(18)?,
-                    batch: row.get(19)?,
-                    seq: row.get(20)?,
-                    publish_count: row.get(21)?,
-                    doubts: row.get(22)?,
-                    revision: row.get(23)?,
-                    bulk: row.get(24)?,
-                    provider: row.get(25)?,
-                    copy_of: row.get(26)?,
-                    priority: row.get(27)?,
-                    created_at: row.get(28)?,
-                    position: row.get(29)?,
-                })
+                 FROM outbox";
+        let rows: Vec<OutboxRow> = self.query(sql, [], |row| {
+            Ok(OutboxRow {
+                id: row.get(0)?,
+                key: row.get(1)?,
+                family: row.get(2)?,
+                status: row.get(3)?,
+                cause: row.get(4)?,
+                token: row.get(5)?,
+                expires_at: row.get(6)?,
+                relay_at: row.get(7)?,
+                next_attempt_at: row.get(8)?,
+                not_before: row.get(9)?,
+                not_after: row.get(10)?,
+                sha256: row.get(11)?,
+                scope: row.get(12)?,
+                message_id: row.get(13)?,
+                recipient_hash: row.get(14)?,
+                updated_at: row.get(15)?,
+                delivery: row.get(16)?,
+                resend_of: row.get(17)?,
+                resolved_at: row.get(18)?,
+                batch: row.get(19)?,
+                seq: row.get(20)?,
+                publish_count: row.get(21)?,
+                doubts: row.get(22)?,
+                revision: row.get(23)?,
+                bulk: row.get(24)?,
+                provider: row.get(25)?,
+                copy_of: row.get(26)?,
+                priority: row.get(27)?,
+                created_at: row.get(28)?,
+                position: row.get(29)?,
             })
-            .expect("the rows of the outbox");
-        rows.map(|row| row.expect("a row of the outbox"))
-            .map(|row| (row.id.clone(), row))
-            .collect()
+        });
+        rows.into_iter().map(|row| (row.id.clone(), row)).collect()
     }
 
     /// The active permanent suppressions, as pairs of recipient hash and family (mail type), or `*` for all families.
@@ -78,17 +81,10 @@ impl Store {
     }
 
     fn read_suppressed(&self) -> BTreeSet<(String, String)> {
-        let mut statement = self
-            .connection
-            .prepare_cached(
-                "SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL
+        let sql = "SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL
                  UNION ALL SELECT recipient_hash, ?1 FROM suppressions WHERE lifted_at IS NULL AND until IS NULL AND family = '*'
-                   AND (spares_from IS NULL OR instr(',' || complained_about || ',', ',' || ?1 || ',') > 0)")
-            .expect("the schema is as the oracle knows it");
-        let rows = statement
-            .query_map([REQUESTED_FAMILY], |row| Ok((row.get(0)?, row.get(1)?)))
-            .expect("the suppressions");
-        rows.map(|row| row.expect("a suppression")).collect()
+                   AND (spares_from IS NULL OR instr(',' || complained_about || ',', ',' || ?1 || ',') > 0)";
+        self.query(sql, [REQUESTED_FAMILY], |row| Ok((row.get(0)?, row.get(1)?)))
     }
 
     /// The pauses of sending, by their scope: what is paused, such as one family, or `*` for all mail.
@@ -97,28 +93,20 @@ impl Store {
     }
 
     fn read_pauses(&self) -> BTreeMap<String, PauseRow> {
-        let mut statement = self
-            .connection
-            .prepare_cached(
-                "SELECT scope, until, probe_token, reason, strikes, mail_probes_at, created_at,
-                   coalesce(mail_failed_at, created_at) FROM pauses",
-            )
-            .expect("the schema is as the oracle knows it");
-        let rows = statement
-            .query_map([], |row| {
-                let pause = PauseRow {
-                    reason: row.get(3)?,
-                    until: row.get(1)?,
-                    probe: row.get(2)?,
-                    strikes: row.get(4)?,
-                    mail_probes_at: row.get(5)?,
-                    created_at: row.get(6)?,
-                    mail_failed_at: row.get(7)?,
-                };
-                Ok((row.get(0)?, pause))
-            })
-            .expect("the pauses");
-        rows.map(|row| row.expect("a pause")).collect()
+        let sql = "SELECT scope, until, probe_token, reason, strikes, mail_probes_at, created_at,
+                   coalesce(mail_failed_at, created_at) FROM pauses";
+        self.query(sql, [], |row| {
+            let pause = PauseRow {
+                reason: row.get(3)?,
+                until: row.get(1)?,
+                probe: row.get(2)?,
+                strikes: row.get(4)?,
+                mail_probes_at: row.get(5)?,
+                created_at: row.get(6)?,
+                mail_failed_at: row.get(7)?,
+            };
+            Ok((row.get(0)?, pause))
+        })
     }
 
     /// The attempts, by id.
@@ -127,23 +115,17 @@ impl Store {
     }
 
     fn read_attempts(&self) -> BTreeMap<String, AttemptRow> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT id, outbox_id, claim_token, outcome, ruled_out_at IS NOT NULL, coalesce(request_id, '') FROM attempts")
-            .expect("the schema is as the oracle knows it");
-        let rows = statement
-            .query_map([], |row| {
-                let attempt = AttemptRow {
-                    outbox_id: row.get(1)?,
-                    token: row.get(2)?,
-                    outcome: row.get(3)?,
-                    is_ruled_out: row.get(4)?,
-                    request: row.get(5)?,
-                };
-                Ok((row.get(0)?, attempt))
-            })
-            .expect("the attempts");
-        rows.map(|row| row.expect("an attempt")).collect()
+        let sql = "SELECT id, outbox_id, claim_token, outcome, ruled_out_at IS NOT NULL, coalesce(request_id, '') FROM attempts";
+        self.query(sql, [], |row| {
+            let attempt = AttemptRow {
+                outbox_id: row.get(1)?,
+                token: row.get(2)?,
+                outcome: row.get(3)?,
+                is_ruled_out: row.get(4)?,
+                request: row.get(5)?,
+            };
+            Ok((row.get(0)?, attempt))
+        })
     }
 
     /// The mails' status changes after a sequence number. The table also holds notifications that are only for apps.
@@ -163,23 +145,16 @@ impl Store {
     }
 
     fn read_events(&self, sql: &str, arguments: impl rusqlite::Params) -> Vec<EventRow> {
-        let mut statement = self
-            .connection
-            .prepare_cached(sql)
-            .expect("the schema is as the oracle knows it");
-        let rows = statement
-            .query_map(arguments, |row| {
-                Ok(EventRow {
-                    seq: row.get(0)?,
-                    outbox_id: row.get(1)?,
-                    from: row.get(2)?,
-                    to: row.get(3)?,
-                    cause: row.get(4)?,
-                    at: row.get(5)?,
-                })
+        self.query(sql, arguments, |row| {
+            Ok(EventRow {
+                seq: row.get(0)?,
+                outbox_id: row.get(1)?,
+                from: row.get(2)?,
+                to: row.get(3)?,
+                cause: row.get(4)?,
+                at: row.get(5)?,
             })
-            .expect("the events");
-        rows.map(|row| row.expect("an event")).collect()
+        })
     }
 
     /// The provider events that were matched to a mail, and the unsubscriptions.
@@ -189,22 +164,15 @@ impl Store {
             WHERE processed_at IS NOT NULL
           UNION ALL SELECT outbox_id || ' ' || created_at, outbox_id, reason, created_at, created_at FROM suppressions
             WHERE reason = 'unsubscribed' AND outbox_id IS NOT NULL";
-        let mut statement = self
-            .connection
-            .prepare_cached(EVENT)
-            .expect("the oracle's own question");
-        let rows = statement
-            .query_map([], |row| {
-                Ok(ProviderEventRow {
-                    unique_name: row.get(0)?,
-                    outbox_id: row.get(1)?,
-                    event_type: row.get(2)?,
-                    at: row.get(3)?,
-                    recorded_at: row.get(4)?,
-                })
+        self.query(EVENT, [], |row| {
+            Ok(ProviderEventRow {
+                unique_name: row.get(0)?,
+                outbox_id: row.get(1)?,
+                event_type: row.get(2)?,
+                at: row.get(3)?,
+                recorded_at: row.get(4)?,
             })
-            .expect("the provider events");
-        rows.map(|row| row.expect("a provider event")).collect()
+        })
     }
 
     /// Runs a query with one argument, and returns the text in its first row, if any.
@@ -251,16 +219,10 @@ impl Store {
             "pledges",
             "sqlite_sequence",
         ];
-        let mut tables = self
-            .connection
-            .prepare_cached("SELECT name FROM sqlite_schema WHERE type = 'table'")
-            .expect("the schema");
-        let tables: Vec<String> = tables
-            .query_map([], |row| row.get(0))
-            .expect("the tables")
-            .map(|name| name.expect("a name"))
-            .filter(|name: &String| !PERSONAL.contains(&name.as_str()))
-            .collect();
+        let mut tables: Vec<String> = self.query("SELECT name FROM sqlite_schema WHERE type = 'table'", [], |row| {
+            row.get(0)
+        });
+        tables.retain(|name| !PERSONAL.contains(&name.as_str()));
         let mut texts = Vec::new();
         for table in tables {
             // Three tables have one column that may hold personal data, but only while the mail's content exists. The

@@ -24,7 +24,7 @@ const UNREADABLE_MESSAGE: &str = "hello";
 /// A valid queue message for a mail that does not exist.
 const ORPHAN_MESSAGE: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
 
-/// Builds `count` plain mails. The last argument, `true`, gives a mail all the data that it needs to be rendered.
+/// Builds `count` plain mails.
 fn notices(count: u32) -> Vec<Fact> {
     (0..count).map(|number| Fact::new(number, "notice")).collect()
 }
