@@ -422,7 +422,7 @@ fn new_row<W: World>(
         app: source_mail.app.clone(),
         content_bytes: row.content_bytes.saturating_add(file_bytes),
         // These rows link a mail to its one-time codes. `record_copy` copies them from the original.
-        facts: Vec::new(),
+        secret_lookup_keys: Vec::new(),
         // The copy is exempt from `max_per_recipient`, so support can reach a person whose limit somebody else has used
         // up.
         limit: None,

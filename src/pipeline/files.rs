@@ -40,13 +40,13 @@ pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> Str
 
 /// The object keys and bytes of the large files of an intent (a requested mail).
 ///
-/// An intent is marked `again` if it repeats an earlier one of its request, or if the settings refuse it. It is then
+/// An intent is marked `skips_insert` if it repeats an earlier one of its request, or if the settings refuse it. It is then
 /// never inserted, so its files are skipped.
 fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
     intent
         .attachments
         .iter()
-        .filter(|_| !intent.again)
+        .filter(|_| !intent.skips_insert)
         .filter_map(|file| file.object.as_ref())
 }
 

@@ -26,7 +26,7 @@ pub struct Former {
     pub owners: Arc<Owners>,
     /// For an app with private keys: the keys that the intent would have in the shared space.
     pub shared_keys: Vec<String>,
-    /// The earlier values of [`NewIntent::facts`]: the hashes by which a corrected mail finds the one-time codes to
+    /// The earlier values of [`NewIntent::secret_lookup_keys`]: the hashes by which a corrected mail finds the one-time codes to
     /// repeat.
     pub former_facts: Vec<String>,
     /// The earlier values of [`NewIntent::send_id`], the hash of the `id` that the app gave the intent.
@@ -43,7 +43,8 @@ struct LookupFields<'a> {
     fingerprint_version: u32,
     recipient_hash: &'a str,
     /// The hashes by which a corrected mail finds the one-time codes to repeat.
-    facts: &'a [String],
+    #[serde(rename = "facts")]
+    secret_lookup_keys: &'a [String],
     /// The hash of the `id` that the app gave the intent.
     send_id: Option<&'a str>,
     /// Whether an earlier intent of the request has the same key, but another fingerprint.
@@ -63,7 +64,7 @@ pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
         fingerprint: &intent.fingerprint,
         fingerprint_version: intent.fingerprint_version,
         recipient_hash: &intent.recipient_hash,
-        facts: &intent.facts,
+        secret_lookup_keys: &intent.secret_lookup_keys,
         send_id: intent.send_id.as_deref(),
         contradicts: intent.contradicts,
         to_hashes: &intent.to_hashes,

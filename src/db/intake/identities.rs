@@ -52,7 +52,8 @@ struct WithSendId<'a> {
 #[derive(Serialize)]
 struct WithSecret<'a> {
     /// The hashes by which a corrected version of the mail finds this code or link, in order to repeat it.
-    facts: &'a [String],
+    #[serde(rename = "facts")]
+    secret_lookup_keys: &'a [String],
     recipient_hash: &'a str,
     /// The mail's one-time codes and links, as JSON.
     secret: Option<&'a str>,
@@ -73,8 +74,8 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
             send_id,
             relay_at: intent.relay_at,
         }),
-        secret: (!intent.facts.is_empty()).then(|| WithSecret {
-            facts: &intent.facts,
+        secret: (!intent.secret_lookup_keys.is_empty()).then(|| WithSecret {
+            secret_lookup_keys: &intent.secret_lookup_keys,
             recipient_hash: &intent.recipient_hash,
             secret: intent.secret.as_deref(),
         }),

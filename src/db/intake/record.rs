@@ -117,14 +117,16 @@ pub struct NewIntent {
     pub send_id: Option<String>,
     /// Hashes of the key without the revision, by which later revisions reuse this mail's one-time codes and links.
     /// Empty if the mail can have none.
-    pub facts: Vec<String>,
+    #[serde(rename = "facts")]
+    pub secret_lookup_keys: Vec<String>,
     /// The one-time codes and links in its content, as canonical JSON.
     pub secret: Option<String>,
     /// How many exact copies of this intent follow in the request.
     pub copies: u32,
     /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or
     /// the current settings refuse it.
-    pub again: bool,
+    #[serde(rename = "again")]
+    pub skips_insert: bool,
     /// Whether an earlier intent of the request has the same key, but a different fingerprint.
     pub contradicts: bool,
 }
@@ -260,7 +262,7 @@ impl<'a> Recording<'a> {
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
         let (mut contents, mut attachments, mut recipients) = (Vec::new(), Vec::new(), Vec::new());
-        for intent in intents.iter().filter(|intent| !intent.again) {
+        for intent in intents.iter().filter(|intent| !intent.skips_insert) {
             let id = &intent.id;
             if !intent.content.is_empty() {
                 contents.push((ContentRow { id }, &*intent.content));

@@ -44,7 +44,7 @@ impl Item for NewIntent {
         let keys = self.keys.iter().map(|key| &key.key);
         let former = &self.former;
         let lists = [
-            &self.facts,
+            &self.secret_lookup_keys,
             &former.shared_keys,
             &former.former_facts,
             &former.former_send_ids,

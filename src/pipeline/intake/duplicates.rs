@@ -30,7 +30,7 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
 
 /// The request's distinct intents, each with the number of its exact copies. `first_of` comes from `first_positions`.
 ///
-/// Of several that share a key, only the first is inserted. The others are marked `again`, so that the database only
+/// Of several that share a key, only the first is inserted. The others are marked `skips_insert`, so that the database only
 /// looks them up and gives them the result of the first.
 pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
     let occurrences = |position: usize| first_of.iter().filter(|first| **first == position).count();
@@ -41,7 +41,7 @@ pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<New
             let first_with_key = first_with_same_key(new, intent);
             NewIntent {
                 copies: occurrences(position).saturating_sub(1).saturating_as::<u32>(),
-                again: intent.again || first_with_key.id != intent.id,
+                skips_insert: intent.skips_insert || first_with_key.id != intent.id,
                 contradicts: first_with_key.fingerprint != intent.fingerprint,
                 // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others
                 // must follow it.

@@ -28,7 +28,7 @@ pub(crate) struct Hashes {
     /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
     pub(crate) keys: Vec<NewKey>,
     /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
-    pub(crate) facts: Vec<String>,
+    pub(crate) secret_lookup_keys: Vec<String>,
     /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
     pub(crate) send_id: Option<String>,
     /// The corresponding hashes in the app's earlier key spaces.
@@ -51,7 +51,7 @@ impl Hashes {
         // Only mails from templates can share one-time codes and links among their revisions.
         if family.is_some_and(|family| family.template.is_some()) && intent.emails_request.is_none() {
             let hash_without_revision = |space| facts_for(&config.keys, space, &intent.identity);
-            hashes.facts = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
+            hashes.secret_lookup_keys = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
             let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
             if may_have_codes {
                 hashes.former.former_facts = spaces.former().flat_map(hash_without_revision).collect();
@@ -65,7 +65,7 @@ impl Hashes {
         hashes
     }
 
-    /// Computes only the hashes of the key and revision, leaving `facts` and `send_id` empty.
+    /// Computes only the hashes of the key and revision, leaving `secret_lookup_keys` and `send_id` empty.
     pub(crate) fn of_key(
         config: &Config,
         owners: &Arc<Owners>,

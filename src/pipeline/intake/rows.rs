@@ -242,8 +242,8 @@ fn new_intent(
     }
 
     let content = intent.content.to_json();
-    // `facts` are the hashes by which a revision finds the codes and links of earlier ones.
-    let may_inherit_secrets = intent.revision > 0 && !hashes.facts.is_empty();
+    // `secret_lookup_keys` are the hashes by which a revision finds the codes and links of earlier ones.
+    let may_inherit_secrets = intent.revision > 0 && !hashes.secret_lookup_keys.is_empty();
     let inherited_bytes_max = if may_inherit_secrets {
         INHERITED_SECRET_BYTES_MAX
     } else {
@@ -326,13 +326,13 @@ fn new_intent(
         attachments: attachments.into(),
         keys: hashes.keys,
         send_id: hashes.send_id,
-        facts: hashes.facts,
+        secret_lookup_keys: hashes.secret_lookup_keys,
         secret: intent.content.secret_json(),
         // `duplicates.rs` completes these three by comparing the intents of one request. `copies` counts exact repeats,
-        // `again` means that the intent is only looked up and never inserted, and `contradicts` that an earlier one has
+        // `skips_insert` means that the intent is only looked up and never inserted, and `contradicts` that an earlier one has
         // the same key but another recipient or content.
         copies: 0,
-        again: intent.refusal.is_some(),
+        skips_insert: intent.refusal.is_some(),
         contradicts: false,
     }
 }

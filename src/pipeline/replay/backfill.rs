@@ -78,10 +78,10 @@ pub(super) fn rows(world: &impl World, config: &Config, facts: &[Fact]) -> Vec<N
                 content_bytes: NO_CONTENT_BYTES,
                 keys: hashes.keys,
                 send_id: None,
-                facts: Vec::new(),
+                secret_lookup_keys: Vec::new(),
                 secret: None,
                 copies: 0,
-                again: false,
+                skips_insert: false,
                 contradicts: false,
             }
         })

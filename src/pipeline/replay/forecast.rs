@@ -108,11 +108,11 @@ impl ReplayIntents {
         forecast
     }
 
-    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted (`again`), for example
+    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted (`skips_insert`), for example
     /// because an earlier one has its key.
     fn is_repetition(&self, position: usize) -> bool {
         let intent = self.unique_index(position).and_then(|at| self.unique.get(at));
-        self.first_of.get(position) != Some(&position) || intent.is_none_or(|intent| intent.again)
+        self.first_of.get(position) != Some(&position) || intent.is_none_or(|intent| intent.skips_insert)
     }
 }
 
