@@ -1,8 +1,11 @@
 //! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
 //!
-//! A *claim* is a queue consumer's temporary lock on the mails that it is sending. A *slot* is the time at which the
-//! rate limit allows a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the
-//! lifetime of an idempotency key at the provider. The *relay* is the periodic job that queues due mails.
+//! To send a mail, a queue consumer *claims* (temporarily locks) it, waits for its *slot* (the time at which the rate
+//! limit allows a call), calls the provider, and stores the result. Urgent and ordinary mails have separate *lanes* of
+//! slots.
+//!
+//! The *provider window* is how long the provider remembers an idempotency key, so that a repeated call sends no second
+//! mail. Its last part, the *margin*, is not relied on. The *relay* is the periodic job that queues due mails.
 
 use core::time::Duration;
 
@@ -28,7 +31,7 @@ const LEASE_MS_DEFAULT: u64 = 300_000;
 const CONNECTIONS_MAX: usize = 6;
 /// Slots are spaced 1/50 further apart than the rate limit requires. Timers fire a little late, and a late call must
 /// not come too close to the next Worker's first.
-const RATE_LIMIT_MARGIN_SHARE: i64 = 50;
+const SLOT_MARGIN_DIVISOR: i64 = 50;
 /// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
 const LAST_REPLY_TIMEOUTS: u32 = 3;
 /// The time that a claim allows for scheduling and rendering, on top of its waits and timeouts.
@@ -38,10 +41,10 @@ const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;
 /// Half of the rate limit is reserved for urgent mails. By default that is four calls a second, so a sign-in code waits
 /// a quarter of a second.
-const URGENT_SHARE: u32 = 2;
+const URGENT_RATE_DIVISOR: u32 = 2;
 
 /// A provider window that is shorter than the configured one gets 1/24 of its length as a safety margin.
-const MARGIN_SHARE: u32 = 24;
+const WINDOW_MARGIN_DIVISOR: u32 = 24;
 
 /// The minimum of `DELETE_AFTER_DAYS`.
 ///
@@ -49,7 +52,10 @@ const MARGIN_SHARE: u32 = 24;
 /// by then. So this exceeds the longest `PROVIDER_WINDOW_MS`, and also the week within which deliveries and bounces are
 /// reported.
 const DELETE_AFTER_DAYS_MIN: u64 = 8;
-const DAY: Duration = Duration::from_secs(86_400);
+
+const HOUR_MS: u64 = 3_600_000;
+const DAY_MS: u64 = 24 * HOUR_MS;
+const DAY: Duration = Duration::from_millis(DAY_MS);
 
 /// The numeric settings. Their defaults suit Resend and a paid plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,6 +115,7 @@ impl Timing {
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
             calls_at_once: count("CALLS_AT_ONCE", 5, (1, 100))?.saturating_as(),
             calls_per_second: count("PACE_PER_SECOND", 8, (0, CALLS_PER_SECOND_MAX))?,
+            // `for_families` sets this.
             urgent_per_second: 0,
             rate_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             rate_limit_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
@@ -118,28 +125,20 @@ impl Timing {
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
             backoff_base: ms("BACKOFF_BASE_MS", 10_000, (10, 600_000))?,
             window: ProviderWindow {
-                length: ms("PROVIDER_WINDOW_MS", 86_400_000, (0, 604_800_000))?,
-                margin: ms("PROVIDER_WINDOW_MARGIN_MS", 3_600_000, (0, 86_400_000))?,
+                length: ms("PROVIDER_WINDOW_MS", DAY_MS, (0, 7 * DAY_MS))?,
+                margin: ms("PROVIDER_WINDOW_MARGIN_MS", HOUR_MS, (0, DAY_MS))?,
             },
             // `CONSUMER` is a consumer's fixed overhead in subrequests. One more is needed to send a mail.
             subrequest_budget: count("SUBREQUEST_BUDGET", 50, (CONSUMER.saturating_as::<u64>() + 1, 10_000))?,
             isolated_crashes_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
-            enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, 86_400_000))?,
-            tick: ms("TICK_MS", 60_000, (10, 3_600_000))?,
-            retention: ms("RETENTION_MS", 604_800_000, (3_600_000, 34_560_000_000))?,
+            enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, DAY_MS))?,
+            tick: ms("TICK_MS", 60_000, (10, HOUR_MS))?,
+            retention: ms("RETENTION_MS", 7 * DAY_MS, (HOUR_MS, 400 * DAY_MS))?,
             delete_after: None,
-            pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
+            pause: ms("PAUSE_MS", 60_000, (10, HOUR_MS))?,
         };
-        // A claim covers the wait for a slot (or the database request before the call, if that takes longer), the call,
-        // storing its result, and clock skew.
-        let parts = [
-            timing.rate_limit_wait.max(timing.database_timeout),
-            timing.provider_timeout,
-            timing.database_timeout,
-            timing.skew,
-        ];
-        timing.claim_time = parts.into_iter().fold(CLAIM_MARGIN, Duration::saturating_add);
+        timing.claim_time = timing.needed_claim_time();
         let lease_default = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
         timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
         // Defaults are not checked against the bounds, so 0 can stand for "never delete".
@@ -149,13 +148,25 @@ impl Timing {
         Ok(timing)
     }
 
+    /// The longest that sending a claimed mail can take.
+    fn needed_claim_time(&self) -> Duration {
+        // The database request before the call overlaps with the wait for a slot.
+        let before_call = self.rate_limit_wait.max(self.database_timeout);
+        let storing_result = self.database_timeout;
+        before_call
+            .saturating_add(self.provider_timeout)
+            .saturating_add(storing_result)
+            .saturating_add(self.skew)
+            .saturating_add(CLAIM_MARGIN)
+    }
+
     /// Reserves part of the rate limit for urgent mails, if any family (kind of mail) is urgent and the limit is at
     /// least two calls a second.
     ///
     /// Consumers book slots up to half a minute ahead, so without a reserve an urgent mail could wait that long.
     #[must_use]
     pub fn for_families(self, policy: &Policy) -> Self {
-        let share = self.calls_per_second / URGENT_SHARE;
+        let share = self.calls_per_second / URGENT_RATE_DIVISOR;
         Self {
             urgent_per_second: if policy.has_urgent_mails() { share } else { 0 },
             ..self
@@ -168,7 +179,7 @@ impl Timing {
         if whole_ms(self.lease) < needed_ms {
             return Err(SettingError::LeaseTooShort { needed_ms });
         }
-        let needed = self.margin_min();
+        let needed = self.window_margin_min();
         if !self.window.length.is_zero() && self.window.margin < needed {
             let needed_ms = whole_ms(needed);
             return Err(SettingError::MarginTooShort { needed_ms });
@@ -177,24 +188,26 @@ impl Timing {
     }
 
     /// The least margin of a provider window, so that a call that begins within the window also ends within it.
-    fn margin_min(&self) -> Duration {
+    fn window_margin_min(&self) -> Duration {
         let call = self.provider_timeout.saturating_add(self.rate_limit_wait);
         call.saturating_add(self.skew)
     }
 
-    /// Returns the window of a provider that honours keys for `length`. If that is shorter than the settings say, the margin shrinks too.
+    /// Returns the window of a provider that honours keys for `length`. If that is shorter than the settings say, the
+    /// margin shrinks too.
     pub fn window_of(&self, length: Duration) -> ProviderWindow {
         if length >= self.window.length {
             return self.window;
         }
-        let share = length.checked_div(MARGIN_SHARE).unwrap_or_default();
+        let share = length.checked_div(WINDOW_MARGIN_DIVISOR).unwrap_or_default();
         ProviderWindow {
             length,
-            margin: self.window.margin.min(share.max(self.margin_min())),
+            margin: self.window.margin.min(share.max(self.window_margin_min())),
         }
     }
 
-    /// How many provider calls run at once. Calls beyond the platform's connections would use up their timeout while they wait.
+    /// How many provider calls run at once. Calls beyond the platform's connections would use up their timeout while
+    /// they wait.
     pub fn connections(&self) -> usize {
         self.calls_at_once.min(CONNECTIONS_MAX)
     }
@@ -223,12 +236,12 @@ impl Timing {
 
     /// Time between two slots of a lane, in ms; 0 for no limit.
     pub fn slot_interval_ms(&self, lane: Lane) -> i64 {
-        let distance = interval_ms(1_000, self.per_second(lane));
-        distance.saturating_add(distance / RATE_LIMIT_MARGIN_SHARE)
+        let interval = interval_ms(1_000, self.per_second(lane));
+        interval.saturating_add(interval / SLOT_MARGIN_DIVISOR)
     }
 
     /// The minimum time between one Worker's calls in a lane. Unlike the interval of slots, it has no margin.
-    pub fn call_distance(&self, lane: Lane) -> Duration {
+    pub fn min_time_between_calls(&self, lane: Lane) -> Duration {
         Duration::from_millis(interval_ms(1_000, self.per_second(lane)).unsigned_abs())
     }
 

@@ -1,6 +1,7 @@
 //! `GET /v1/intents/{id}/timeline`: what happened to a mail, in one list of plain sentences without personal data.
 //!
 //! The API calls a requested mail an *intent*. Its *retention* is the time for which its content and history are kept.
+//! A `Story` has the mail's database row (`intent`), attempts, state changes (`events`) and provider events.
 
 use super::handler::{Context, Failure};
 use super::story::{no_such_intent, second_copy, time};
@@ -17,6 +18,9 @@ use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
 use crate::ports::World;
 
+/// The name of the webhook endpoint for apps that have none of their own.
+const SHARED_ENDPOINT: &str = "";
+
 /// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
     let history = timeline_data(context.world.database(), context.mail_id()?).await?;
@@ -27,38 +31,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timelin
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
 pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
-    // `story` is the part of the history with the attempts, state changes and provider events. `row` is the mail's own
-    // database row, whose `settled_at` is when sending ended.
     let (story, row) = (&history.story, &history.story.intent);
-    let ended_at = row.settled_at.unwrap_or(row.updated_at);
-    let recorded = match &row.resend_of {
-        Some(original_id) => format!("An operator had the mail {original_id} sent again as this one."),
-        None => "Sealpost recorded the mail.".to_owned(),
-    };
-    let mut steps = vec![step(row.created_at, "recorded", &recorded, None)];
-    if row.not_before > Some(row.created_at) {
-        let text = "It was scheduled for later.";
-        steps.push(step(row.created_at, "waiting", text, None));
-    }
-    steps.extend(story.attempts.iter().filter_map(failed_attempt));
-    // A mail can be configured to go out a second time if its first attempt got no clear response. That step gets the
-    // time of the last attempt at the second provider.
-    steps.extend(second_copy(row).map(|copy| {
-        let call = story.attempts.iter().rfind(|entry| entry.provider == copy.provider);
-        let at = call.map_or(ended_at, |entry| entry.opened_at);
-        step(at, "second_copy", &copy.text, None)
-    }));
+    let mut steps = creation_steps(row);
+    steps.extend(story.attempts.iter().filter_map(failed_attempt_step));
+    steps.extend(second_copy_step(story));
     steps.extend(state_steps(story));
-    for (position, recipient) in history.outcomes.each().enumerate() {
-        if row.status == Status::Sent && recipient.status == Status::Suppressed {
-            let text = if recipient.is_limited {
-                "It was not sent to them, because they had reached the limit for this kind of mail."
-            } else {
-                "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
-            };
-            steps.push(step(ended_at, "left_out", &about_recipient(position, text), None));
-        }
-    }
+    steps.extend(left_out_steps(row, &history.outcomes));
     steps.extend(delivery_steps(story, &history.outcomes.left_out));
     let unsubscribed = "The recipient used its link to unsubscribe.";
     steps.extend(
@@ -67,7 +45,7 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
     );
     // These rows are loaded newest first.
     let app_events = history.app_events.iter().rev();
-    steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
+    steps.extend(app_events.filter_map(|event| app_event_step(event, story, config)));
     steps.extend(history.copies.iter().map(|copy| {
         let text = format!("An operator had it sent again as {}.", copy.id);
         step(copy.created_at, "sent_again", &text, None)
@@ -87,6 +65,48 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
         recipients: recipients(&history.outcomes),
         timeline: steps,
     }
+}
+
+fn sending_ended_at(row: &IntentRow) -> i64 {
+    row.settled_at.unwrap_or(row.updated_at)
+}
+
+fn creation_steps(row: &IntentRow) -> Vec<TimelineStep> {
+    let recorded = match &row.resend_of {
+        Some(original_id) => format!("An operator had the mail {original_id} sent again as this one."),
+        None => "Sealpost recorded the mail.".to_owned(),
+    };
+    let mut steps = vec![step(row.created_at, "recorded", &recorded, None)];
+    if row.not_before.is_some_and(|at| at > row.created_at) {
+        let text = "It was scheduled for later.";
+        steps.push(step(row.created_at, "waiting", text, None));
+    }
+    steps
+}
+
+/// A mail can be configured to go out through a second provider if its first attempt got no clear response.
+fn second_copy_step(story: &Story) -> Option<TimelineStep> {
+    let copy = second_copy(&story.intent)?;
+    let last_attempt = story.attempts.iter().rfind(|attempt| attempt.provider == copy.provider);
+    let at = last_attempt.map_or(sending_ended_at(&story.intent), |attempt| attempt.opened_at);
+    Some(step(at, "second_copy", &copy.text, None))
+}
+
+/// One step for each recipient who was left out of a mail that went to the others.
+fn left_out_steps(row: &IntentRow, outcomes: &RecipientResults) -> Vec<TimelineStep> {
+    let ended_at = sending_ended_at(row);
+    let mut steps = Vec::new();
+    for (position, recipient) in outcomes.each().enumerate() {
+        if row.status == Status::Sent && recipient.status == Status::Suppressed {
+            let text = if recipient.is_limited {
+                "It was not sent to them, because they had reached the limit for this kind of mail."
+            } else {
+                "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
+            };
+            steps.push(step(ended_at, "left_out", &about_recipient(position, text), None));
+        }
+    }
+    steps
 }
 
 /// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
@@ -109,7 +129,7 @@ fn about_recipient(position: usize, text: &str) -> String {
     format!("Recipient {}: {text}", position.saturating_add(1))
 }
 
-/// The webhook endpoint that receives this app's events: its own, or else the shared one (named ""). An *isolated* app,
+/// The webhook endpoint that receives this app's events: its own, or else the shared one. An *isolated* app,
 /// which is restricted to its own mails, never uses the shared one.
 ///
 /// `tokens` are the token hashes stored with the mail. They identify an app that has since been renamed.
@@ -118,8 +138,12 @@ fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> 
     let names_this_app = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
     let is_isolated = config.isolated_app_names().iter().any(names_this_app);
     let endpoint_named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);
-    app.and_then(endpoint_named)
-        .or_else(|| endpoint_named("").filter(|_| !is_isolated))
+    let shared = if is_isolated {
+        None
+    } else {
+        endpoint_named(SHARED_ENDPOINT)
+    };
+    app.and_then(endpoint_named).or(shared)
 }
 
 fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> TimelineStep {
@@ -133,7 +157,7 @@ fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timeline
     }
 }
 
-fn failed_attempt(attempt: &AttemptRow) -> Option<TimelineStep> {
+fn failed_attempt_step(attempt: &AttemptRow) -> Option<TimelineStep> {
     let text = match attempt.outcome? {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
@@ -157,38 +181,35 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<TimelineStep> {
 /// from the mail's row.
 fn state_steps(story: &Story) -> Vec<TimelineStep> {
     let row = &story.intent;
-    let state_step = |at, status: Status, cause: &str| {
-        // `Phase::Open` means that the mail is still waiting or being sent.
-        let name = if status.phase() == Phase::Open {
-            "waiting"
-        } else {
-            status.as_str()
-        };
-        Some(TimelineStep {
-            provider: if status == Status::Sent {
-                row.provider.clone()
-            } else {
-                None
-            },
-            ..step(at, name, state_text(status, cause)?, Some(cause))
-        })
-    };
     let (mut steps, mut last_status) = (Vec::new(), None);
     for change in &story.events {
         // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
         if change.from_status != Some(change.to_status) || change.to_status == Status::Retry {
-            steps.extend(state_step(change.at, change.to_status, &change.cause));
+            steps.extend(state_step(row, change.at, change.to_status, &change.cause));
             last_status = Some(change.to_status);
         }
     }
     if row.status.phase() != Phase::Open && last_status != Some(row.status) {
-        steps.extend(state_step(
-            row.settled_at.unwrap_or(row.updated_at),
-            row.status,
-            &row.cause,
-        ));
+        steps.extend(state_step(row, sending_ended_at(row), row.status, &row.cause));
     }
     steps
+}
+
+fn state_step(row: &IntentRow, at: i64, status: Status, cause: &str) -> Option<TimelineStep> {
+    // `Phase::Open` means that the mail is still waiting or being sent.
+    let name = if status.phase() == Phase::Open {
+        "waiting"
+    } else {
+        status.as_str()
+    };
+    Some(TimelineStep {
+        provider: if status == Status::Sent {
+            row.provider.clone()
+        } else {
+            None
+        },
+        ..step(at, name, state_text(status, cause)?, Some(cause))
+    })
 }
 
 /// The sentence for entering a state with this reason code; `None` for routine steps such as being queued.
@@ -288,7 +309,7 @@ fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) 
 
 /// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
 /// delivery is not stored.
-fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimelineStep> {
+fn app_event_step(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimelineStep> {
     // `word` is the stored state or provider event type, which is mapped to the event's public name.
     let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);

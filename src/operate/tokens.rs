@@ -26,53 +26,56 @@ pub fn parse_settings(given: &inspect::ToolSettings) -> serde_json::Value {
 
 /// Builds the response. `endpoints` names the apps that have a webhook URL of their own.
 fn listing(app_tokens: &TokenList, apps: &[App], endpoints: &[&str], operators: &Operators) -> Tokens {
-    // Builds one entry. `settings` pairs each setting that can refer to a token with whether it refers to this one.
-    let token_entry = |kind, token: &Token, rules, dropped, settings: &[(&'static str, bool)]| ListedToken {
-        kind,
-        name: token.name.clone(),
-        hash: token.hash(),
-        rules,
-        own_rules: token.own_rules().to_owned(),
-        dropped,
-        secret: token.secret.clone(),
-        named_in: settings
-            .iter()
-            .filter(|(_, is_named)| *is_named)
-            .map(|(name, _)| *name)
-            .collect(),
-    };
     let app_named = |name: &str| apps.iter().find(|app| app.name == name);
     let rules_of = |name: &str| app_named(name).map(|app| app.rules.clone()).unwrap_or_default();
+    let mut items = Vec::new();
+    for token in app_tokens.all() {
+        let mut item = listed_token("app", token, rules_of(&token.name));
+        if let Some(app) = app_named(&token.name) {
+            item.dropped = token.dropped_by(app);
+            if app.is_in_settings {
+                item.named_in.push("PRODUCER_RULES");
+            }
+        }
+        if endpoints.contains(&token.name.as_str()) {
+            item.named_in.push("APP_WEBHOOK_URL");
+        }
+        if app_tokens.bound.contains(&token.name) {
+            item.named_in.push("BINDING_APPS");
+        }
+        items.push(item);
+    }
+    for token in operators.tokens.all() {
+        let rules = format!("role={}", operators.role_of(token).as_str());
+        let mut item = listed_token("operator", token, rules);
+        if operators.rule_of(&token.name).is_some() {
+            item.named_in.push("OPERATOR_RULES");
+        }
+        items.push(item);
+    }
     // These apps call the Worker through a Cloudflare service binding, and need no token.
     let bound = app_tokens.bound.iter().map(|name| BoundApp {
         name: name.clone(),
         rules: rules_of(name),
     });
-    let app_entries = app_tokens.all().iter().map(|token| {
-        let app = app_named(&token.name);
-        let has_endpoint = endpoints.contains(&token.name.as_str());
-        let settings = [
-            ("PRODUCER_RULES", app.is_some_and(|app| app.is_in_settings)),
-            ("APP_WEBHOOK_URL", has_endpoint),
-            ("BINDING_APPS", app_tokens.bound.contains(&token.name)),
-        ];
-        token_entry(
-            "app",
-            token,
-            rules_of(&token.name),
-            app.map(|app| token.dropped_by(app)).unwrap_or_default(),
-            &settings,
-        )
-    });
-    let operator_entries = operators.tokens.all().iter().map(|token| {
-        let rules = format!("role={}", operators.role_of(token).as_str());
-        let is_named = operators.rule_of(&token.name).is_some();
-        token_entry("operator", token, rules, Vec::new(), &[("OPERATOR_RULES", is_named)])
-    });
     Tokens {
-        items: app_entries.chain(operator_entries).collect(),
+        items,
         bound: bound.collect(),
         broken: [&app_tokens.broken[..], &operators.tokens.broken].concat(),
+    }
+}
+
+/// A token's entry, before the settings that name it or override its rules are added.
+fn listed_token(kind: &'static str, token: &Token, rules: String) -> ListedToken {
+    ListedToken {
+        kind,
+        name: token.name.clone(),
+        hash: token.hash(),
+        rules,
+        own_rules: token.own_rules().to_owned(),
+        dropped: Vec::new(),
+        secret: token.secret.clone(),
+        named_in: Vec::new(),
     }
 }
 

@@ -144,6 +144,7 @@ fn message(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::db::monitoring::alarms::PostState;
 
     #[test]
     fn all_alarms_at_once_fit_into_one_chat_message_that_mentions_nobody() {
@@ -155,7 +156,7 @@ mod tests {
             since: 0,
             told_at: None,
             is_new: true,
-            unheard: 1,
+            post_state: PostState::Failed,
             paused_families: None,
             reason: Some("x".repeat(40)),
             outbox_id: Some("i".repeat(64)),

@@ -40,8 +40,7 @@ pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> Str
 
 /// The object keys and bytes of the large files of an intent (a requested mail).
 ///
-/// An intent is marked `skips_insert` if it repeats an earlier one of its request, or if the settings refuse it. It is then
-/// never inserted, so its files are skipped.
+/// An intent that is not inserted, such as a repeat of an earlier one, has none.
 fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
     intent
         .attachments

@@ -79,27 +79,23 @@ pub struct Samples {
 /// # Errors
 /// One text that lists every error with its file, its line and how to fix it.
 pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -> Result<Compiled, String> {
-    let saved = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
-    let families = families::read(&encoding::normalise(FILE, &encoding::decode(FILE, &saved)?)?)?;
+    let families = families::read(&read_families_file(folder)?)?;
     let files = Files::read(folder);
     let parsed = files.parse();
-    let (mut findings, mut mistakes) = (Findings::default(), Vec::new());
+
+    // Analysing a template adds its errors, warnings and source edits to `findings`.
+    let mut findings = Findings::default();
     let (mut templates, mut language_uses) = (BTreeMap::new(), Vec::new());
     for (family_name, family) in &families {
         let Some(name) = family.template.as_deref() else {
             continue;
         };
-        // Families may share a template, which is compiled once. `Usage` analyses its syntax tree, and adds errors,
-        // warnings and source edits to `findings`.
+        // Families may share a template, which is compiled once.
         let template = templates.entry(name).or_insert_with(|| {
-            let users = families.iter().filter(|(_, user)| user.template == family.template);
-            let locales = Vec::from_iter(users.map(|(_, user)| default_language(user)));
-            Template::compile(
-                name,
-                &locales,
-                &files,
-                Usage::new(&files, &parsed, is_known, &mut findings),
-            )
+            let sharing_families = families.iter().filter(|(_, other)| other.template == family.template);
+            let default_languages = Vec::from_iter(sharing_families.map(|(_, other)| default_language(other)));
+            let usage = Usage::new(&files, &parsed, is_known, &mut findings);
+            Template::compile(name, &default_languages, &files, usage)
         });
         let family_language = default_language(family);
         language_uses.extend(languages::check_translations(
@@ -108,35 +104,24 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             template,
             &mut findings.warnings,
         ));
-        let file_errors = template.file_errors(&files, &family_language);
-        // If the template is usable in no language, its name may be misspelt, so point to the family's entry.
-        let with_location = |file_error: String| match template.languages.is_empty() {
-            true => format!("{FILE}: family {family_name:?}: {file_error}"),
-            false => file_error,
-        };
-        findings.mistakes.extend(file_errors.into_iter().map(with_location));
+        findings
+            .mistakes
+            .extend(file_errors(family_name, &family_language, template, &files));
     }
+
+    let mut mistakes = Vec::new();
     // The texts of the unsubscribe page, by language.
     let page = page::read(&files, &mut mistakes);
-    let mut samples = BTreeMap::new();
-    for (name, template) in &templates {
-        match read_samples(template, &files) {
-            Ok(found) => drop(samples.insert(name.to_string(), found)),
-            Err(mistake) => mistakes.push(mistake),
-        }
-    }
-    mistakes.extend(findings.mistakes);
+    let samples = read_all_samples(&templates, &files, &mut mistakes);
+    mistakes.extend(findings.mistakes.iter().cloned());
     if !mistakes.is_empty() {
         return Err(mistakes.join("\n"));
     }
-    // Apply the source edits, which are mainly run-time checks for missing data.
-    let sources: BTreeMap<&String, String> = (findings.edits.iter())
-        .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
-        .collect();
+
     Ok(Compiled {
         families: Json::from_iter(families.iter().map(|(name, family)| family.to_json(name))).to_string(),
         templates: json!({
-            "files": sources,
+            "files": edited_sources(&files, &findings),
             "translations": translations(&templates, &files),
             "templates": Json::from_iter(templates.values().map(|template| template.to_json(&files))),
             "unsubscribe_page": page,
@@ -181,6 +166,32 @@ pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
     compile(&folder, &|_, _| true)
 }
 
+fn read_families_file(folder: &Folder<'_>) -> Result<String, String> {
+    let bytes = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
+    encoding::normalise(FILE, &encoding::decode(FILE, &bytes)?)
+}
+
+/// The errors in the set of files of a family's template.
+fn file_errors(family_name: &str, language: &str, template: &Template<'_>, files: &Files) -> Vec<String> {
+    let errors = template.file_errors(files, language).into_iter();
+    if template.languages.is_empty() {
+        // The template is usable in no language. Its name may be misspelt, so point to the family's entry.
+        return errors
+            .map(|error| format!("{FILE}: family {family_name:?}: {error}"))
+            .collect();
+    }
+    errors.collect()
+}
+
+/// The text of each file after its edits, which mainly add run-time checks for missing data.
+fn edited_sources<'a>(files: &Files, findings: &'a Findings) -> BTreeMap<&'a String, String> {
+    findings
+        .edits
+        .iter()
+        .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
+        .collect()
+}
+
 fn default_language(family: &FileFamily) -> String {
     language_key(family.locale.as_deref().unwrap_or("en"))
 }
@@ -200,6 +211,21 @@ fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json
         }
     }
     json!(tables)
+}
+
+fn read_all_samples(
+    templates: &BTreeMap<&str, Template<'_>>,
+    files: &Files,
+    mistakes: &mut Vec<String>,
+) -> BTreeMap<String, Samples> {
+    let mut samples = BTreeMap::new();
+    for (name, template) in templates {
+        match read_samples(template, files) {
+            Ok(found) => drop(samples.insert(name.to_string(), found)),
+            Err(mistake) => mistakes.push(mistake),
+        }
+    }
+    samples
 }
 
 /// Reads a template's `sample.json`, or generates placeholder data if there is none.

@@ -9,6 +9,14 @@
 //! | `backup --close` | `Closed` | |
 //! | `deploy` | `Moved` | `AwaitsMove` |
 //! | `restore` | `Moved` | `Restoring`, then `InUse` |
+//!
+//! `deploy` tells each version of the Worker how it got its database, in the variable `AWAITED_BACKUP`:
+//!
+//! - A backup's id, after a move: exactly that backup must be restored first.
+//! - `any_…`, after the old database was lost: some backup must be restored first.
+//! - `none_…`, after `deploy --leave-mails`: nothing is restored. Such an id is called a *marker*.
+//!
+//! The variable stays set afterwards, so the database lists the ids that it has dealt with in `State::restored`.
 
 use serde::Serialize;
 
@@ -41,8 +49,7 @@ pub(super) enum Phase {
     Moved,
 }
 
-/// The database's stored state, together with two variables that `deploy` sets on each version of the Worker:
-/// `DATABASE_EPOCH` grows with every change of database, and `AWAITED_BACKUP` names the backup to restore first.
+/// The database's stored state, together with the settings of this version of the Worker.
 pub(super) struct DatabaseView<'a> {
     pub(super) state: State,
     pub(super) config: &'a Config,
@@ -50,20 +57,31 @@ pub(super) struct DatabaseView<'a> {
 
 impl DatabaseView<'_> {
     pub(super) fn phase(&self) -> Phase {
-        let State {
-            is_closed, holds_data, ..
-        } = self.state;
         if self.newer_move().is_some() {
-            Phase::Moved
-        } else if self.is_restoring() {
-            Phase::Restoring
-        } else if !is_closed && self.awaited_backup().is_none() {
-            if holds_data { Phase::InUse } else { Phase::Empty }
-        } else if !is_closed && holds_data {
-            Phase::Conflict
-        } else if is_closed && (self.has_newest_data() || self.is_empty()) {
-            Phase::Closed
-        } else if self.awaited_by_move().is_some() {
+            return Phase::Moved;
+        }
+        if self.is_restoring() {
+            return Phase::Restoring;
+        }
+        if self.state.is_closed {
+            let may_reopen = self.has_newest_data() || self.is_empty();
+            return if may_reopen {
+                Phase::Closed
+            } else {
+                self.phase_before_restore()
+            };
+        }
+        match self.awaited_backup() {
+            None if self.state.holds_data => Phase::InUse,
+            None => Phase::Empty,
+            Some(_) if self.state.holds_data => Phase::Conflict,
+            Some(_) => self.phase_before_restore(),
+        }
+    }
+
+    /// The phase of a database that cannot be used until a backup is restored.
+    fn phase_before_restore(&self) -> Phase {
+        if self.awaited_by_move().is_some() {
             Phase::AwaitsMove
         } else {
             Phase::NeedsBackup
@@ -74,6 +92,15 @@ impl DatabaseView<'_> {
         self.state.loading.is_some()
     }
 
+    pub(super) fn is_restoring_from(&self, backup_id: &String) -> bool {
+        self.state.loading.as_ref() == Some(backup_id)
+    }
+
+    /// Whether the database is open, and was last opened with this backup.
+    pub(super) fn has_finished_restore_of(&self, backup_id: &String) -> bool {
+        !self.is_restoring() && !self.state.is_closed && self.state.restored.last() == Some(backup_id)
+    }
+
     /// Whether the database has no data, and no restore is running or awaited.
     pub(super) fn is_empty(&self) -> bool {
         !self.state.holds_data && !self.is_restoring() && self.awaited_backup().is_none()
@@ -81,8 +108,10 @@ impl DatabaseView<'_> {
 
     /// Whether the newest backup is the one that closed this very database, which therefore has all its data.
     fn has_newest_data(&self) -> bool {
-        let newest_backup = self.awaited_backup().or(self.closing_backup());
-        newest_backup.is_some() && newest_backup == self.state.closed_by.as_ref()
+        match self.awaited_backup() {
+            Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
+            None => self.closing_backup().is_some(),
+        }
     }
 
     /// Whether the database has been open since this backup or marker, which is then outdated.
@@ -113,16 +142,19 @@ impl DatabaseView<'_> {
 
     /// The backup that closed the database, unless it is outdated because another database has been in use since.
     fn closing_backup(&self) -> Option<&String> {
-        // This version is at least as new as a move away from here, so the Worker has left this database and come back.
-        let has_returned = self
-            .state
-            .moves
-            .iter()
-            .any(|away| away.epoch <= self.config.database_epoch);
-        if has_returned || self.unstored_marker().is_some() {
+        if self.has_moved_back() || self.unstored_marker().is_some() {
             return None;
         }
         self.state.closed_by.as_ref()
+    }
+
+    /// Whether the Worker has left this database and come back. The *epoch* grows with every change of database, so
+    /// that is the case if this version's epoch has reached that of a move away from here.
+    fn has_moved_back(&self) -> bool {
+        self.state
+            .moves
+            .iter()
+            .any(|away| away.epoch <= self.config.database_epoch)
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
@@ -133,9 +165,8 @@ impl DatabaseView<'_> {
 
     /// This version's marker, if the database has not stored it yet.
     ///
-    /// `deploy --leave-mails` changes the database without moving the mails, and puts a marker (`none_…`) into
-    /// `AWAITED_BACKUP`. An open database stores the marker before it closes. So one that is closed without it was
-    /// closed before that deployment, and must not reopen: another may have sent its mails meanwhile.
+    /// An open database stores the marker before it closes. So one that is closed without it was closed before
+    /// `deploy --leave-mails`, and must not reopen: another may have sent its mails meanwhile.
     pub(super) fn unstored_marker(&self) -> Option<&String> {
         self.config
             .left_behind

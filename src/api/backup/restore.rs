@@ -1,11 +1,8 @@
 //! The Worker's side of `sealpost restore`. The command calls `begin_restore`, which closes the database to new mail,
 //! then `clear` and `insert` for each table, and `finish`, which opens it again.
 //!
-//! A `Step` is one such request, and its `by` has its operator and time. `Step::unmoved_view` reads the database's
-//! `State`, but fails if the mails have moved to another database.
-//!
-//! In the state, `loading` is the id of the backup that is being restored. `restored` lists the backups after which the
-//! database has been open again, and which may therefore lack its latest changes.
+//! A `Step` is one such request. `Step::unmoved_view` reads the database's state, but fails if the mails have moved to
+//! another database.
 
 use serde_json::{Value as Json, json};
 
@@ -34,8 +31,8 @@ impl<D: Database> Step<'_, D> {
     /// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
     pub(super) async fn clear(&self) -> Result<Json, Failure> {
         let table = self.table()?;
-        // This applies to the tables of suppressions (recipients who must get no mail). An outdated backup lacks the
-        // latest ones, so the present rows are kept.
+        // An outdated backup lacks the latest suppressions (recipients who must get no mail), so their tables keep
+        // their present rows.
         if table.outlasts_restore() && !self.is_up_to_date_backup(&self.view().await?) {
             return Ok(json!({ "deleted": 0 }));
         }
@@ -75,11 +72,11 @@ impl<D: Database> Step<'_, D> {
         let view = self.unmoved_view().await?;
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
-        if !view.is_restoring() && !view.state.is_closed && view.state.restored.last() == Some(id) {
-            // The restore has already finished. The command repeats the step because the response was lost.
+        if view.has_finished_restore_of(id) {
+            // The command repeats the step because the response was lost.
             return Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused }));
         }
-        if view.state.loading.as_ref() != Some(id) {
+        if !view.is_restoring_from(id) {
             // Another command has taken over. Report it with the error that the database's own check would give.
             return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
         }
@@ -87,24 +84,23 @@ impl<D: Database> Step<'_, D> {
         load::complete(database, &view.state, id, &arguments.counts, &arguments.sequences).await?;
         // A final backup was read to its end after its database had stopped accepting mail.
         let loses_nothing = arguments.is_final && self.is_up_to_date_backup(&view);
-        if !loses_nothing {
-            // Mark one batch of waiting mails as `unknown`.
-            let unknown = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
-            if unknown > 0 {
-                return Ok(json!({ "unknown": unknown }));
-            }
-            // Urgent kinds of mail, such as sign-in codes, are not paused.
-            let families_to_pause = self.config.policy.families().filter(|family| !family.urgent);
-            load::pause(
-                database,
-                id,
-                &Vec::from_iter(families_to_pause.map(|family| family.name)),
-                self.by.now,
-            )
-            .await?;
+        if loses_nothing {
+            return self.open(&view, id, "complete").await;
         }
-        self.open(&view, id, if loses_nothing { "complete" } else { PAUSED })
-            .await
+        // Each request marks one batch of waiting mails, until none is left.
+        let marked_count = load::mark_unknown(database, id, self.by.now, self.config.timing.skew).await?;
+        if marked_count > 0 {
+            return Ok(json!({ "unknown": marked_count }));
+        }
+        self.pause_sending().await?;
+        self.open(&view, id, PAUSED).await
+    }
+
+    /// Pauses every family (kind of mail) except the urgent ones, such as sign-in codes.
+    async fn pause_sending(&self) -> Result<(), DatabaseError> {
+        let families = self.config.policy.families().filter(|family| !family.urgent);
+        let names = Vec::from_iter(families.map(|family| family.name));
+        load::pause(self.database, &self.arguments.backup, &names, self.by.now).await
     }
 
     /// Opens a closed database without restoring anything, which is allowed only if its data is still up to date.
@@ -126,25 +122,16 @@ impl<D: Database> Step<'_, D> {
     }
 
     /// Opens the database, and writes `result` to the operator log.
-    ///
-    /// The backup that closed the database, the awaited one, and any marker of `deploy --leave-mails` are added to
-    /// `restored`, so that they do not count as current again. `id` goes last, which is how `finish` recognises a
-    /// repeated request.
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
-        let obsolete_ids = [
-            view.awaited_backup(),
-            view.unstored_marker(),
-            view.state.closed_by.as_ref(),
-        ];
-        let obsolete_ids = obsolete_ids.into_iter().flatten();
-        let earlier = view
-            .state
-            .restored
-            .iter()
-            .chain(obsolete_ids)
-            .filter(|other| *other != id);
-        let restored = Vec::from_iter(earlier.chain([id]).cloned());
-        load::open(self.database, &view.state, &restored, id, result, &self.by).await?;
+        // Once mail is accepted again, every backup known so far is outdated. The database stores their ids.
+        let mut outdated_ids = view.state.restored.clone();
+        outdated_ids.extend(view.awaited_backup().cloned());
+        outdated_ids.extend(view.unstored_marker().cloned());
+        outdated_ids.extend(view.state.closed_by.clone());
+        // `id` goes last, which is how `finish` recognises a repeated request.
+        outdated_ids.retain(|other| other != id);
+        outdated_ids.push(id.clone());
+        load::open(self.database, &view.state, &outdated_ids, id, result, &self.by).await?;
         Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused || result == PAUSED }))
     }
 }

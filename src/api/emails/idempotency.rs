@@ -8,6 +8,7 @@
 //! and 1 stand for the positions 0 and 2. The fingerprints then include the positions, so that the first response can
 //! be rebuilt. A repetition does not record the missing mail, even if changed settings would accept it.
 
+use core::ops::RangeInclusive;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -25,6 +26,9 @@ use crate::mail::proof::keys::emails_fingerprint;
 use crate::pipeline::intake::Hashes;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
+
+/// The suffix of a fingerprint that does not include its mail's position.
+const NO_POSITION: &str = "";
 
 /// A request's idempotency key, and the hashes that identify its body.
 pub(super) struct KeyedRequest {
@@ -83,7 +87,7 @@ impl KeyedRequest {
     /// The text that follows the hash in a mail's fingerprint. It is empty if the whole request is recorded.
     fn position_suffix(&self, position: usize, recorded_count: usize) -> String {
         if recorded_count == self.mail_count || self.hash.is_empty() {
-            return String::new();
+            return NO_POSITION.to_owned();
         }
         format!(" {position} of {recorded_count}")
     }
@@ -138,29 +142,43 @@ impl KeyedRequest {
     ) -> Option<Vec<AtPosition<EmailId>>> {
         let recorded_count = rows.len();
         let left_out_count = self.mail_count.saturating_sub(recorded_count);
-        let (mut found, mut next_position) = (Vec::new(), 0);
-        for row in rows {
-            // The rows are in the order of the request, and only mails that were left out can lie between them.
-            let mut candidates = next_position..=found.len().saturating_add(left_out_count);
-            let position = if self.has_fingerprint(config, &row, "") {
-                // This fingerprint has no position: either the whole request was recorded, or an earlier release
-                // recorded a part of it. Find the position by the recipient.
-                recipient_hashes
-                    .iter()
-                    .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
-                    .map_or(next_position, |hash| hash.position)
+        let mut found = Vec::new();
+        let mut earliest = 0;
+        for (number, row) in rows.into_iter().enumerate() {
+            // The rows are in the order of the request. So a mail comes after the previous one, and is furthest from
+            // its number if all the mails that were left out came before it.
+            let latest = number.saturating_add(left_out_count);
+            let position = if self.has_fingerprint(config, &row, NO_POSITION) {
+                // Either the whole request was recorded, or an earlier release recorded a part of it.
+                position_by_recipient(&row, earliest..=latest, recipient_hashes).unwrap_or(earliest)
             } else {
-                candidates.find(|at| self.has_fingerprint(config, &row, &self.position_suffix(*at, recorded_count)))?
+                // A position cannot be read from a hash, so try each one.
+                (earliest..=latest).find(|&candidate| {
+                    let suffix = self.position_suffix(candidate, recorded_count);
+                    self.has_fingerprint(config, &row, &suffix)
+                })?
             };
             let value = EmailId {
                 id: row.id,
                 cause: row.cause,
             };
             found.push(AtPosition { position, value });
-            next_position = position.saturating_add(1);
+            earliest = position.saturating_add(1);
         }
         Some(found)
     }
+}
+
+/// The first of the `candidates` at which the request has a mail to this row's recipient.
+fn position_by_recipient(
+    row: &KeyedEmail,
+    candidates: RangeInclusive<usize>,
+    recipient_hashes: &[AtPosition<String>],
+) -> Option<usize> {
+    recipient_hashes
+        .iter()
+        .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
+        .map(|hash| hash.position)
 }
 
 /// Hashes a request and its files twice: in the current way, and as releases up to 0.3.0 did. A time such as

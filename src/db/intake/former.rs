@@ -26,8 +26,7 @@ pub struct Former {
     pub owners: Arc<Owners>,
     /// For an app with private keys: the keys that the intent would have in the shared space.
     pub shared_keys: Vec<String>,
-    /// The earlier values of [`NewIntent::secret_lookup_keys`]: the hashes by which a corrected mail finds the one-time codes to
-    /// repeat.
+    /// The earlier values of [`NewIntent::secret_lookup_keys`].
     pub former_facts: Vec<String>,
     /// The earlier values of [`NewIntent::send_id`], the hash of the `id` that the app gave the intent.
     pub former_send_ids: Vec<String>,

@@ -195,7 +195,7 @@ pub(super) const EMAILS_KEY_LIFETIME: Duration = Duration::from_secs(24 * 3_600)
 /// Options for corrections, replays (backlogs that an app submits) and other special callers.
 #[derive(Default)]
 pub(in crate::db) struct Options<'a> {
-    /// The keys of facts whose lower revisions are to be canceled.
+    /// The keys of mails whose lower revisions are to be canceled.
     pub(in crate::db) revisions: &'a [RevisionKey],
     /// The value of `replay_batch` in new rows. With it, [`RecordedIntent::changed`] is reported.
     pub(in crate::db) replay_batch: Option<&'a str>,

@@ -27,6 +27,24 @@ pub struct Intake<'a> {
     pub when_alone: &'a dyn Fn(),
 }
 
+impl Intake<'_> {
+    /// Whether this is a batch of the Resend-compatible API (`/emails`).
+    fn is_emails_batch(&self) -> bool {
+        self.intents.len() > 1 && self.intents.iter().any(|intent| intent.via_emails)
+    }
+
+    /// Names the group of requests with which this one may share a transaction; `None` if it must run alone.
+    fn sharing_group(&self) -> Option<String> {
+        // The statements for batches and revisions assume a single request.
+        if self.is_urgent || self.is_emails_batch() || !self.revisions.is_empty() {
+            return None;
+        }
+        // Other statements assume a single app, so each app has its own group.
+        let app_identity = owners(self.intents);
+        Some(format!("intakes {}", text_of(&app_identity).unwrap_or_default()))
+    }
+}
+
 /// The result of recording a request.
 pub struct Recorded {
     /// The mail of each intent, new or existing.
@@ -42,6 +60,7 @@ impl Item for NewIntent {
     /// Every hash by which this intent can match another mail. Requests with one in common never share a transaction.
     fn touches(&self) -> Vec<String> {
         let keys = self.keys.iter().map(|key| &key.key);
+        // These hashes were made under an earlier name or earlier settings of the app.
         let former = &self.former;
         let lists = [
             &self.secret_lookup_keys,
@@ -69,20 +88,19 @@ impl Item for NewIntent {
 /// If a key is reused for a different mail, [`OTHER_FINGERPRINT`] refuses the transaction.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
-    let is_batch = intents.len() > 1 && intents.iter().any(|intent| intent.via_emails);
     // `share` calls this with `intents` alone, or with the joined intents of several requests.
-    let record_list = async |list: &[NewIntent], now| {
+    let run_transaction = async |all_intents: &[NewIntent], now| {
         let options = Options {
             revisions,
             ..Options::default()
         };
-        let recording = Recording::new(list, now, options);
+        let recording = Recording::new(all_intents, now, options);
         let mut transaction = recording.begin();
         transaction.guard(
             OTHER_FINGERPRINT,
             query!("intake/refuse_fingerprint_conflict", intents = recording.identities()),
         );
-        if is_batch {
+        if intake.is_emails_batch() {
             // A batch of the Resend-compatible API has one key. If only some of its mails exist, that key was used
             // before for a shorter batch.
             transaction.guard(
@@ -91,31 +109,37 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
             );
         }
         recording.insert(&mut transaction);
-        if list.len() == intents.len() {
+        let is_alone = all_intents.len() == intents.len();
+        if is_alone {
             (intake.when_alone)();
         }
-        let ids = Vec::from_iter(list.iter().filter(|mail| !mail.via_emails).map(|mail| mail.id.as_str()));
+        let ids = Vec::from_iter(
+            all_intents
+                .iter()
+                .filter(|mail| !mail.via_emails)
+                .map(|mail| mail.id.as_str()),
+        );
         let holds = (!ids.is_empty()).then(|| HoldsHandle::fetch(&mut transaction, &ids, None));
         let (rows, results) = recording.commit(transaction, world.database()).await?;
         Ok((rows, holds.map(|holds| holds.read(&results)).transpose()?))
     };
-    // The statements for batches and revisions assume a single request, so those cannot share. Statements with
-    // `:owners` assume a single app, so each app has its own lane of shared transactions.
-    let may_share = !intake.is_urgent && !is_batch && revisions.is_empty();
-    let lane = may_share.then(|| format!("intakes {}", text_of(&owners(intents)).unwrap_or_default()));
-    let shared = share(world, lane, intents, now, record_list).await?;
+    let shared = share(world, intake.sharing_group(), intents, now, run_transaction).await?;
     let (rows, holds) = &*shared.result;
-    // The rows cover all requests. Pick this request's, which start at `shared.first`, and renumber them from 0.
-    let rows_of_request = rows.iter().filter_map(|row| {
-        let position = row.position.checked_sub(shared.first)?;
-        (position < intents.len()).then(|| RecordedIntent {
+    Ok(Recorded {
+        rows: rows_of_request(rows, shared.first, intents.len()),
+        requests: shared.callers,
+        holds: holds.clone().unwrap_or_default(),
+    })
+}
+
+/// Picks one request's `count` rows, which start at position `first` of a shared transaction, and numbers them from 0.
+fn rows_of_request(all_rows: &[RecordedIntent], first: usize, count: usize) -> Vec<RecordedIntent> {
+    let rows = all_rows.iter().filter_map(|row| {
+        let position = row.position.checked_sub(first)?;
+        (position < count).then(|| RecordedIntent {
             position,
             ..row.clone()
         })
     });
-    Ok(Recorded {
-        rows: rows_of_request.collect(),
-        requests: shared.callers,
-        holds: holds.clone().unwrap_or_default(),
-    })
+    rows.collect()
 }

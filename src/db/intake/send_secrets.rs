@@ -14,7 +14,7 @@ use crate::ports::database::Statement;
 ///
 /// Safe to repeat: a second run finds the rows of the first, and the same earliest content.
 pub(in crate::db) fn statements(intents: &[NewIntent], identities: &Value) -> Vec<Statement> {
-    // `secret_lookup_keys` has the hashes that all revisions of a mail share. It is empty if the mail cannot contain a secret.
+    // A mail without such keys cannot contain a secret.
     if intents.iter().all(|intent| intent.secret_lookup_keys.is_empty()) {
         return Vec::new();
     }

@@ -5,7 +5,7 @@
 
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
-use crate::db::row::{derive_with, row, words};
+use crate::db::row::{Column, derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
@@ -31,7 +31,6 @@ const LIMITED_FOR_MS: i64 = 3_600_000;
 
 /// An active alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[derive_with(row)]
 pub struct ActiveAlarm {
     /// The kind of alarm.
     pub code: Alarm,
@@ -43,8 +42,8 @@ pub struct ActiveAlarm {
     pub told_at: Option<i64>,
     /// True if the log does not have it yet.
     pub is_new: bool,
-    /// The state of the post to `ALARM_URL`: 0 if accepted, 1 if failed, 2 if not posted yet.
-    pub unheard: i64,
+    /// The state of the post to `ALARM_URL`.
+    pub post_state: PostState,
     /// For `sending_paused` and `provider_down`: the reason code of the oldest pause.
     pub reason: Option<String>,
     /// The mail for which the provider gave the response that caused the pause.
@@ -56,21 +55,40 @@ pub struct ActiveAlarm {
     pub apps: Option<String>,
 }
 
-/// A value of the column `unheard`: the post was rejected or got no response.
-const POST_FAILED: i64 = 1;
-/// A value of the column `unheard`: the alarm has not been posted. Without `ALARM_URL` it keeps this value, and is
-/// posted once the URL is set.
-const NOT_POSTED: i64 = 2;
+row!(ActiveAlarm {
+    code, figure, since, told_at, is_new, post_state = "unheard", reason, outbox_id, paused_families, apps
+});
+
+/// The state of an alarm's post to `ALARM_URL`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PostState {
+    /// It has not been posted. Without `ALARM_URL` it stays in this state, and is posted once the URL is set.
+    Pending,
+    /// The post was rejected or got no response.
+    Failed,
+    /// Nothing is left to post.
+    Done,
+}
+
+impl Column for PostState {
+    fn read(value: &libsql::Value) -> Option<Self> {
+        Some(match i64::read(value)? {
+            1 => Self::Failed,
+            2 => Self::Pending,
+            _ => Self::Done,
+        })
+    }
+}
 
 impl ActiveAlarm {
     /// Whether `ALARM_URL` has yet to accept its last report.
     pub const fn is_to_be_posted(&self) -> bool {
-        matches!(self.unheard, POST_FAILED | NOT_POSTED)
+        matches!(self.post_state, PostState::Pending | PostState::Failed)
     }
 
     /// Whether its last post has failed.
     pub const fn has_post_failed(&self) -> bool {
-        self.unheard == POST_FAILED
+        matches!(self.post_state, PostState::Failed)
     }
 
     /// A link to the dashboard page of the mail that caused the pause, which shows the provider's response.
@@ -168,7 +186,7 @@ impl AlarmCheck {
         }
         Self {
             over: transaction.fetch(query!("monitoring/end_alarms", now = now)),
-            raised: transaction.fetch(all(Some(now))),
+            raised: transaction.fetch(list_alarms(Some(now))),
         }
     }
 
@@ -188,7 +206,7 @@ impl PauseAlarm {
     /// Adds the statements that raise it.
     pub(in crate::db) fn raise(transaction: &mut TransactionBuilder, now: Millis) -> Self {
         transaction.add(query!("monitoring/raise_pause_alarm", now = now));
-        Self(transaction.fetch(all(Some(now))))
+        Self(transaction.fetch(list_alarms(Some(now))))
     }
 
     /// The alarm if this transaction raised it, and nothing if it was raised before.
@@ -201,12 +219,12 @@ impl PauseAlarm {
 
 /// Lists the raised alarms.
 pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, DatabaseError> {
-    read_all(database, all(None)).await
+    read_all(database, list_alarms(None)).await
 }
 
 /// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`, that is, those which
 /// the calling transaction has raised.
-fn all(now: Option<Millis>) -> Statement {
+fn list_alarms(now: Option<Millis>) -> Statement {
     query!("monitoring/alarms", now = now)
 }
 

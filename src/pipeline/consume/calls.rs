@@ -81,7 +81,7 @@ pub(super) async fn call_all(
         let now = world.clock().now();
         // A blocked request makes no call, so it need not delay the next one.
         if shared.blocked_by(request, now).is_none() {
-            let next = now.plus(config.timing_of(request.provider).call_distance(lane));
+            let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
             shared.next_call_at.borrow_mut().insert((request.provider, lane), next);
         }
         running.push(shared.call(request));

@@ -30,8 +30,8 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
 
 /// The request's distinct intents, each with the number of its exact copies. `first_of` comes from `first_positions`.
 ///
-/// Of several that share a key, only the first is inserted. The others are marked `skips_insert`, so that the database only
-/// looks them up and gives them the result of the first.
+/// Of several that share a key, only the first is inserted. The others are marked `skips_insert`, so that the
+/// database only looks them up and gives them the result of the first.
 pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
     let occurrences = |position: usize| first_of.iter().filter(|first| **first == position).count();
     new.iter()

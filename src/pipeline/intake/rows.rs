@@ -242,7 +242,6 @@ fn new_intent(
     }
 
     let content = intent.content.to_json();
-    // `secret_lookup_keys` are the hashes by which a revision finds the codes and links of earlier ones.
     let may_inherit_secrets = intent.revision > 0 && !hashes.secret_lookup_keys.is_empty();
     let inherited_bytes_max = if may_inherit_secrets {
         INHERITED_SECRET_BYTES_MAX
@@ -329,8 +328,7 @@ fn new_intent(
         secret_lookup_keys: hashes.secret_lookup_keys,
         secret: intent.content.secret_json(),
         // `duplicates.rs` completes these three by comparing the intents of one request. `copies` counts exact repeats,
-        // `skips_insert` means that the intent is only looked up and never inserted, and `contradicts` that an earlier one has
-        // the same key but another recipient or content.
+        // and `contradicts` means that an earlier one has the same key but another recipient or content.
         copies: 0,
         skips_insert: intent.refusal.is_some(),
         contradicts: false,

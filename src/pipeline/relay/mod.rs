@@ -17,8 +17,9 @@
 //! in no other page.
 //!
 //! Cloudflare limits an invocation's subrequests (outgoing calls). The constants imported from `subrequests` say how
-//! many each task needs; `TICK_END` covers steps 2 and 3.
+//! many each task needs; `budget.rs` divides them among the steps.
 
+mod budget;
 mod maintenance;
 
 use core::pin::pin;
@@ -27,7 +28,6 @@ use core::time::Duration;
 use futures_util::future::{Either, join, select};
 
 use crate::config::Config;
-use crate::config::timing::BATCH_MAX;
 use crate::db::backup;
 use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
@@ -43,7 +43,7 @@ use crate::pipeline::consume::check_paused_providers;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::{Published, Publisher, publish};
 use crate::pipeline::{alarms, files};
-use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
+use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, REQUEST, Subrequests};
 use crate::ports::{Broker, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick. 100 pages of 100 mails exceed what usual rate limits allow in two ticks. Any remainder
@@ -117,18 +117,12 @@ struct Relay<'a, W, B> {
 }
 
 impl<'a, W: World, B: Broker> Relay<'a, W, B> {
-    /// Starts with the subrequests that are left for publishing. Even the smallest budget gets one page.
     fn new(world: &'a W, broker: &'a B, config: &'a Config) -> Self {
-        let mut left = config.timing.subrequests().beyond(TICK_END).max(PAGE);
-        if config.providers.fallback.is_some() {
-            // Health checks are rare, so their reserve never cuts into the cost of one page and one adoption.
-            left = left.saturating_sub(HEALTH_CHECKS).max(left.min(PAGE + ADOPTION));
-        }
         Self {
             world,
             broker,
             config,
-            subrequests: Subrequests { left },
+            subrequests: budget::for_publishing(config),
             tick: Tick::default(),
             queue_error: None,
         }
@@ -152,9 +146,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 return Err("tick_time_over");
             }
 
-            // `PAGE` covers the first hundred mails. Each further hundred need one more request to the queue.
             self.subrequests.take(PAGE);
-            let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(self.subrequests.left.saturating_add(1)));
+            let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
             let bulk_rows_max = bulk_page_size(config, mails_max);
             let page = reserve_page(world.database(), config, now, bulk_rows_max, number == 0)
                 .await
@@ -163,7 +156,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             let mut mails = page.reserved;
             mails.extend(bulk.mails);
             mails.order_by_key(|mail| mail.due_at.max(now.get()));
-            self.subrequests.take(mails.len().saturating_sub(1) / BATCH_MAX);
+            self.subrequests.take(budget::extra_queue_requests(mails.len()));
             self.tick.moved += page.retried_dead_letters;
 
             if page.has_letterbox_rows && may_adopt && self.subrequests.try_take(ADOPTION) {
@@ -204,7 +197,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     /// Adopts the next letterbox rows and publishes their mails. Returns whether there may be more to adopt.
     async fn adopt_and_publish(&mut self) -> bool {
         // An adoption may need an extra read, to check whether a refused row is a duplicate. That is rare, so it is
-        // counted but not required: `TICK_END` has a subrequest to spare.
+        // counted but not required: the reserve for steps 2 and 3 has a subrequest to spare.
         self.subrequests.take(REQUEST);
         match adopt_letterbox_rows(self.world, self.config, RowSelection::Waiting).await {
             Ok(adopted) => {
@@ -260,8 +253,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     /// Step 3.
     async fn follow_up(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
-        // `new` set `TICK_END` aside. Step 2 has used two of those subrequests, and the rest is available now.
-        subrequests.give_back(TICK_END - 2 * REQUEST);
+        subrequests.give_back(budget::FOLLOW_UP);
         alarms::log(world, &follow_up.alarms);
         for alarm in &follow_up.over {
             let fields = [("alarm", Field::Code(alarm.as_str()))];
@@ -276,9 +268,9 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             world.log().warn(LogCode::DatabaseFailed, error.code());
         }
         // Reserve a subrequest for linking the operator log, which also happens if the reconciliation fails.
-        subrequests.take(usize::from(
-            follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty(),
-        ));
+        if follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty() {
+            subrequests.take(REQUEST);
+        }
         // The first tick of a day reconciles the previous day's counts.
         if follow_up.is_reconciliation_due {
             subrequests.take(RECONCILIATION);

@@ -108,7 +108,7 @@ impl ReplayIntents {
         forecast
     }
 
-    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted (`skips_insert`), for example
+    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted, for example
     /// because an earlier one has its key.
     fn is_repetition(&self, position: usize) -> bool {
         let intent = self.unique_index(position).and_then(|at| self.unique.get(at));

@@ -110,42 +110,63 @@ pub(super) fn fastest(states: &[EndpointState], now: Millis) -> Option<Speed> {
     working.map(|state| state.speed(now)).min()
 }
 
+/// An endpoint's place in the line for a connection. The fields are compared in order, and the lowest goes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    open_posts: usize,
+    started_posts: usize,
+    has_backlog: bool,
+    index: usize,
+}
+
 /// The index of the endpoint that posts next. Among those within their limit, the one with the fewest open posts wins.
 pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Millis) -> Option<usize> {
     let fastest = fastest(states, now)?;
-    let is_shared = states.iter().filter(|state| state.has_work()).count() > 1;
+    let several_have_work = states.iter().filter(|state| state.has_work()).count() > 1;
     let may_post = |state: &EndpointState| {
         let speed = state.speed(now);
         // While others have work too, an endpoint of unknown speed gets only one connection.
-        let awaits_first_response = speed == Speed::Unknown && is_shared && state.open_posts > 0;
-        !awaits_first_response
-            && (speed == fastest || count_open_posts(states, speed, now) < limited_share(connections))
+        if speed == Speed::Unknown && several_have_work && state.open_posts > 0 {
+            return false;
+        }
+        speed == fastest || count_open_posts(states, speed, now) < limited_share(connections)
     };
     let allowed = states.iter().enumerate().filter(|(_, state)| may_post(state));
     let ranks = allowed.filter_map(|(index, state)| {
-        // Ties go to the endpoint with the fewest posts so far, then to one without a backlog.
-        let has_backlog = state.leased.front()?.is_behind;
-        Some((state.open_posts, state.started_posts, has_backlog, index))
+        Some(Rank {
+            open_posts: state.open_posts,
+            started_posts: state.started_posts,
+            has_backlog: state.leased.front()?.is_behind,
+            index,
+        })
     });
-    ranks.min().map(|(.., index)| index)
+    ranks.min().map(|rank| rank.index)
 }
 
 /// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.
 pub(super) fn must_abort_post(states: &[EndpointState], connections: usize, now: Millis) -> bool {
-    let next = next_to_post(states, connections, now).and_then(|at| states.get(at));
-    let mut waiting = next
-        .into_iter()
-        .chain(states.iter().filter(|state| state.needs_lease()));
-    count_open_posts(states, Speed::Hanging, now) > limited_share(connections)
-        && waiting.any(|state| state.open_posts < limited_share(connections) && state.speed(now) != Speed::Hanging)
+    let share = limited_share(connections);
+    if count_open_posts(states, Speed::Hanging, now) <= share {
+        return false;
+    }
+    let deserves_connection = |state: &EndpointState| state.open_posts < share && state.speed(now) != Speed::Hanging;
+    // An endpoint waits either to post, or to lease more events from the database.
+    let next = next_to_post(states, connections, now).and_then(|index| states.get(index));
+    next.is_some_and(deserves_connection)
+        || states
+            .iter()
+            .any(|state| state.needs_lease() && deserves_connection(state))
 }
 
 /// Whether a run that is out of time or subrequests should start its successor without awaiting its open posts. It
 /// should if only slow endpoints have open posts and a faster one has events waiting.
 pub(super) fn must_hand_over(states: &[EndpointState], now: Millis) -> bool {
     let waiting = states.iter().filter(|state| state.has_unposted_events());
-    let mut open_posts = states.iter().filter(|state| state.open_posts > 0);
-    let fastest = waiting.map(|state| state.speed(now)).min();
-    // `max` ensures that only `Slow` and `Hanging` count as slower. A post of unknown speed is still awaited.
-    fastest.is_some_and(|fastest| open_posts.all(|state| state.speed(now) > fastest.max(Speed::Unknown)))
+    let Some(fastest_waiting) = waiting.map(|state| state.speed(now)).min() else {
+        return false;
+    };
+    let posting = states.iter().filter(|state| state.open_posts > 0);
+    posting
+        .map(|state| state.speed(now))
+        .all(|speed| matches!(speed, Speed::Slow | Speed::Hanging) && speed > fastest_waiting)
 }

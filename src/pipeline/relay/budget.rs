@@ -1,0 +1,37 @@
+//! Divides the subrequests (outgoing calls, which Cloudflare limits) of a tick, the job that queues due mails page by
+//! page every minute. The constants imported from `subrequests` say how many each task needs.
+
+use crate::config::Config;
+use crate::config::timing::BATCH_MAX;
+use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, REQUEST, Subrequests, TICK_END};
+
+/// Reading the queue's backlog, and recording the tick.
+const RECORDING: usize = 2 * REQUEST;
+/// What is left of the reserve `TICK_END` once the tick is recorded.
+pub(super) const FOLLOW_UP: usize = TICK_END - RECORDING;
+
+/// The subrequests for queueing mails: all but the reserves for the end of the tick and for the health checks of
+/// providers. Even the smallest budget gets one page.
+pub(super) fn for_publishing(config: &Config) -> Subrequests {
+    let left = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    let mut subrequests = Subrequests { left };
+    if config.providers.fallback.is_some() {
+        // Health checks are rare, so their reserve never cuts into the cost of one page and of reading the mails that
+        // apps have inserted into the database.
+        let spare = subrequests.beyond(PAGE + ADOPTION);
+        subrequests.take(HEALTH_CHECKS.min(spare));
+    }
+    subrequests
+}
+
+/// The most mails that a page can queue, after `PAGE` has been deducted. That pays for the first batch of mails, and
+/// each remaining subrequest for another.
+pub(super) const fn affordable_mails(subrequests: &Subrequests) -> usize {
+    let batches = subrequests.left.saturating_add(1);
+    batches.saturating_mul(BATCH_MAX)
+}
+
+/// What a page of this many mails costs on top of `PAGE`: one request for each batch after the first.
+pub(super) const fn extra_queue_requests(mail_count: usize) -> usize {
+    mail_count.div_ceil(BATCH_MAX).saturating_sub(1)
+}
