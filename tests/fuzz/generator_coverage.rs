@@ -11,7 +11,6 @@ use sealpost::mail::intent::parse_intents;
 use sealpost::mail::message::address;
 use sealpost::mail::message::content::MailContent;
 use sealpost::mail::time::Millis;
-use sealpost::ports::CallResult;
 use sealpost::provider::Provider as _;
 use sealpost::provider::resend::Resend;
 use sealpost::provider::resend::classify::classify;
@@ -77,25 +76,11 @@ fn headers_and_times() {
 #[test]
 fn responses_of_the_provider() {
     assert_mixed_results(responses::response(), |(status, retry_after, body)| {
-        let response = classify(
-            &CallResult::Response {
-                status,
-                headers: retry_after::as_headers(retry_after),
-                body,
-            },
-            Millis::new(0),
-        );
+        let response = classify(&responses::call_result(status, retry_after, body), Millis::new(0));
         matches!(response, ProviderResponse::Accepted { .. })
     });
     assert_mixed_results(responses::response(), |(status, retry_after, body)| {
-        let response = classify(
-            &CallResult::Response {
-                status,
-                headers: retry_after::as_headers(retry_after),
-                body,
-            },
-            Millis::new(0),
-        );
+        let response = classify(&responses::call_result(status, retry_after, body), Millis::new(0));
         matches!(response, ProviderResponse::Refused { .. })
     });
 }

@@ -1,8 +1,16 @@
 //! Fuzzes how the database client reads responses in Hrana, Turso's HTTP protocol. A damaged response must never be
 //! mistaken for a commit, nor for a certain rollback.
 //!
-//! A transaction of `count` statements has `count + 3` steps: `BEGIN`, the statements, `COMMIT` and a conditional
-//! `ROLLBACK`. A skipped step has a null result. The error `Ambiguous` means that the transaction may have committed.
+//! A transaction of `count` statements has `count + 3` steps. The response lists a result and an error for each step,
+//! and both are null if the step was skipped. With one statement:
+//!
+//! ```text
+//!                    BEGIN    statement   COMMIT    ROLLBACK
+//! committed          result   result      result    skipped
+//! statement failed   result   error       skipped   result
+//! ```
+//!
+//! If a response proves neither outcome, the client must report `Ambiguous`: the transaction may have committed.
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
@@ -78,7 +86,7 @@ fn step_result() -> impl Strategy<Value = Value> {
         })
 }
 
-/// Generates a server error. Its message has the marker that the `hides_input` checks search for.
+/// Generates a server error whose message has `MARK`. The `hides_input` checks fail if the client repeats that marker.
 fn error() -> impl Strategy<Value = Value> {
     prop::sample::select(CODES).prop_map(|code| json!({ "message": format!("SQLite error: {MARK}"), "code": code }))
 }
@@ -86,8 +94,7 @@ fn error() -> impl Strategy<Value = Value> {
 /// The response to a transaction of `count` statements: committed, or with a failed step, or as one error.
 fn response_of(count: usize) -> impl Strategy<Value = Value> {
     let steps = count + 3;
-    let committed = prop::collection::vec(step_result(), steps - 1).prop_map(move |results| {
-        let mut results: Vec<Value> = results;
+    let committed = prop::collection::vec(step_result(), steps - 1).prop_map(move |mut results| {
         results.push(Value::Null);
         (results, vec![Value::Null; steps])
     });
@@ -115,36 +122,40 @@ fn response_of(count: usize) -> impl Strategy<Value = Value> {
 /// A minimal, independent parser to check the client against. It skips all other members, because they may hold JSON
 /// that `Value` refuses, such as deep nesting or a lone surrogate.
 #[derive(serde::Deserialize)]
-struct Plain {
-    results: Vec<PlainResult>,
+struct ReferenceBody {
+    results: Vec<ReferenceResult>,
 }
 
 #[derive(serde::Deserialize)]
-struct PlainResult {
+struct ReferenceResult {
     #[serde(rename = "type")]
     kind: String,
     /// serde also reads a list such as `["ok"]` as a struct, and then needs the default.
     #[serde(default)]
-    response: Option<PlainResponse>,
+    response: Option<ReferenceResponse>,
 }
 
 #[derive(serde::Deserialize)]
-struct PlainResponse {
+struct ReferenceResponse {
     #[serde(rename = "type")]
     kind: String,
     #[serde(default)]
-    result: Option<PlainBatch>,
+    result: Option<ReferenceBatch>,
 }
 
 #[derive(serde::Deserialize)]
-struct PlainBatch {
+struct ReferenceBatch {
     step_results: Vec<Option<serde::de::IgnoredAny>>,
     step_errors: Vec<Option<serde::de::IgnoredAny>>,
 }
 
 /// The kind of the first result, and its response.
-fn first_result(body: &[u8]) -> Option<(String, PlainResponse)> {
-    let first = serde_json::from_slice::<Plain>(body).ok()?.results.into_iter().next()?;
+fn first_result(body: &[u8]) -> Option<(String, ReferenceResponse)> {
+    let first = serde_json::from_slice::<ReferenceBody>(body)
+        .ok()?
+        .results
+        .into_iter()
+        .next()?;
     Some((first.kind, first.response?))
 }
 
@@ -170,8 +181,12 @@ fn transport_replying_once(status: u16, body: Vec<u8>) -> CannedTransport {
 pub fn count_and_response() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
         // Sometimes the response has the wrong number of steps.
-        let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
-        (Just(count), other.prop_flat_map(response_of), mutations(NAMES))
+        let count_in_response = prop_oneof![6 => Just(count), 1 => 0_usize..5];
+        (
+            Just(count),
+            count_in_response.prop_flat_map(response_of),
+            mutations(NAMES),
+        )
             .prop_map(|(count, response, mutations)| (count, apply_mutations(&response, &mutations)))
     })
 }
@@ -226,7 +241,7 @@ proptest! {
         let database = Hrana::new(&transport, TestClock::new());
         let outcome = block_on(database.run(Transaction::write(statements)));
         // Further requests are allowed only to close a stream that was left open, or if the database was busy.
-        let leaked = read_response(&body, count).leaked.is_some() && status == 200;
+        let closes_stream = read_response(&body, count).leaked.is_some() && status == 200;
         let busy = status == 429 || (status == 200 && read_response(&body, count).outcome == Err(WireError::BeginBusy));
         match outcome {
             Ok(results) => prop_assert!(status == 200 && results.len() == count),
@@ -235,7 +250,7 @@ proptest! {
             Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
         if !busy {
-            prop_assert_eq!(transport.requests(), 1 + usize::from(leaked));
+            prop_assert_eq!(transport.requests(), 1 + usize::from(closes_stream));
         }
     }
 }

@@ -10,7 +10,7 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::CallResult;
 use sealpost::provider::resend::classify::classify;
 use sealpost::provider::response::ProviderResponse;
-use sealpost::provider::retry_after::{RETRY_AFTER_CAP, RETRY_AFTER_FLOOR};
+use sealpost::provider::retry_after::{RETRY_AFTER_CAP, RETRY_AFTER_FLOOR, as_headers};
 use serde_json::{Value, json};
 
 use crate::document::{apply_mutations, mutations};
@@ -79,20 +79,26 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
 
 /// Generates a response as (status, `Retry-After`, body).
 pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>)> {
-    let status = prop_oneof![3 => Just(200_u16), 1 => 200_u16..300, 2 => prop::sample::select(vec![400_u16, 403, 409, 413, 422, 429]), 4 => 300_u16..600, 1 => any::<u16>()];
+    let status = prop_oneof![
+        3 => Just(200_u16),
+        1 => 200_u16..300,
+        2 => prop::sample::select(vec![400_u16, 403, 409, 413, 422, 429]),
+        4 => 300_u16..600,
+        1 => any::<u16>(),
+    ];
     let retry_after = prop::option::of(prop_oneof!["[0-9]{1,30}", hostile::text()]);
     let with_matching_status =
         (document(), status.clone(), mutations(NAMES)).prop_map(|(document, status, mutations)| {
             let status = if document.get("id").is_some() { 200 } else { status };
             (status, Some(apply_mutations(&document, &mutations)))
         });
-    let any = (status, body());
+    let with_any_status = (status, body());
     let refusal = hostile::text().prop_map(|message| {
         let error = json!({ "name": "invalid_attachment", "message": message });
         (422, Some(error.to_string().into_bytes()))
     });
     (
-        prop_oneof![4 => with_matching_status, 2 => any, 1 => refusal],
+        prop_oneof![4 => with_matching_status, 2 => with_any_status, 1 => refusal],
         retry_after,
     )
         .prop_map(|((status, body), retry_after)| (status, retry_after, body))
@@ -114,6 +120,12 @@ fn has_usable_id(body: Option<&[u8]>) -> bool {
         })
 }
 
+/// Builds the result of a provider call from the parts that `response` generates.
+pub fn call_result(status: u16, retry_after: Option<String>, body: Option<Vec<u8>>) -> CallResult {
+    let headers = as_headers(retry_after);
+    CallResult::Response { status, headers, body }
+}
+
 fn is_valid_wait(wait: Duration) -> bool {
     (RETRY_AFTER_FLOOR..=RETRY_AFTER_CAP).contains(&wait)
 }
@@ -121,17 +133,20 @@ fn is_valid_wait(wait: Duration) -> bool {
 proptest! {
     #[test]
     fn only_a_2xx_with_a_usable_id_is_an_acceptance((status, retry_after, body) in response(), now in any::<i64>()) {
-        let accepts = (200..=299).contains(&status) && has_usable_id(body.as_deref());
-        let response = CallResult::Response { status, headers: sealpost::provider::retry_after::as_headers(retry_after), body: body.clone() };
+        let proves_acceptance = (200..=299).contains(&status) && has_usable_id(body.as_deref());
+        let response = call_result(status, retry_after, body.clone());
         let classified = classify(&response, Millis::new(now));
-        prop_assert_eq!(matches!(classified, ProviderResponse::Accepted { .. }), accepts, "{:?}", classified);
+        prop_assert_eq!(matches!(classified, ProviderResponse::Accepted { .. }), proves_acceptance, "{:?}", classified);
         match &classified {
             ProviderResponse::Accepted { message_id } => {
-                prop_assert!(String::from_utf8(body.unwrap()).unwrap().contains(message_id.as_str())
-                    || response_has_escapes(&response));
+                // The id occurs literally in the body, unless that has JSON escapes.
+                let text = String::from_utf8(body.unwrap()).unwrap();
+                prop_assert!(text.contains(message_id.as_str()) || text.contains('\\'));
             }
             // These classes mean that the mail was not accepted, which only a 3xx or 4xx status proves.
-            ProviderResponse::Refused { .. } | ProviderResponse::Unexplained { .. } | ProviderResponse::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
+            ProviderResponse::Refused { .. }
+            | ProviderResponse::Unexplained { .. }
+            | ProviderResponse::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
             ProviderResponse::Malformed { .. } => prop_assert!(status == 400 || status == 422),
             ProviderResponse::Declined { .. } => prop_assert_eq!(status, 451),
             ProviderResponse::Throttled { wait, .. } => prop_assert!(status == 429 && is_valid_wait(*wait)),
@@ -142,11 +157,11 @@ proptest! {
             ProviderResponse::Ambiguous { wait, .. } => prop_assert!(wait.is_none_or(is_valid_wait)),
         }
         // A 5xx or a 2xx without an id may have been accepted, whatever is in it.
-        if !(300..=499).contains(&status) && !accepts {
+        if !(300..=499).contains(&status) && !proves_acceptance {
             let ambiguous = matches!(classified, ProviderResponse::Ambiguous { .. });
             prop_assert!(ambiguous);
         }
-        if !accepts {
+        if !proves_acceptance {
             prop_assert!(hostile::debug_hides_input(&classified));
         }
     }
@@ -156,18 +171,10 @@ proptest! {
         let is_object = body.as_deref().is_some_and(|body| {
             serde_json::from_slice::<Value>(body).is_ok_and(|json| json.is_object())
         });
-        let classified = classify(&CallResult::Response { status, headers: sealpost::provider::retry_after::as_headers(retry_after), body }, Millis::new(0));
+        let classified = classify(&call_result(status, retry_after, body), Millis::new(0));
         if let ProviderResponse::Refused { code } = classified {
             prop_assert!(is_object || status == 413, "{status} {code:?}");
             prop_assert!(ProviderCode::ALL.contains(&code));
         }
-    }
-}
-
-/// Whether the body has JSON escapes, in which case the decoded id need not occur in it literally.
-fn response_has_escapes(response: &CallResult) -> bool {
-    match response {
-        CallResult::Response { body, .. } => body.as_deref().is_some_and(|body| body.contains(&b'\\')),
-        CallResult::TimedOut | CallResult::Disconnected => false,
     }
 }

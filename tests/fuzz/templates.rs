@@ -71,6 +71,23 @@ pub fn template() -> impl Strategy<Value = &'static str> {
     prop::sample::select(names)
 }
 
+/// Whether the text has the signs of an unfilled template.
+fn looks_unrendered(text: &str) -> bool {
+    text.contains("{{") || text.contains("undefined")
+}
+
+/// Returns the invitation's `acceptUrl` as rendered: the link whose URL occurs more than once.
+fn accept_link(html: &str) -> String {
+    let mut urls = html.split("href=\"").filter_map(|rest| rest.split('"').next());
+    let repeated = urls.find(|url| html.matches(url).count() > 1);
+    repeated.unwrap_or_default().replace("&amp;", "&")
+}
+
+/// Whether rendering may percent-encode the URL or lower the case of its scheme.
+fn needs_normalising(url: &str) -> bool {
+    !url.bytes().all(|byte| byte.is_ascii_graphic()) || url.contains(['\'', '"', '<', '>']) || url.starts_with("HTTP")
+}
+
 /// Counts the angle brackets. Only the template may produce them, so the counts must not depend on a value.
 fn count_angle_brackets(html: &str) -> (usize, usize) {
     (html.matches('<').count(), html.matches('>').count())
@@ -87,7 +104,7 @@ proptest! {
                 prop_assert!(hostile::is_one_line(&content.subject));
                 // The output has no template syntax and no "undefined", unless the data itself contains them.
                 for part in [&content.html, &content.text] {
-                    prop_assert!(!part.contains("undefined") && !part.contains("{{") || data_contains(&data, "{{"));
+                    prop_assert!(!looks_unrendered(part) || looks_unrendered(&data.to_string()));
                 }
                 prop_assert!(render(template, &data) == Ok(content), "rendered twice, it is the same");
             }
@@ -123,14 +140,11 @@ proptest! {
         data["acceptUrl"] = json!(value);
         match render("invitation", &data) {
             Ok(content) => {
-                // The template shows `acceptUrl` more than once, which distinguishes it from other links.
-                let written = content.html.split("href=\"").filter_map(|rest| rest.split('"').next()).find(|url| content.html.matches(url).count() > 1);
-                let link = written.unwrap_or_default().replace("&amp;", "&");
+                let link = accept_link(&content.html);
                 prop_assert!(link.len() <= LINK_BYTES_MAX && (link.starts_with("https://") || link.starts_with("http://")));
                 prop_assert!(link.bytes().all(|byte| byte.is_ascii_graphic() && !b"\"'<>\\`".contains(&byte)));
                 prop_assert!(content.text.contains(&link));
-                // A URL that needs no escaping or normalising stays unchanged.
-                prop_assert!(link == value || !value.bytes().all(|byte| byte.is_ascii_graphic()) || value.contains(['\'', '"', '<', '>']) || value.starts_with("HTTP"));
+                prop_assert!(link == value || needs_normalising(&value));
             }
             Err(error) => prop_assert_eq!(error, RenderError::DataInvalid),
         }
@@ -141,7 +155,7 @@ proptest! {
         template in template(), mutations in mutations(NAMES), to in hostile::text(), subject in hostile::text(),
         headers in prop::collection::btree_map(hostile::text(), hostile::text(), 0..3),
         tags in prop::collection::btree_map(hostile::text(), hostile::text(), 0..3),
-        ready in any::<bool>(),
+        has_finished_body in any::<bool>(),
     ) {
         let Ok(Value::Object(data)) = json::read(&apply_mutations(&complete_data(), &mutations)) else { return Ok(()) };
         let sender = Sender { from: "Us <us@b.example>".to_owned(), reply_to: None, environment: "test".to_owned(), message_id: true, company: "Us".to_owned() };
@@ -149,7 +163,7 @@ proptest! {
         let mut content = MailContent::from_json(&stored.to_string()).unwrap();
         (content.head.headers, content.tags) = (headers.clone(), tags);
         // Test both kinds of body: the finished subject and text above, or data for a template.
-        if !ready {
+        if !has_finished_body {
             content.body = Body::Data(data);
         }
         let draft = Draft { date: sealpost::mail::time::Millis::new(0), content: &content, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
@@ -159,19 +173,14 @@ proptest! {
                 let request: Value = serde_json::from_str(&request).unwrap();
                 prop_assert_eq!(request["to"].as_str(), Some(to.as_str()));
                 let lines = [request["to"].as_str(), request["subject"].as_str()];
-                let named = headers.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]);
-                for line in lines.into_iter().flatten().chain(named) {
+                let header_texts = headers.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]);
+                for line in lines.into_iter().flatten().chain(header_texts) {
                     prop_assert!(hostile::is_one_line(line));
                 }
             }
             Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
     }
-}
-
-/// Whether the data contains `text` or "undefined", in which case the rendered mail may contain them too.
-fn data_contains(data: &Value, text: &str) -> bool {
-    data.to_string().contains(text) || data.to_string().contains("undefined")
 }
 
 #[test]

@@ -314,7 +314,7 @@ proptest! {
     fn a_parsed_event_is_valid_and_its_recipient_is_never_guessed(body in body()) {
         match Resend.parse_event(&body, ENVIRONMENT) {
             Reading::About(provider_event) => {
-                                prop_assert!(is_message_id(&provider_event.message_id));
+                prop_assert!(is_message_id(&provider_event.message_id));
                 prop_assert!(provider_event.tagged_id.as_deref().is_none_or(is_outbox_id));
                 prop_assert!(provider_event.at.get() >= 0);
                 prop_assert_eq!(provider_event.bounce.is_some(), provider_event.event_type == EventKind::Bounced);
