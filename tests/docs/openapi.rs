@@ -154,12 +154,6 @@ fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) ->
 
 /// Describes a route that is not an operator's operation, such as `/v1/intents` or a dashboard page.
 fn describe_route(route: &Route, types: &mut Types) -> Value {
-    // A path has at most one placeholder. `document` replaces `{provider}`, so that one is no parameter.
-    let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
-    let in_path = placeholder.map(|name| (name, "path", true));
-    let in_query = route.query.iter().map(|&(name, required)| (name, "query", required));
-    let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
-    let mut parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
     // `producer` is an app's token. A public form also works without one (`{}`). With `ByHandler`, the route needs no
     // bearer token, and makes any check itself.
     let security = match route.access {
@@ -169,54 +163,83 @@ fn describe_route(route: &Route, types: &mut Types) -> Value {
         Access::ByHandler => json!([]),
     };
     let bodies = bodies_of(route.method, route.path);
-    let response = (bodies.response)(&mut types.responses).into();
-    let mut responses = responses(route.status, &bodies, &response, types);
-    let mut request = bodies
-        .request
-        .map(|schema| json!({ JSON: { "schema": schema(&mut types.requests) } }));
-    let page = json!({ "schema": { "type": "string" } });
-    if bodies.media_type == HTML || route.access == Access::Form {
-        responses["default"]["content"][HTML] = page.clone();
-    }
-    if bodies.media_type == HTML && route.method == Method::Post {
-        let fields = json!({ "type": "object", "additionalProperties": { "type": "string" } });
-        request = Some(json!({ FORM: { "schema": fields } }));
-    }
-    if route.access == Access::Form || route.path == "/dashboard/{page}" {
-        responses["303"] = json!({ "description": "Go on at the address in Location" });
-    }
-    if let (Access::Form, Some(request)) = (route.access, &mut request) {
-        request[FORM] = request[JSON].clone();
-        responses["200"] =
-            json!({ "description": "Done, for a browser that sent the form itself", "content": { HTML: page } });
-    }
-    // These routes imitate Resend's API, including its error format.
-    if route.path.starts_with("/emails") {
-        responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.responses) } });
-        if route.method == Method::Post && request.is_some() {
-            let key = json!({ "type": "string", "minLength": 1, "maxLength": CALLER_KEY_BYTES_MAX });
-            parameters.push(json!({ "name": "Idempotency-Key", "in": "header", "schema": key }));
-        }
-    }
-    match route.path {
-        "/emails/batch" => {
-            let modes = json!({ "type": "string", "enum": ["strict", "permissive"] });
-            parameters.push(json!({ "name": "x-batch-validation", "in": "header", "schema": modes }));
-        }
-        "/dashboard/{page}" if route.method == Method::Get => {
-            for asset in ["text/css", "text/javascript"] {
-                responses["200"]["content"][asset] = page.clone();
-            }
-        }
-        "/mcp" => responses["202"] = json!({ "description": "A notification is taken; there is no body" }),
-        _ => {}
-    }
+    let responses = route_responses(route, &bodies, types);
+    let request = request_content(route, &bodies, types);
+    let parameters = route_parameters(route, request.is_some());
     let mut entry =
         json!({ "summary": route.about, "parameters": parameters, "security": security, "responses": responses });
     if let Some(content) = request {
         entry["requestBody"] = json!({ "required": bodies.request.is_some(), "content": content });
     }
     entry
+}
+
+fn imitates_resend(route: &Route) -> bool {
+    route.path.starts_with("/emails")
+}
+
+/// Lists a route's parameters in the path, the query string and the headers.
+fn route_parameters(route: &Route, has_body: bool) -> Vec<Value> {
+    // A path has at most one placeholder. `document` replaces `{provider}`, so that one is no parameter.
+    let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
+    let in_path = placeholder.map(|name| (name, "path", true));
+    let in_query = route.query.iter().map(|&(name, required)| (name, "query", required));
+    let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
+    let mut parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
+    if imitates_resend(route) && route.method == Method::Post && has_body {
+        let key = json!({ "type": "string", "minLength": 1, "maxLength": CALLER_KEY_BYTES_MAX });
+        parameters.push(json!({ "name": "Idempotency-Key", "in": "header", "schema": key }));
+    }
+    if route.path == "/emails/batch" {
+        let modes = json!({ "type": "string", "enum": ["strict", "permissive"] });
+        parameters.push(json!({ "name": "x-batch-validation", "in": "header", "schema": modes }));
+    }
+    parameters
+}
+
+/// Describes the request body by media type. An HTML page takes form fields, the API JSON, and a public form both.
+fn request_content(route: &Route, bodies: &Bodies, types: &mut Types) -> Option<Value> {
+    let schema = bodies.request.map(|schema| schema(&mut types.requests));
+    let mut content = if bodies.media_type == HTML && route.method == Method::Post {
+        json!({ FORM: { "schema": { "type": "object", "additionalProperties": { "type": "string" } } } })
+    } else {
+        json!({ JSON: { "schema": schema? } })
+    };
+    if route.access == Access::Form {
+        content[FORM] = content[JSON].clone();
+    }
+    Some(content)
+}
+
+/// Extends the usual `responses` with the pages, redirects and error formats that only some routes have.
+fn route_responses(route: &Route, bodies: &Bodies, types: &mut Types) -> Value {
+    let schema = (bodies.response)(&mut types.responses).into();
+    let mut responses = responses(route.status, bodies, &schema, types);
+    let is_public_form = route.access == Access::Form;
+    let is_dashboard = route.path == "/dashboard/{page}";
+    let text = json!({ "schema": { "type": "string" } });
+    if is_public_form || bodies.media_type == HTML {
+        responses["default"]["content"][HTML] = text.clone();
+    }
+    if is_public_form || is_dashboard {
+        responses["303"] = json!({ "description": "Go on at the address in Location" });
+    }
+    if is_public_form && bodies.request.is_some() {
+        responses["200"] =
+            json!({ "description": "Done, for a browser that sent the form itself", "content": { HTML: text } });
+    }
+    if is_dashboard && route.method == Method::Get {
+        for asset in ["text/css", "text/javascript"] {
+            responses["200"]["content"][asset] = text.clone();
+        }
+    }
+    if imitates_resend(route) {
+        responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.responses) } });
+    }
+    if route.path == "/mcp" {
+        responses["202"] = json!({ "description": "A notification is taken; there is no body" });
+    }
+    responses
 }
 
 /// Describes an operator's operation from its entry in the catalogue.
