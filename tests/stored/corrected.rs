@@ -1,8 +1,11 @@
 //! Adjusts the recorded responses of earlier releases before the upgrade tests compare against them: `correct` removes
 //! a known bug, and `reworded` updates the texts of alarms.
 //!
-//! When an operator sends a mail again, the original id should report the state of the replacement. Earlier releases
-//! reported a wrong state. Mails are identified by *stage*, their name in the recording.
+//! The bug concerns mails that an operator sent again. If mail A could not go out and its replacement B was sent, a
+//! request for A's id must report `sent`, because the app knows only that id. Earlier releases reported a wrong state,
+//! so B's recorded state is copied over A's.
+//!
+//! A record lists its mails by *stage*, a descriptive name. Each has its `id` and its status response (`answer`).
 
 use serde_json::Value as Json;
 
@@ -24,40 +27,21 @@ const STATE_FIELDS: &str = "status cause deadLetterClass delivery deliveryAt del
 /// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
     for (original, replacement) in REPLACEMENTS {
-        let (id, replacement_response) = (
-            record["mails"][original]["id"].clone(),
-            record["mails"][replacement]["answer"].clone(),
-        );
+        let id = record["mails"][original]["id"].clone();
         // This release's recording lacks the stage.
         if id.is_null() {
             continue;
         }
-        let mail = &mut record["mails"][original];
-        // Note the original's own outcome before it is overwritten. The test of final states needs it.
-        mail["wasReplaced"] = (mail["answer"]["cause"] == "replaced_by_copy").into();
-        for name in STATE_FIELDS
-            .split(' ')
-            .filter(|name| replacement_response.get(name).is_some())
-        {
-            mail["answer"][name] = replacement_response[name].clone();
-        }
-        let lists = record["lists"].as_object_mut().expect("lists").values_mut();
-        let polled = lists
-            .filter_map(|list| list.get_mut("intents")?.as_array_mut())
-            .flatten();
-        for mail in polled.filter(|mail| mail["id"] == id) {
-            for name in ["status", "cause", "updatedAt"] {
-                mail[name] = replacement_response[name].clone();
-            }
-        }
+        let replacement = record["mails"][replacement]["answer"].clone();
+        correct_status_response(&mut record["mails"][original], &replacement);
+        correct_lists(&mut record["lists"], &id, &replacement);
         // `producer` is the default app. Its events about the replacement get the original's id.
-        let feed = record
-            .pointer_mut("/feeds/producer")
-            .and_then(Json::as_object_mut)
-            .into_iter()
-            .flatten();
-        for (_, event) in feed.filter(|(_, event)| event["data"]["email_id"] == replacement_response["id"]) {
-            event["data"]["email_id"] = id.clone();
+        if let Some(Json::Object(feed)) = record.pointer_mut("/feeds/producer") {
+            for event in feed.values_mut() {
+                if event["data"]["email_id"] == replacement["id"] {
+                    event["data"]["email_id"] = id.clone();
+                }
+            }
         }
     }
     // These two resends left the original id `unknown`, so the current version has no events for them in the feed.
@@ -65,6 +49,30 @@ pub fn correct(record: &mut Json) {
         if let Json::String(id) = record["mails"][stage]["id"].clone() {
             let feed = record["feeds"]["producer"].as_object_mut().expect("a feed");
             feed.retain(|event, _| !event.contains(&id));
+        }
+    }
+}
+
+fn correct_status_response(original: &mut Json, replacement: &Json) {
+    // Note the original's own outcome before it is overwritten. The test of final states needs it.
+    original["wasReplaced"] = (original["answer"]["cause"] == "replaced_by_copy").into();
+    for name in STATE_FIELDS.split(' ') {
+        if let Some(value) = replacement.get(name) {
+            original["answer"][name] = value.clone();
+        }
+    }
+}
+
+/// Corrects the original's entry in each recorded response that lists mails (`intents`).
+fn correct_lists(lists: &mut Json, original_id: &Json, replacement: &Json) {
+    for response in lists.as_object_mut().expect("lists").values_mut() {
+        let Some(Json::Array(mails)) = response.get_mut("intents") else {
+            continue;
+        };
+        for mail in mails.iter_mut().filter(|mail| mail["id"] == *original_id) {
+            for name in ["status", "cause", "updatedAt"] {
+                mail[name] = replacement[name].clone();
+            }
         }
     }
 }

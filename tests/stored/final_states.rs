@@ -2,7 +2,11 @@
 //! most once.
 //!
 //! A *record* holds a release's requests and responses. It lists the mails by *stage*, a name for a mail's situation at
-//! the upgrade. Each check returns *faults*: messages that describe what is wrong.
+//! the upgrade. For example, the provider had accepted the mail `answer_lost`, but its response never arrived. After
+//! the upgrade that mail must become `sent`, and the provider must still have only one copy.
+//!
+//! The test migrates each release's database, runs the Worker for two simulated days, and collects *faults*: messages
+//! that describe what is wrong. `at_provider` is the list of mails that the fake provider has accepted by then.
 
 use std::collections::BTreeSet;
 
@@ -156,25 +160,47 @@ fn check_contents(at_provider: &[Mail], mails: &Map<String, Json>) -> Vec<String
     faults
 }
 
+/// The release left an unread mail request in the `letterbox` table, and a provider event without a matching mail.
+/// Checks that both have been processed.
+async fn check_unprocessed_input(program: &Program, mails: &Map<String, Json>) -> Vec<String> {
+    let mut faults = Vec::new();
+    let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
+    let responses = program.get(&path).await;
+    let expected =
+        json!([{ "asked": "letter-waiting", "status": "sent" }, { "status": "sent", "delivery": "delivered" }]);
+    compare(
+        "letter_waiting and answer_lost",
+        &expected,
+        &responses["intents"],
+        &mut faults,
+    );
+    faults
+}
+
+/// Gives the fake provider the stored ("frozen") requests that it had accepted, so that it deduplicates their retries.
+fn seed_provider(program: &Program, mails: &Map<String, Json>) {
+    for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
+        list(&mail["accepted"])
+            .iter()
+            .for_each(|acceptance| program.seed_provider(&mail["frozen"], acceptance));
+    }
+}
+
+/// The app gave this mail an `id`. While it waits, a request with that `id` is a duplicate even under another key.
+async fn assert_waiting_mail_blocks_its_id(program: &Program, mails: &Map<String, Json>) {
+    let mut with_same_id = mails["waiting_for_later"]["request"].clone();
+    with_same_id["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
+    let (_, response) = program.request(&with_same_id).await;
+    assert_eq!(response["intents"][0]["duplicateOf"], "id", "{response}");
+}
+
 #[tokio::test]
 async fn every_stored_mail_reaches_its_expected_final_state() {
     for record in records() {
         let mails = members(&record["mails"]);
         let program = open_unchanged(&record).await;
-        // Give the fake provider the stored ("frozen") requests that it had accepted, so that it deduplicates their
-        // retries.
-        for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
-            list(&mail["accepted"])
-                .iter()
-                .for_each(|acceptance| program.seed_provider(&mail["frozen"], acceptance));
-        }
-        // This intent has an `id` of its own. While its mail waits, an intent with that `id` and another key is a
-        // duplicate.
-        let mut with_same_id = mails["waiting_for_later"]["request"].clone();
-        with_same_id["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
-        let (_, response) = program.request(&with_same_id).await;
-        assert_eq!(response["intents"][0]["duplicateOf"], "id", "{response}");
-
+        seed_provider(&program, mails);
+        assert_waiting_mail_blocks_its_id(&program, mails).await;
         program.run_for(8 * HOUR, HOUR / 2).await;
         program.run_for(40 * HOUR, 4 * HOUR).await;
         let at_provider = program.mails();
@@ -198,18 +224,7 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         if apps::has_apps(&record) {
             faults.extend(apps::faults_at_provider(&at_provider, &record));
         }
-        // The release left an unread letterbox row, and a provider event without a matching mail. Both must be
-        // processed.
-        let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
-        let responses = program.get(&path).await;
-        let expected =
-            json!([{ "asked": "letter-waiting", "status": "sent" }, { "status": "sent", "delivery": "delivered" }]);
-        compare(
-            "letter_waiting and answer_lost",
-            &expected,
-            &responses["intents"],
-            &mut faults,
-        );
+        faults.extend(check_unprocessed_input(&program, mails).await);
         assert_eq!(faults, Vec::<String>::new());
     }
 }
