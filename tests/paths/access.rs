@@ -26,15 +26,7 @@ fn hash(token: &str) -> String {
 #[tokio::test]
 async fn a_session_ends_with_its_token_and_cannot_be_signed_with_another_secret() {
     let mut world = TestWorld::new().await;
-    let signed_in = send(&world, "/dashboard/sign-in", None, Some("token=operator")).await;
-    let cookie = signed_in.headers.iter().find(|(name, _)| *name == "set-cookie");
-    let cookie = cookie
-        .expect("a cookie")
-        .1
-        .split(';')
-        .next()
-        .expect("its value")
-        .to_owned();
+    let cookie = crate::pauses::sign_in(&world).await;
     let status =
         async |world: &TestWorld, cookie: &str| send(world, "/dashboard/pauses", Some(cookie), None).await.status;
     assert_eq!(status(&world, &cookie).await, 200);

@@ -1,7 +1,10 @@
 //! Tests of sending a dead letter (a mail that could not go out and waits for an operator) again, which creates a copy.
 //!
-//! They cover dead letters with several copies, and data from release 0.3.0, which left the original open after copying
-//! it. The app has only the original's id, so the status and events of that id must reflect the copies.
+//! The app has only the original's id, so the status and events of that id must reflect all copies. For example, if the
+//! copy to Ada is sent and the copy to Bo fails, the app gets `email.sent` and no failure.
+//!
+//! Making a copy cancels the original. Release 0.3.0 (the "earlier version" in test names) left it a dead letter, so a
+//! retry could send a second mail. `reopen_as_dead_letter` recreates such data.
 //!
 //! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `only_to(..)` replaces
 //! them.

@@ -83,10 +83,9 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     let crash_condition = || {
         let requests = world.transport.bodies();
         // Only the database request that stores a provider request has a `sha256` member.
-        let freezes_crashing_mail = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
-        let alone = requests.iter().skip(1).any(|request| freezes_crashing_mail(&request));
-        // `take` resets the flag, so the whole batch crashes only once.
-        alone || (!requests.is_empty() && is_first_batch.take())
+        let stores_crashing_mail = |request: &String| request.contains(&ids[4]) && request.contains("sha256\\\":");
+        let has_reached_crashing_mail = requests.iter().skip(1).any(stores_crashing_mail);
+        has_reached_crashing_mail || (!requests.is_empty() && is_first_batch.replace(false))
     };
     for _ in 0..15 {
         world.clock.advance(CLAIM_EXPIRY);

@@ -1,10 +1,13 @@
 //! Tests that a repeated request never creates a second mail, even if a deployment changed the settings in between.
 //!
-//! The changes include renaming an app's token, removing a family, and isolating an app (`mails=own`), which gives it
-//! idempotency keys of its own.
+//! For example, the app "shop" submits a mail, its token is renamed to "store", and it repeats the request. It must get
+//! the first mail's id. Most tests have this shape, and assign `world.config` to stand for the deployment.
 //!
-//! An intent is an app's request for a mail, and a family is a kind of mail. A higher `revision` of the same key asks
-//! for a new version, such as a reminder or a correction. The letterbox is a table into which apps write intents.
+//! Apps share their idempotency keys, unless the rule `mails=own` isolates an app. The rules `families=` and `senders=`
+//! restrict its kinds of mail and its sender domains.
+//!
+//! An intent is an app's request for a mail. A higher `revision` of the same key asks for a new version, such as a
+//! reminder or a correction. The letterbox is a table into which apps write intents.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -74,6 +77,9 @@ pub fn requests() -> Vec<(&'static str, Json)> {
     ]
 }
 
+/// Where the invitation is in `requests()`.
+const INVITATION_POSITION: usize = 6;
+
 /// Every id in a response.
 pub fn ids(body: &Json) -> Vec<String> {
     match body {
@@ -122,7 +128,7 @@ pub async fn mail_count(world: &TestWorld) -> usize {
 /// Runs `test` for each change of the shop's name or rule, with the world before, the settings after, and a label.
 ///
 /// Each case gets a new database, because a repeated request stores keys that would help the next case pass.
-async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
+async fn for_each_change_of_name_or_isolation(test: impl AsyncFn(TestWorld, Config, String)) {
     let shop = Some("shop");
     let store = Some("store");
     let isolated = "mails=own";
@@ -142,13 +148,14 @@ async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
 
 #[tokio::test]
 async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() {
-    for_each_owner_change(async |mut world, after, case| {
+    for_each_change_of_name_or_isolation(async |mut world, after, case| {
         let first = submit_all(&world).await;
         world.config = after;
         assert_eq!(submit_all(&world).await, first, "{case}");
         let reminded = submit_for_ids(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
-        // The seventh request is the invitation. Its reminder adds two mails, one for each colleague.
-        assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
+        let invited = &first[INVITATION_POSITION];
+        assert_eq!(reminded[1], invited[1], "a reminder has the same link, {case}");
+        // The reminder adds one mail for each of the two colleagues.
         assert_eq!(mail_count(&world).await, 12 + 2, "{case}");
     })
     .await;
@@ -156,7 +163,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
 
 #[tokio::test]
 async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
-    for_each_owner_change(async |mut world, after, case| {
+    for_each_change_of_name_or_isolation(async |mut world, after, case| {
         // Submits a notice of a subscription that renews on this day of January. Each has a secret cancellation link.
         let submit_notice = async |world: &TestWorld, revision, day| {
             let body = json!({ "notices": [notice(revision, day)] });
@@ -389,6 +396,7 @@ async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
 #[tokio::test]
 async fn an_isolated_app_shares_no_mail_with_the_letterbox_or_a_form() {
     let world = TestWorld::with(config_with_shop(Some("shop"), "mails=own")).await;
+    // All three requests below are about the same pledge, but each must get its own mail.
     let receipt = |revision: u32, name: &str| {
         json!({
             "family": "pledge_receipt", "key": { "pledgeId": "form-0001-0001" }, "revision": revision, "id": "digest",
@@ -442,7 +450,8 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
         let domains: Vec<_> = domains.chars().map(|domain| format!("{domain}.example")).collect();
         config_with_shop(Some("shop"), &format!("senders={}", domains.join(",")))
     };
-    // A permissive batch accepts its valid mails and lists the others. Each letter stands for an allowed domain.
+    // A permissive batch accepts its valid mails and lists the others. "bc" allows `b.example` and `c.example`, so the
+    // mail at index 0, from `a.example`, is refused.
     for (before, refused) in [("bc", vec![0]), ("b", vec![0, 2]), ("ab", vec![2]), ("abc", vec![])] {
         let mut world = TestWorld::with(senders(before)).await;
         let first = world

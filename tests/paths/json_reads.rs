@@ -1,8 +1,14 @@
-//! A small SQL analyser for `plans.rs`. It finds each JSON member that a statement reads, and traces it to a parameter
-//! or a stored column. For example, `SELECT j.value ->> 'a' FROM json_each(:x) j` reads the path `:x/*/a`.
+//! Finds the JSON members that an SQL statement reads, so that `plans.rs` can check that they exist. SQL returns NULL
+//! for a missing member, so renaming a serialised Rust field would otherwise go unnoticed.
 //!
-//! SQL returns NULL for a missing member, so renaming a serialised Rust field causes no error. `plans.rs` therefore
-//! checks that each path exists in JSON that the Worker really sent or stored.
+//! Each read is traced backwards to a parameter or a stored column. In `SELECT j.value ->> 'a' FROM json_each(:x) j`:
+//!
+//! 1. `reads_at` finds the arrow.
+//! 2. `path_of_expression` splits the read into the column `j.value` and the step `/a`.
+//! 3. `path_of_column` finds that `j` is `json_each(:x)`, so `j.value` is any element of the parameter: `:x/*`.
+//!
+//! The result is the path `:x/*/a`. There is no syntax tree: an expression is identified by the position of its last
+//! token. A read that cannot be traced is an error.
 
 use std::ops::Range;
 
@@ -103,6 +109,10 @@ impl<'a> Tokens<'a> {
         self.find_token(at + 1..self.tokens.len(), wanted)
     }
 
+    fn closing_parenthesis(&self, open: usize) -> Option<usize> {
+        self.find_token_after(open, &[")"])
+    }
+
     /// Returns the token range of each argument of the function whose name is at position `name`.
     fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
         let mut arguments = Vec::new();
@@ -117,32 +127,41 @@ impl<'a> Tokens<'a> {
 
     /// Returns the paths that the JSON operator or function at `at` reads, or an empty list for any other token.
     fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
-        let arguments_per_path = match self.get(at).to_lowercase().as_str() {
-            // The right side of an arrow is an expression in parentheses, a function call, or a single token.
-            "->" | "->>" if self.get(at + 1) == "(" => {
-                return Some(vec![self.path_of_expression(self.find_token_after(at + 1, &[")"])?)?]);
+        match self.get(at).to_lowercase().as_str() {
+            "->" | "->>" => Some(vec![self.path_of_expression(self.operand_end(at + 1)?)?]),
+            text if text.starts_with('\'') && text.contains("\":") => Some(vec![self.path_of_text_search(at)?]),
+            "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => {
+                self.paths_of_call(at, 1)
             }
-            "->" | "->>" if self.get(at + 2) == "(" => {
-                return Some(vec![self.path_of_expression(self.find_token_after(at + 2, &[")"])?)?]);
-            }
-            "->" | "->>" => return Some(vec![self.path_of_expression(at + 1)?]),
-            // A search for a member's name in the text: instr(body, '"secret":').
-            text if text.starts_with('\'') && text.contains("\":") => {
-                let [_, member, _] = Vec::from_iter(self.get(at).split('"'))[..] else {
-                    return None;
-                };
-                return Some(vec![format!("{}/{member}", self.path_of_expression(at - 2)?)]);
-            }
-            // The first argument is the JSON. The others are all paths (1), or pairs of a path and a value (2).
-            "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => 1,
-            "json_replace" | "json_set" => 2,
+            "json_replace" | "json_set" => self.paths_of_call(at, 2),
             // These functions read no member by name.
             "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_patch"
-            | "json_quote" | "json_valid" => return Some(Vec::new()),
-            // An unknown JSON function cannot be traced. Any other token reads nothing.
-            other if other.starts_with("json") => return None,
-            _ => return Some(Vec::new()),
+            | "json_quote" | "json_valid" => Some(Vec::new()),
+            unknown_function if unknown_function.starts_with("json") => None,
+            _ => Some(Vec::new()),
+        }
+    }
+
+    /// Returns the end of the operand that begins at `start`: `(…)`, `function(…)` or a single token.
+    fn operand_end(&self, start: usize) -> Option<usize> {
+        match (self.get(start), self.get(start + 1)) {
+            ("(", _) => self.closing_parenthesis(start),
+            (_, "(") => self.closing_parenthesis(start + 1),
+            _ => Some(start),
+        }
+    }
+
+    /// Traces a search for a member's name in JSON text, such as `instr(body, '"secret":')`.
+    fn path_of_text_search(&self, string: usize) -> Option<Path> {
+        let [_, member, _] = Vec::from_iter(self.get(string).split('"'))[..] else {
+            return None;
         };
+        let before_comma = string - 2;
+        Some(format!("{}/{member}", self.path_of_expression(before_comma)?))
+    }
+
+    /// Traces `function(json, path, path, …)`, or with two arguments per path, `function(json, path, value, …)`.
+    fn paths_of_call(&self, at: usize, arguments_per_path: usize) -> Option<Vec<Path>> {
         let arguments = self.arguments(at)?;
         let paths = arguments[1..].iter().step_by(arguments_per_path);
         paths
@@ -161,7 +180,8 @@ impl<'a> Tokens<'a> {
                     .filter(|step| !step.is_empty());
                 Some(steps.flat_map(|step| ["/", step]).collect())
             }
-            // A key or an index that comes from a row. Any other string or a parameter could hide a member's name.
+            // A key from a column, as in `:x -> family`, may be any member. A key built from a string or a parameter
+            // names a particular member that cannot be checked, so it is refused.
             computed => {
                 let is_free_of_member_names =
                     |token: &&str| *token == "'$.'" || !token.starts_with(['\'', '"', ':', '?']);
@@ -195,10 +215,8 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    /// Returns the path of the JSON value of the column named at `at`. As in SQL, the innermost query with that column
-    /// wins.
-    fn path_of_column(&self, at: usize) -> Option<Path> {
-        let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
+    /// Finds the table that provides `alias.column` at position `at`; `alias` may be empty. The innermost query wins.
+    fn table_of_column(&self, at: usize, alias: &str, column: &str) -> Option<usize> {
         let provides_column = |table: &usize| match (alias, self.get(*table)) {
             ("", name) => {
                 JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table, column).is_some()
@@ -209,15 +227,21 @@ impl<'a> Tokens<'a> {
         let visible = tables
             .filter(provides_column)
             .filter(|table| self.enclosing_query(*table).contains(&at));
-        let table = visible.min_by_key(|table| self.enclosing_query(*table).len())?;
+        visible.min_by_key(|table| self.enclosing_query(*table).len())
+    }
+
+    /// Returns the path of the JSON value of the column named at `at`.
+    fn path_of_column(&self, at: usize) -> Option<Path> {
+        let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
+        let table = self.table_of_column(at, alias, column)?;
         match self.get(table) {
             name if JSON_COLUMNS.contains(&(name, column)) => Some(format!("{name}.{column}")),
             "json_each" if column == "value" => {
                 // `json_each(x, '$.a')` iterates over `x/a`, and `json_each(x)` over `x` itself.
-                let mut below_a_path = self.reads_at(table)?;
-                let list = below_a_path
-                    .pop()
-                    .or_else(|| self.path_of_expression(self.column_definition_end(table, column)?))?;
+                let list = match self.reads_at(table)?.pop() {
+                    Some(path) => path,
+                    None => self.path_of_expression(self.column_definition_end(table, column)?)?,
+                };
                 Some(list + "/*")
             }
             _ => self.path_of_expression(self.column_definition_end(table, column)?),
@@ -257,8 +281,8 @@ impl<'a> Tokens<'a> {
     /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
     fn alias(&self, table: usize) -> Option<&str> {
         let end = match self.get(table) {
-            "json_each" => self.find_token_after(table + 1, &[")"])?,
-            "(" => self.find_token_after(table, &[")"])?,
+            "json_each" => self.closing_parenthesis(table + 1)?,
+            "(" => self.closing_parenthesis(table)?,
             _ => table,
         };
         match self.get(end + 1) {

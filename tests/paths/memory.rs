@@ -1,7 +1,10 @@
 //! Tests of how large requests and attachments share the memory of one Worker instance.
 //!
-//! A large upload reserves a share of the memory, and waits if none is free. An upload that stalls loses its share, so
-//! that one app cannot block another for long.
+//! A large upload reserves a share of the memory according to its `Content-Length`, or the largest share without one.
+//! It waits if that much is not free. An upload that stalls loses its share, so that it cannot block others for long.
+//!
+//! For example, the app "shop" announces 27 MiB and stops sending, and an upload of the app "blog" has to wait. After
+//! two seconds the shop gets a 503, and the blog proceeds. Sending a mail with files needs a share too.
 //!
 //! `world.upload(delay, upload)` starts a request after the delay, and returns its response and duration. An `Upload`
 //! delivers `initial_bytes` bytes at once, and then `bytes_per_second` bytes each second.
@@ -55,7 +58,7 @@ pub fn stalled_file() -> Upload {
 }
 
 /// Removes `Content-Length`, so that the upload must reserve the largest share.
-fn chunked(request: Upload) -> Upload {
+fn without_length(request: Upload) -> Upload {
     Upload {
         length: None,
         ..request
@@ -71,10 +74,10 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
     let stalled_html = stalled(with_html("shop", LARGE), None);
     // Each pair is a slow upload, and one that needs its share. The slow one is refused after 2 s.
     let cases = [
-        (stalled_file(), chunked(with_file("blog", LARGE))),
-        (trickling, chunked(with_file("shop", LARGE))),
-        (chunked(stalled_file()), chunked(with_file("blog", LARGE))),
-        (stalled_html, chunked(with_html("blog", LARGE))),
+        (stalled_file(), without_length(with_file("blog", LARGE))),
+        (trickling, without_length(with_file("shop", LARGE))),
+        (without_length(stalled_file()), without_length(with_file("blog", LARGE))),
+        (stalled_html, without_length(with_html("blog", LARGE))),
     ];
     let world = world_with_memory_limit().await;
     for (slow, competitor) in &cases {
@@ -104,7 +107,7 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
 async fn repeated_stalled_uploads_delay_another_app_by_at_most_five_seconds() {
     let world = world_with_memory_limit().await;
     let slow = stalled_file();
-    let competitor = chunked(with_file("blog", LARGE));
+    let competitor = without_length(with_file("blog", LARGE));
     let stalls = join_all((0..6).map(async |_| {
         loop {
             world.upload(NO_DELAY, &slow).await;
@@ -127,13 +130,13 @@ async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
     let slow = Upload {
         initial_bytes: 0,
         bytes_per_second: 40_000,
-        ..chunked(with_file("shop", 2 * LARGE))
+        ..without_length(with_file("shop", 2 * LARGE))
     };
     // Each competing upload, with the status that the slow one then gets.
     let others = [
         (with_file("blog", LARGE), 200),
-        (chunked(with_file("shop", LARGE)), 200),
-        (chunked(with_file("blog", LARGE)), 503),
+        (without_length(with_file("shop", LARGE)), 200),
+        (without_length(with_file("blog", LARGE)), 503),
     ];
     for (other, status) in others {
         let ((slow, _), (other, _)) = join(world.upload(NO_DELAY, &slow), world.upload(12 * SECOND, &other)).await;
@@ -145,13 +148,13 @@ async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
 async fn the_memory_reservation_of_a_terminated_invocation_expires() {
     let world = world_with_memory_limit().await;
     let slow = stalled_file();
-    let mut ended = Box::pin(world.upload(NO_DELAY, &slow));
-    select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
+    let mut terminated = Box::pin(world.upload(NO_DELAY, &slow));
+    select(terminated.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
     // The platform ends an invocation without running its destructors.
-    std::mem::forget(ended);
+    std::mem::forget(terminated);
     world.clock.forget_sleepers();
     // A share that is not renewed expires within five seconds.
-    let (response, waited) = world.upload(NO_DELAY, &chunked(with_file("blog", LARGE))).await;
+    let (response, waited) = world.upload(NO_DELAY, &without_length(with_file("blog", LARGE))).await;
     assert!(
         response.status == 200 && (4..=5).contains(&waited.as_secs()),
         "{waited:?}"
@@ -173,7 +176,7 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
         world.clock.sleep(11 * SECOND).await;
         assert!(reports_shortage().await);
     };
-    let competitor = chunked(with_file("blog", LARGE));
+    let competitor = without_length(with_file("blog", LARGE));
     let both = join(world.upload(NO_DELAY, &competitor), check_health);
     let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
     assert_eq!((status_and_code(&response), waited), ((503, "worker_busy"), MINUTE));
@@ -218,7 +221,8 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
     ] {
         ids.push(id_of(&world.upload(NO_DELAY, &request).await.0));
     }
-    // Pretend that the first mail has 18 MB of files, too much to be claimed together with the second.
+    // Pretend that the first mail has 18 MB of files. It must then wait for the stalled upload's memory, and the second
+    // mail does not fit into the same batch. Only the third, which has no file, can be sent at once.
     let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
     world.sql(larger, vec![ids[0].as_str().into()]).await;
     let larger = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
@@ -234,8 +238,8 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
         assert_eq!(world.cause(&ids[0]).await, "worker_busy");
     };
     // The deferred mail keeps its place in line, ahead of an upload that arrives later.
-    let later = chunked(with_file("shop", LARGE));
-    let mail_comes_back = async {
+    let later = without_length(with_file("shop", LARGE));
+    let deliver_until_sent = async {
         first_batch.await;
         for _ in 0..3 {
             world.clock.sleep(SECOND).await;
@@ -246,7 +250,7 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
     let ((stalled_response, _), (later, waited), ()) = join3(
         world.upload(NO_DELAY, &slow),
         world.upload(SECOND, &later),
-        mail_comes_back,
+        deliver_until_sent,
     )
     .await;
     assert_eq!((status_and_code(&stalled_response), later.status), (TOO_SLOW, 200));
@@ -258,7 +262,7 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     let world = world_with_memory_limit().await;
     let with_files = id_of(&world.upload(NO_DELAY, &with_file("blog", LARGE)).await.0);
     world.files().get_latency.set(5 * SECOND);
-    // Reading files may delay the other mails by a second at first. That limit doubles each time, to 8 s in the fourth.
+    // A batch with other mails waits only 1 s for files, then 2, 4 and 8 s. So the fourth delivery outlasts the store.
     for _ in 0..4 {
         let plain = id_of(&world.upload(NO_DELAY, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;

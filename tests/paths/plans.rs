@@ -75,26 +75,7 @@ impl Tour {
         for body in self.world.transport.bodies() {
             let body: Json = serde_json::from_str(&body).unwrap();
             for step in body["requests"][0]["batch"]["steps"].as_array().into_iter().flatten() {
-                let sql = step["stmt"]["sql"].as_str().unwrap();
-                if !["BEGIN", "COMMIT", "ROLLBACK", "CREATE INDEX"]
-                    .iter()
-                    .any(|word| sql.starts_with(word))
-                {
-                    let stmt = &step["stmt"];
-                    let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
-                    let parameter_count = args.map_or(0, Vec::len);
-                    self.seen_statements.insert(sql.to_owned(), parameter_count);
-                    let arguments = self
-                        .arguments_by_statement
-                        .entry(sql.trim_end().to_owned())
-                        .or_default();
-                    for arg in stmt["named_args"].as_array().into_iter().flatten() {
-                        let texts = arguments
-                            .entry(format!(":{}", arg["name"].as_str().unwrap()))
-                            .or_default();
-                        texts.extend(arg["value"]["value"].as_str().map(str::to_owned));
-                    }
-                }
+                self.collect_statement(&step["stmt"]);
             }
         }
         for (table, column) in JSON_COLUMNS {
@@ -106,8 +87,29 @@ impl Tour {
         self.world.transport.reset_round_trips();
     }
 
-    /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
-    async fn unmatched_reads(&self) -> BTreeSet<String> {
+    /// Collects one statement, given in the database's wire format.
+    fn collect_statement(&mut self, statement: &Json) {
+        let sql = statement["sql"].as_str().unwrap();
+        let ignored = ["BEGIN", "COMMIT", "ROLLBACK", "CREATE INDEX"];
+        if ignored.iter().any(|word| sql.starts_with(word)) {
+            return;
+        }
+        let named = statement["named_args"].as_array();
+        let parameter_count = statement["args"].as_array().or(named).map_or(0, Vec::len);
+        self.seen_statements.insert(sql.to_owned(), parameter_count);
+        let arguments = self
+            .arguments_by_statement
+            .entry(sql.trim_end().to_owned())
+            .or_default();
+        for argument in named.into_iter().flatten() {
+            let name = format!(":{}", argument["name"].as_str().unwrap());
+            let text = argument["value"]["value"].as_str().map(str::to_owned);
+            arguments.entry(name).or_default().extend(text);
+        }
+    }
+
+    /// Maps all SQL whose JSON reads are checked, including the schema's, to a name for failure messages.
+    async fn names_by_sql(&self) -> BTreeMap<String, String> {
         // A statement that Rust builds has no file, so its text serves as its name.
         let mut names = BTreeMap::from_iter(self.arguments_by_statement.keys().map(|sql| (sql.clone(), sql.clone())));
         for (file, sql) in statements() {
@@ -123,10 +125,14 @@ impl Tour {
             deploy_source_parts.find(|sql| sql.contains("->>")).unwrap().into(),
             "deploy".into(),
         );
+        names
+    }
 
+    /// Each read of a JSON member that the tour has never seen in that statement's parameter, or in that column.
+    async fn unmatched_reads(&self) -> BTreeSet<String> {
         let mut unmatched = BTreeSet::new();
         let mut count = 0;
-        for (sql, name) in &names {
+        for (sql, name) in &self.names_by_sql().await {
             let paths = json_paths_read(&sql.replace(COMPRESSED, "''"));
             for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads.rs cannot trace `{read}`")) {
                 // The first step is a stored column or one of this statement's parameters.
@@ -604,14 +610,10 @@ impl Tour {
         ] {
             self.operator_get(path).await;
         }
-        self.operator_post(&format!("/v1/intents/{waiting_id}/reveal"), json!({}))
-            .await;
-        self.operator_post(&format!("/v1/intents/{waiting_id}/cancel"), json!({}))
-            .await;
-        self.operator_post(&format!("/v1/intents/{waiting_id}/message"), json!({}))
-            .await;
-        self.operator_post(&format!("/v1/intents/{waiting_id}/send-again"), json!({}))
-            .await;
+        for action in ["reveal", "cancel", "message", "send-again"] {
+            self.operator_post(&format!("/v1/intents/{waiting_id}/{action}"), json!({}))
+                .await;
+        }
         self.operator_post("/v1/mails/reveal", json!({ "ids": [waiting_id] }))
             .await;
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
@@ -676,6 +678,18 @@ fn tables_named<'a>(name: &str, sql: &str, tables: &'a [String]) -> Vec<&'a str>
     tables.iter().map(String::as_str).filter(is_meant).collect()
 }
 
+/// Whether this line of the plan for `sql` is one of the known scans that read few rows or run rarely.
+fn is_harmless_scan(sql: &str, line: &str) -> bool {
+    // SQLite runs these only while a foreign key is violated. `rows_read.rs` confirms that they read nothing.
+    let checks_foreign_keys =
+        sql.starts_with("INSERT INTO outbox") && matches!(line, "SCAN intent_keys" | "SCAN letter_secrets");
+    let reads_only_new_log_entries = line.ends_with(" operator_log_unlinked");
+    let counts_mails_once_a_day =
+        sql.starts_with("SELECT :day AS day, :now AS at") && line.starts_with("SCAN outbox USING COVERING INDEX");
+    let counts_suppressions_up_to_a_limit = sql.starts_with("SELECT open.*, dead.*") && line == "SCAN s";
+    checks_foreign_keys || reads_only_new_log_entries || counts_mails_once_a_day || counts_suppressions_up_to_a_limit
+}
+
 /// The lines of the plan that scan a table that grows.
 async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usize) -> Vec<String> {
     let explain: &'static str = format!("EXPLAIN QUERY PLAN {sql}").leak();
@@ -692,19 +706,7 @@ async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usiz
     details
         .into_iter()
         .filter(|detail| detail.starts_with("SCAN") && !detail.contains("VIRTUAL TABLE"))
-        // These scans check foreign keys, by looking for rows that lack a parent. SQLite plans them, but runs them only
-        // while a violation is pending. `rows_read.rs` confirms that they read nothing.
-        .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN intent_keys"))
-        .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN letter_secrets"))
-        // This partial index holds only new entries.
-        .filter(|detail| !detail.ends_with(" operator_log_unlinked"))
-        // All rows are counted once a day, by the narrowest index.
-        .filter(|detail| {
-            !(sql.starts_with("SELECT :day AS day, :now AS at")
-                && detail.starts_with("SCAN outbox USING COVERING INDEX"))
-        })
-        // The stats count the first suppressions, up to a limit.
-        .filter(|detail| !(sql.starts_with("SELECT open.*, dead.*") && detail == "SCAN s"))
+        .filter(|detail| !is_harmless_scan(sql, detail))
         .filter(|detail| {
             let name = detail.split_whitespace().nth(1).unwrap_or_default();
             tables_named(name, sql, &tables)
@@ -714,8 +716,8 @@ async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usiz
         .collect()
 }
 
-#[tokio::test]
-async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
+/// Runs the steps in order. They share one database, and later steps use the mails of earlier ones.
+async fn run_tour() -> Tour {
     let world = TestWorld::with(config_with(SETTINGS)).await.with_file_store();
     let mut tour = Tour {
         world,
@@ -747,6 +749,12 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     tour.tick_and_deliver().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
+    tour
+}
+
+#[tokio::test]
+async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
+    let mut tour = run_tour().await;
     for (sql, parameter_count) in &tour.seen_statements {
         let growing_table_scans = growing_table_scans(&tour.world, sql, *parameter_count).await;
         assert!(growing_table_scans.is_empty(), "{growing_table_scans:?}\nin {sql}");

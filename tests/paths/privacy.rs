@@ -115,29 +115,30 @@ async fn the_marker_is_detected_in_a_column_where_it_does_not_belong() {
     );
 }
 
-#[tokio::test]
-async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
-    let world = TestWorld::new().await;
-    // Collects every response, queue message and log line, to be searched at the end.
-    let mut outputs = Vec::new();
-    // The provider: each mail meets another fault.
+/// Delivers the queued messages and adds them to `outputs`. Runs the cron job twenty minutes later.
+async fn deliver_and_tick(world: &TestWorld, outputs: &mut Vec<String>) {
+    let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
+    outputs.extend(bodies.iter().cloned());
+    world.deliver_bodies(&bodies).await;
+    world.clock.advance(20 * MINUTE);
+    world.tick().await;
+}
+
+/// Sends mails that each meet another fault of the provider.
+async fn provoke_provider_faults(world: &TestWorld, outputs: &mut Vec<String>) {
     let mut intents = vec![with_link(), marked_mail("good")];
     for (number, kind) in SINGLE_MAIL_FAULTS.iter().enumerate() {
         world.mailer.fault_always_for(&format!("f{number}."), kind);
         intents.push(marked_mail(&format!("f{number}")));
     }
     outputs.push(world.submit(APP, &intents).await.body.to_string());
-    let deliver = async |outputs: &mut Vec<String>| {
-        let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
-        outputs.extend(bodies.iter().cloned());
-        world.deliver_bodies(&bodies).await;
-        world.clock.advance(20 * MINUTE);
-        world.tick().await;
-    };
     for _ in 0..3 {
-        deliver(&mut outputs).await;
+        deliver_and_tick(world, outputs).await;
     }
-    // The database: its errors repeat the values of a statement, at each step of an intake and of a batch.
+}
+
+/// Fails each database request of a mail in turn, with errors that quote personal data.
+async fn provoke_database_faults(world: &TestWorld, outputs: &mut Vec<String>) {
     let error_with_values = json!({ "baton": null, "results": [{ "type": "error", "error": {
         "message": "near needle@example.com: UNIQUE failed for 'Ada Needle'", "code": "SQLITE_ERROR" } }] });
     for (number, fault) in [
@@ -161,66 +162,72 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
                 }
                 world.transport.fault_next(fault.clone());
             }
-            deliver(&mut outputs).await;
+            deliver_and_tick(world, outputs).await;
         }
     }
-    // The provider again: faults that pause everything.
+}
+
+async fn provoke_pauses(world: &TestWorld, outputs: &mut Vec<String>) {
     for kind in PAUSING_FAULTS {
         world.mailer.fault_once(kind);
         world.record(&[marked_mail(kind)]).await;
-        deliver(&mut outputs).await;
+        deliver_and_tick(world, outputs).await;
         world.clock.advance(2 * DAY);
         world.tick().await;
     }
-    // Unreadable queue messages, and corrupt stored content.
+}
+
+async fn deliver_unreadable_input(world: &TestWorld, outputs: &mut Vec<String>) {
     let unreadable = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
     world.deliver_bodies(&unreadable).await;
     world.deliver_from_dead_letter_queue(&unreadable).await;
     let corrupt_id = world.record_one(marked_mail("spoilt")).await;
     world.corrupt_content(&corrupt_id, r#"{"v":1,"to":"needle"#).await;
-    deliver(&mut outputs).await;
-    // Operators' requests that contain an address.
+    deliver_and_tick(world, outputs).await;
+}
+
+async fn run_operations_with_an_address(world: &TestWorld, outputs: &mut Vec<String>) {
     let recipient = json!({ "address": "Ada Needle <needle@example.com>" });
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-        outputs.push(operator_post(&world, path, &recipient).await.body.to_string());
+        outputs.push(operator_post(world, path, &recipient).await.body.to_string());
     }
     for q in ["", "needle@example.com"] {
-        let found = operator_post(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
+        let found = operator_post(world, "/v1/mails/search", &json!({ "q": q })).await.body;
         assert!(found["items"][0].is_object(), "{found}");
         outputs.push(found.to_string());
     }
+}
 
+async fn inspect_every_mail(world: &TestWorld, outputs: &mut Vec<String>) {
     for mail in world.sql("SELECT id FROM outbox", vec![]).await {
         let id = text(&mail[0]);
         outputs.push(world.mail_details(&id).await.to_string());
-        outputs.push(
-            operator_get(&world, &format!("/v1/explain/{id}"))
-                .await
-                .body
-                .to_string(),
-        );
+        outputs.push(operator_get(world, &format!("/v1/explain/{id}")).await.body.to_string());
         let again = json!({ "to": "other.needle@example.com" });
         outputs.push(
-            operator_post(&world, &format!("/v1/intents/{id}/send-again"), &again)
+            operator_post(world, &format!("/v1/intents/{id}/send-again"), &again)
                 .await
                 .body
                 .to_string(),
         );
         outputs.push(
-            operator_get(&world, &format!("/v1/intents/{id}/timeline"))
+            operator_get(world, &format!("/v1/intents/{id}/timeline"))
                 .await
                 .body
                 .to_string(),
         );
         // These two operations reveal personal data on purpose, but must not store or log it.
-        crate::message::message(&world, &id).await;
+        crate::message::message(world, &id).await;
         assert_eq!(
-            operator_post(&world, "/v1/mails/reveal", &json!({ "ids": [id] }))
+            operator_post(world, "/v1/mails/reveal", &json!({ "ids": [id] }))
                 .await
                 .status,
             200
         );
     }
+}
+
+async fn read_operator_lists(world: &TestWorld, outputs: &mut Vec<String>) {
     for path in [
         "/health",
         "/metrics",
@@ -235,10 +242,24 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
         "/v1/suppressions?all=true",
         "/v1/unknown",
     ] {
-        let response = operator_get(&world, path).await;
+        let response = operator_get(world, path).await;
         assert!([200, 503].contains(&response.status), "{path}");
         outputs.push(String::from_utf8(response.bytes()).expect("text"));
     }
+}
+
+#[tokio::test]
+async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
+    let world = TestWorld::new().await;
+    // Collects every response, queue message and log line, to be searched at the end.
+    let mut outputs = Vec::new();
+    provoke_provider_faults(&world, &mut outputs).await;
+    provoke_database_faults(&world, &mut outputs).await;
+    provoke_pauses(&world, &mut outputs).await;
+    deliver_unreadable_input(&world, &mut outputs).await;
+    run_operations_with_an_address(&world, &mut outputs).await;
+    inspect_every_mail(&world, &mut outputs).await;
+    read_operator_lists(&world, &mut outputs).await;
     outputs.push(world.logs.text());
     let leaks = |line: &&str| line.to_lowercase().contains(NEEDLE) || line.contains(NEEDLE_IN_BASE64);
     assert_eq!(outputs.iter().flat_map(|text| text.lines()).find(leaks), None);

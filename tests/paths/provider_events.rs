@@ -109,11 +109,26 @@ async fn an_event_marks_a_crashed_consumers_mail_as_sent() {
     }
 }
 
+/// Builds an event. `kind` is an event type such as `delivered`, or, if capitalised, a kind of bounce.
+fn event_or_bounce(world: &TestWorld, message_id: &str, kind: &str) -> String {
+    if kind.starts_with(char::is_uppercase) {
+        let bounce = match kind {
+            "MailboxFull" => json!({ "type": "Transient", "subType": kind }),
+            "Smtp" => json!({ "type": "Transient", "subType": "General", "diagnosticCode": ["smtp; 452"] }),
+            _ => json!({ "type": kind }),
+        };
+        event(world, message_id, "email.bounced", &json!({ "bounce": bounce }))
+    } else {
+        event(world, message_id, &format!("email.{kind}"), &json!({}))
+    }
+}
+
 #[tokio::test]
 async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_order() {
-    // Each row has three events in the order in which they happened, and the final delivery status. A capitalised name
-    // is a kind of bounce. A plain `Transient` one may be an auto-reply, and yields to a delivery. `Undetermined`,
-    // `MailboxFull` and `Smtp` yield only to an open or a click.
+    // Each row has three events in the order in which they happened, and the final delivery status. Six mails get
+    // them, one for each order of arrival.
+    // - A `Transient` bounce may be an auto-reply, so a delivery, an open or a click overrides it.
+    // - `Undetermined`, `MailboxFull` and `Smtp` bounces are overridden only by an open or a click.
     for (kinds, expected) in [
         (["delivered", "Transient", "opened"], "delivered"),
         (["sent", "delivered", "Transient"], "delivered"),
@@ -136,16 +151,7 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
             let message_id = intent["providerMessageId"].as_str().expect("an id");
             let events = kinds.map(|kind| {
                 world.clock.advance(MINUTE);
-                if kind.starts_with(char::is_uppercase) {
-                    let bounce = match kind {
-                        "MailboxFull" => json!({ "type": "Transient", "subType": kind }),
-                        "Smtp" => json!({ "type": "Transient", "subType": "General", "diagnosticCode": ["smtp; 452"] }),
-                        _ => json!({ "type": kind }),
-                    };
-                    event(&world, message_id, "email.bounced", &json!({ "bounce": bounce }))
-                } else {
-                    event(&world, message_id, &format!("email.{kind}"), &json!({}))
-                }
+                event_or_bounce(&world, message_id, kind)
             });
             for at in arrival {
                 post_event(&world, &format!("evt_{id}_{at}"), &events[at]).await;

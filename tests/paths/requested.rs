@@ -2,7 +2,8 @@
 //! reset. A complaint about another family does not stop such mail. Only a permanent bounce, an operator, or a
 //! complaint about the family itself does.
 //!
-//! A family is a kind of mail. A suppression blocks mail to an address until an operator lifts it.
+//! A family is a kind of mail, and a suppression blocks mail to an address until an operator lifts it. For example, Ada
+//! reports a newsletter as spam, and still gets password resets. If she reports one of those too, they stop as well.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -23,8 +24,8 @@ const FIRST_REQUESTED: usize = 1;
 // Each array says which of `FAMILIES` reach the person.
 const ALL: [bool; 3] = [true; 3];
 const NONE: [bool; 3] = [false; 3];
-const REQUESTED: [bool; 3] = [false, true, true];
-const OTHER_REQUESTED: [bool; 3] = [false, false, true];
+const BOTH_REQUESTED: [bool; 3] = [false, true, true];
+const ONLY_SECOND_REQUESTED: [bool; 3] = [false, false, true];
 
 /// A person who has got one mail of each family.
 struct Person {
@@ -114,7 +115,8 @@ impl Person {
         assert_eq!(again[if undo { "undone" } else { "suppressed" }], 0);
     }
 
-    /// Resets the suppression to its form in schema 7, and runs the next migration's update on it.
+    /// Imitates an upgrade from schema 7: clears the two columns that exempt requested families, and lets the next
+    /// migration's `UPDATE` fill them in again.
     async fn migrate(&self) {
         self.world
             .sql(
@@ -136,12 +138,12 @@ impl Person {
 async fn a_complaint_stops_all_but_other_requested_families() {
     let person = Person::new().await;
     person.report_event("email.complained", NEWSLETTER).await;
-    assert_eq!(person.receives().await, REQUESTED);
+    assert_eq!(person.receives().await, BOTH_REQUESTED);
     person.report_event("email.complained", FIRST_REQUESTED).await;
     person.report_event("email.complained", NEWSLETTER).await;
-    assert_eq!(person.receives().await, OTHER_REQUESTED);
+    assert_eq!(person.receives().await, ONLY_SECOND_REQUESTED);
     person.migrate().await;
-    assert_eq!(person.receives().await, OTHER_REQUESTED);
+    assert_eq!(person.receives().await, ONLY_SECOND_REQUESTED);
 }
 
 #[tokio::test]
@@ -175,7 +177,7 @@ async fn an_operators_suppression_stops_all_families_for_its_duration_before_and
         person.world.clock.advance(HOUR);
         assert_eq!(
             person.receives().await,
-            if duration.is_some() { REQUESTED } else { NONE },
+            if duration.is_some() { BOTH_REQUESTED } else { NONE },
             "{operator_acts_first}"
         );
     }
@@ -188,10 +190,10 @@ async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
     assert_eq!(person.import("complained").await, 1);
     assert_eq!(person.receives().await, NONE);
     person.world.clock.advance(HOUR);
-    assert_eq!(person.receives().await, REQUESTED);
+    assert_eq!(person.receives().await, BOTH_REQUESTED);
     person.report_event("email.complained", FIRST_REQUESTED).await;
     assert_eq!(person.import("complained").await, 0);
-    assert_eq!(person.receives().await, OTHER_REQUESTED);
+    assert_eq!(person.receives().await, ONLY_SECOND_REQUESTED);
     assert_eq!(person.import("bounced").await, 1);
     assert_eq!(person.import("complained").await, 0);
     assert_eq!(person.receives().await, NONE);
@@ -202,7 +204,7 @@ async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_somet
     let person = Person::new().await;
     let world = &person.world;
     assert_eq!(person.import("complained").await, 1);
-    assert_eq!(person.receives().await, REQUESTED);
+    assert_eq!(person.receives().await, BOTH_REQUESTED);
     lift_suppression(world, "ada@example.com").await;
     let addresses = [
         "bo@example.com",
@@ -237,7 +239,7 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
         family.priority = 5;
     });
     assert_eq!(person.import("unsubscribed").await, 1);
-    assert_eq!(person.receives().await, REQUESTED);
+    assert_eq!(person.receives().await, BOTH_REQUESTED);
 }
 
 #[tokio::test]
@@ -252,9 +254,9 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
         ("a+manual a-", ALL),
         ("a+complained a+bounced a-", ALL),
         ("a+manual b-", NONE),
-        ("a+manual a- b+complained", REQUESTED),
-        ("a+manual b+complained a-", REQUESTED),
-        ("b+complained a+manual a-", REQUESTED),
+        ("a+manual a- b+complained", BOTH_REQUESTED),
+        ("a+manual b+complained a-", BOTH_REQUESTED),
+        ("b+complained a+manual a-", BOTH_REQUESTED),
         ("a+manual b+manual a-", NONE),
         ("a+manual b+manual b-", NONE),
         ("a+manual b+manual a- b-", ALL),
@@ -265,11 +267,11 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
         ("for-an-hour a+manual a-", NONE),
         ("for-an-hour a+manual a- wait", ALL),
         ("for-an-hour a+manual b+complained a-", NONE),
-        ("for-an-hour a+manual b+complained a- wait", REQUESTED),
+        ("for-an-hour a+manual b+complained a- wait", BOTH_REQUESTED),
         ("email.bounced a+bounced a-", NONE),
         ("a+bounced email.bounced a+bounced a-", NONE),
-        ("email.complained a+manual a-", REQUESTED),
-        ("a+complained email.complained a-", REQUESTED),
+        ("email.complained a+manual a-", BOTH_REQUESTED),
+        ("a+complained email.complained a-", BOTH_REQUESTED),
         ("a+manual many a-", NONE),
     ] {
         let person = Person::new().await;
