@@ -61,7 +61,7 @@ codes! {
 impl AppEventType {
     /// Maps a row of the table `events` to its type; `None` if apps are not notified of it. `code` is the provider's
     /// event type if `is_provider_event`, and otherwise the mail's new state.
-    pub fn of(code: &str, is_provider_event: bool) -> Option<Self> {
+    pub fn of_row(code: &str, is_provider_event: bool) -> Option<Self> {
         if !is_provider_event {
             return Self::of_status(Status::of(code)?);
         }

@@ -1,4 +1,4 @@
-//! The states of a mail. [`super::state_changes`] lists the transitions between them.
+//! The states of a mail. `crates/testkit/src/state_changes.rs` lists the transitions between them.
 
 use serde::Serialize;
 

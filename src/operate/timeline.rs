@@ -311,7 +311,7 @@ fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) 
 /// delivery is not stored.
 fn app_event_step(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimelineStep> {
     // `word` is the stored state or provider event type, which is mapped to the event's public name.
-    let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
+    let name = AppEventType::of_row(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
     let (outcome, text) = match &event.last_error {

@@ -24,7 +24,7 @@ pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Pag
         |row| UndeliveredEvent {
             event: event_id(&row.outbox_id, row.seq),
             // `word` is the stored state or provider event type, which is mapped to the event's public name.
-            r#type: AppEventType::of(&row.word, row.is_provider_event),
+            r#type: AppEventType::of_row(&row.word, row.is_provider_event),
             id: row.outbox_id.clone(),
             at: time(row.at),
             // An endpoint is named after its app. The one that all apps share has an empty name.

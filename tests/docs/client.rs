@@ -79,7 +79,7 @@ fn schema() -> String {
         "What the provider reported about a mail after accepting it.",
         delivery,
     );
-    let mut causes = [sorted(Cause::ALL), sorted(ProviderCode::ALL)].concat();
+    let mut causes = [sorted(&Cause::ALL), sorted(&ProviderCode::ALL)].concat();
     causes.sort();
     append_union(
         &mut text,
@@ -87,7 +87,7 @@ fn schema() -> String {
         "Why a mail is in its state: docs/states.md.",
         causes,
     );
-    let refusals = sorted(RefusalCode::ALL);
+    let refusals = sorted(&RefusalCode::ALL);
     append_union(
         &mut text,
         "AnswerCode",
@@ -98,7 +98,7 @@ fn schema() -> String {
         &mut text,
         "FieldCode",
         "Codes of refused fields: docs/errors.md.",
-        sorted(FieldCode::ALL),
+        sorted(&FieldCode::ALL),
     );
     let failures = RefusalCode::ALL.iter().filter(|code| code.status() >= 500);
     let nothing_written: Vec<RefusalCode> = failures.copied().filter(|code| !code.may_have_written()).collect();

@@ -88,6 +88,6 @@ fn causes() {
 #[test]
 fn the_contract_tests_know_every_code() {
     let statuses = RefusalCode::ALL.iter().map(|code| (code.as_str(), code.status()));
-    let codes = json!({ "refusals": statuses.collect::<BTreeMap<_, _>>(), "fields": FieldCode::ALL });
+    let codes = json!({ "refusals": statuses.collect::<BTreeMap<_, _>>(), "fields": FieldCode::ALL.as_slice() });
     assert_generated("tests/docs/codes.json", &format!("{codes:#}\n"), RENEW);
 }

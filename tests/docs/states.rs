@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use sealpost::mail::state_changes::{ALL, StateChange};
 use sealpost::mail::status::Status;
+use sealpost_testkit::state_changes::{ALL, StateChange};
 
 use crate::text::{read, table};
 

@@ -39,6 +39,7 @@ mod random;
 mod requests;
 mod settings;
 mod shortcuts;
+pub mod state_changes;
 mod transport;
 mod uploads;
 mod world;

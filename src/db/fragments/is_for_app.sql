@@ -1,5 +1,5 @@
 -- Condition: the row `e` of `events`, the history of all mails, is one that apps get by polling or by webhook. In Rust,
--- `AppEventType::of` must have a type for each matching row.
+-- `AppEventType::of_row` must have a type for each matching row.
 (
   -- `news` is set for an unsubscription, and for a provider's report such as a bounce.
   e.news IS NOT NULL

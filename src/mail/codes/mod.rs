@@ -46,23 +46,9 @@ macro_rules! codes {
         }
     };
     ($(#[$meta:meta])* pub enum $name:ident { $(#[doc = $text:literal] $($variant:ident = $code:literal),+;)+ }) => {
-        $(#[$meta])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-        pub enum $name {
-            $($(#[doc = $text] $variant,)+)+
-        }
-
-        impl $name {
-            /// Every code, in the order of the list.
-            pub const ALL: &'static [Self] = &[$($(Self::$variant,)+)+];
-
-            /// Returns the code as it appears in responses, the log and the database. Users rely on it, so never change
-            /// one.
-            pub const fn as_str(self) -> &'static str {
-                match self {
-                    $($(Self::$variant => $code,)+)+
-                }
-            }
+        $crate::mail::string_enum::string_enum! {
+            $(#[$meta])*
+            pub enum $name { $($(#[doc = $text] $variant = $code,)+)+ }
         }
 
         impl $crate::mail::codes::Codes for $name {
@@ -92,7 +78,7 @@ macro_rules! codes {
             }
 
             fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-                schemars::json_schema!({ "type": "string", "enum": Self::ALL })
+                schemars::json_schema!({ "type": "string", "enum": Self::ALL.as_slice() })
             }
         }
 

@@ -206,7 +206,7 @@ fn is_account_refusal(cause: &str) -> bool {
 
 /// Whether the code stands for a provider's response.
 fn is_provider_code(code: &str) -> bool {
-    ProviderCode::ALL.iter().any(|known| known.as_str() == code)
+    ProviderCode::of(code).is_some()
 }
 
 /// Explains mails that are late for a reason other than a provider outage.

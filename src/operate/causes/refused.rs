@@ -54,7 +54,7 @@ pub(super) fn explanation(code: &str) -> String {
     let request_row = RefusalCode::ROWS
         .iter()
         .find(|(_, codes)| codes.iter().any(|candidate| *candidate == code));
-    let is_field = request_row.is_none() || FieldCode::ALL.iter().any(|candidate| *candidate == code);
+    let is_field = request_row.is_none() || FieldCode::of(code).is_some();
     let field_row = FIELDS
         .iter()
         .find(|(prefixes, _)| is_field && prefixes.split(' ').any(|prefix| code.starts_with(prefix)));

@@ -24,7 +24,7 @@ const HIDDEN_IN_SUBJECT: &str = "***";
 /// The event for a row; `None` if a newer version has written a type that this one does not know.
 pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     // `row.word` is the stored name of what happened, such as `bounced`.
-    let event_type = AppEventType::of(&row.word, row.is_provider_event)?;
+    let event_type = AppEventType::of_row(&row.word, row.is_provider_event)?;
     let created_at = Millis::new(row.at).to_string();
     // The mail's content with its secrets masked; `None` once the content is deleted.
     let view = MailView::of(&row.mail, config);

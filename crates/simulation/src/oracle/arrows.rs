@@ -1,4 +1,4 @@
-//! Gives the simulation's oracle (its checker of invariants) access to the Worker's table of allowed state changes.
+//! Gives the simulation's oracle (its checker of invariants) access to the table of allowed state changes.
 //!
 //! An arrow is a transition between two states of a mail, such as `pending -> enqueued`. Every observed arrow must be
 //! in the table. Conversely, the simulation must exercise every arrow of the table, except the rare ones.
@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use sealpost::mail::codes::Cause;
-use sealpost::mail::state_changes::{ALL, Causes, StateChange};
 use sealpost::mail::status::Status;
 use sealpost::mail::wait::Wait;
+use sealpost_testkit::state_changes::{ALL, Causes, StateChange};
 
 /// Legal transitions, as (from, to), that are so rare that a short simulation may miss them.
 const RARE: [(&str, &str); 27] = [

@@ -335,7 +335,7 @@ impl<'a, W: World> Run<'a, W> {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
                     // An event of a type that the endpoint does not subscribe to is settled as delivered, without a
                     // post. So unsubscribing from a type also stops its pending retries.
-                    match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
+                    match AppEventType::of_row(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push(DeliveryResult {
                             delivery,
                             result: Some(Ok(())),

@@ -1,12 +1,12 @@
 //! The mail's state machine as a table, [`ALL`]. It is a specification, and does not drive the Worker: `docs/states.md`
-//! is generated from it, and the simulation checks every observed transition against it.
+//! and every transition that the simulation observes are checked against it.
 //!
 //! Each entry has the event, the states before, the state after, and the *causes* (reason codes) that may be stored. In
 //! the descriptions, "it" is the mail. A *dead letter* is an unsent mail that waits for an operator, and `Unknown`
 //! means that the provider may or may not have accepted the mail.
 
-use super::codes::Cause;
-use super::status::Status::{
+use sealpost::mail::codes::Cause;
+use sealpost::mail::status::Status::{
     self, Canceled, DeadLetter, Enqueued, Expired, External, Failed, Pending, Processing, Retry, Sent, Shadowed,
     Suppressed, Unknown,
 };
@@ -121,7 +121,7 @@ pub const ALL: &[StateChange] = &[
         "It has to wait, or is to be retried",
         &[Processing],
         Retry,
-        // The causes of waiting, which `wait.rs` lists, are allowed too.
+        // The causes of waiting, which `src/mail/wait.rs` lists, are allowed too.
         Causes::Attempt(&[
             // The stored provider request is outdated, and is built again.
             Cause::FrozenAnew,
