@@ -105,6 +105,12 @@ impl TransactionBuilder {
         }
     }
 
+    /// Adds a last statement, and sends the transaction without reading any rows.
+    pub(super) async fn execute(mut self, database: &impl Database, statement: Statement) -> Result<(), DatabaseError> {
+        self.add(statement);
+        self.run(database).await.map(drop)
+    }
+
     /// Makes it a dry run.
     pub(super) fn rolled_back(mut self) -> Self {
         self.transaction = self.transaction.as_dry_run();

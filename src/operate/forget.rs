@@ -152,7 +152,10 @@ pub(crate) async fn address_of<W: World>(
     let hash = hash.to_ascii_lowercase();
     let mail = newest_content(world.database(), &hash).await?;
     let view = mail.as_ref().and_then(|mail| MailView::of(mail, config));
-    let mut addresses = view.iter().flat_map(MailView::named).map(|(_, address)| address);
+    let mut addresses = view
+        .iter()
+        .flat_map(MailView::specified_recipients)
+        .map(|(_, address)| address);
     Ok(addresses
         .find(|address| recipient_hash(&config.recipient_secret, address) == hash)
         .cloned())

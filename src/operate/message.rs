@@ -102,7 +102,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     for (recipient, (_, address)) in history
         .recipients
         .iter_mut()
-        .zip(view.into_iter().flat_map(MailView::named))
+        .zip(view.into_iter().flat_map(MailView::specified_recipients))
     {
         recipient.address = Some(mailbox(address));
     }

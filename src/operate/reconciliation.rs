@@ -68,9 +68,9 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
     // mail. Each was read with one extra row, to detect that it is cut off.
     let more = [
         found.missing.len(),
-        found.owed.len(),
-        found.silent.len(),
-        found.strays.len(),
+        found.overdue.len(),
+        found.without_events.len(),
+        found.unmatched_events.len(),
     ]
     .into_iter()
     .any(|found| found > page.limit);
@@ -86,9 +86,14 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
     Ok(Differences {
         day: day.to_owned(),
         missing: found.missing.iter().take(page.limit).map(gap).collect(),
-        owed: found.owed.iter().take(page.limit).map(mails::shown).collect(),
-        not_heard_of: found.silent.iter().take(page.limit).map(mails::shown).collect(),
-        events_without_mail: found.strays.into_iter().take(page.limit).map(unmatched_event).collect(),
+        owed: found.overdue.iter().take(page.limit).map(mails::shown).collect(),
+        not_heard_of: found.without_events.iter().take(page.limit).map(mails::shown).collect(),
+        events_without_mail: found
+            .unmatched_events
+            .into_iter()
+            .take(page.limit)
+            .map(unmatched_event)
+            .collect(),
         more,
     })
 }

@@ -52,13 +52,13 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reve
         let view = MailView::of(&row.mail, config);
         let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
         // Large template data is not loaded (`is_cut`), so the template cannot be rendered. Only a subject that the app
-        // supplied itself (`own_subject`) can be shown then.
+        // supplied itself (`app_subject`) can be shown then.
         let is_cut = row.is_cut == Some(true);
         RevealedMail {
             id: row.mail.id.clone(),
             to,
             left_out: view.iter().flat_map(MailView::left_out).collect(),
-            subject: view.and_then(|view| if is_cut { view.own_subject() } else { view.subject() }),
+            subject: view.and_then(|view| if is_cut { view.app_subject() } else { view.subject() }),
         }
     });
     Ok(Items { items: items.collect() })

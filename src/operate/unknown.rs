@@ -151,7 +151,7 @@ pub(crate) async fn resolve<W: World>(context: Context<'_, W>) -> Result<Done<Re
             RefusalCode::ProofExists,
             "The provider has accepted this mail. Nothing was written. Look it up, or give the verdict sent.",
         )),
-        VerdictResult::CalledOff => Err(Failure::refused(
+        VerdictResult::Canceled => Err(Failure::refused(
             RefusalCode::CalledOff,
             "This mail was canceled after an attempt that may have succeeded. Nothing was written. If it must go out after all, the app has to send it with a higher revision.",
         )),

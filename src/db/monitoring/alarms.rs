@@ -249,12 +249,15 @@ pub async fn record_post(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let codes: Vec<&str> = alarms.iter().map(|alarm| alarm.code.as_str()).collect();
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!(
-        "monitoring/post_alarms",
-        codes = json(&codes),
-        is_taken = posted == Posted::Taken,
-        now = now
-    ));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::repeatable_write()
+        .execute(
+            database,
+            query!(
+                "monitoring/post_alarms",
+                codes = json(&codes),
+                is_taken = posted == Posted::Taken,
+                now = now
+            ),
+        )
+        .await
 }

@@ -90,7 +90,7 @@ pub async fn metrics(database: &impl Database, now: Millis, held: &str) -> Resul
 /// # Errors
 /// [`DatabaseError`]; the request may have been counted.
 pub async fn count_refusal(database: &impl Database, code: RefusalCode) -> Result<(), DatabaseError> {
-    let mut transaction = TransactionBuilder::write();
-    transaction.add(query!("monitoring/count_refusal", code = code.as_str()));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::write()
+        .execute(database, query!("monitoring/count_refusal", code = code.as_str()))
+        .await
 }

@@ -78,9 +78,9 @@ pub async fn candidates(
 
 /// Stores search texts, each with the `seq` of its mail.
 pub async fn store_search_texts(database: &impl Database, texts: &[(i64, String)]) -> Result<(), DatabaseError> {
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("operate/keep_search_texts", texts = json(&texts)));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::repeatable_write()
+        .execute(database, query!("operate/keep_search_texts", texts = json(&texts)))
+        .await
 }
 
 /// Reads the mails in `seqs`. Also returns how far back the search went: the creation time of the first mail at or

@@ -48,9 +48,9 @@ pub async fn run_once(
 
 /// Marks an id as used. Safe to retry.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("operate/end_once", id = id, now = now));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::repeatable_write()
+        .execute(database, query!("operate/end_once", id = id, now = now))
+        .await
 }
 
 /// Whether this id has been marked as used.

@@ -104,9 +104,9 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     if links.is_empty() {
         return Ok(());
     }
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("operate/link_lines", links = json(&links)));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::repeatable_write()
+        .execute(database, query!("operate/link_lines", links = json(&links)))
+        .await
 }
 
 /// Where a list of lines begins, by their sequence number.

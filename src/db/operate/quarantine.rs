@@ -40,9 +40,9 @@ pub async fn quarantine(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let list = Value::Text(serde_json::json!(quarantined).to_string());
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!("operate/quarantine", quarantined = list, now = now));
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::repeatable_write()
+        .execute(database, query!("operate/quarantine", quarantined = list, now = now))
+        .await
 }
 
 /// The state of a quarantined input.
@@ -194,9 +194,7 @@ pub(in crate::db) fn entry_with_body(hash: &str) -> Statement {
 /// normal processing closes the entry.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = entry_line(hash, "parking_replayed", "read_again", by);
-    let mut transaction = TransactionBuilder::write();
-    transaction.add(line);
-    transaction.run(database).await.map(drop)
+    TransactionBuilder::write().execute(database, line).await
 }
 
 /// Replays an entry that has turned out to be a valid queue message for the mail `outbox_id`.

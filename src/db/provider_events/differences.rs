@@ -35,11 +35,11 @@ pub struct Differences {
     /// The gaps in the mails' sequence numbers.
     pub missing: Vec<Gap>,
     /// Mails that were due by the end of that day, and are still unsent or have an unknown outcome.
-    pub owed: Vec<ListedMail>,
+    pub overdue: Vec<ListedMail>,
     /// Mails that the provider accepted on that day, and about which no event has arrived.
-    pub silent: Vec<ListedMail>,
+    pub without_events: Vec<ListedMail>,
     /// That day's events that belong to no mail here.
-    pub strays: Vec<UnmatchedEvent>,
+    pub unmatched_events: Vec<UnmatchedEvent>,
 }
 
 /// Reads a day's discrepancies from current data, so mails that have finished since are not listed. Returns `None` if
@@ -74,8 +74,8 @@ pub async fn differences(
     }
     Ok(Some(Differences {
         missing: results.all(&missing)?,
-        owed: results.all(&overdue)?,
-        silent: results.all(&without_events)?,
-        strays: results.all(&unmatched)?,
+        overdue: results.all(&overdue)?,
+        without_events: results.all(&without_events)?,
+        unmatched_events: results.all(&unmatched)?,
     }))
 }

@@ -79,10 +79,9 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         strays = counts.strays,
         owed = counts.owed
     );
-    let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(store_counts);
-    transaction.run(database).await?;
-    Ok(())
+    TransactionBuilder::repeatable_write()
+        .execute(database, store_counts)
+        .await
 }
 
 /// Records that an operator has accounted for a day's missing mails, which ends the alarm. `name` is the date for the

@@ -64,7 +64,7 @@ pub enum VerdictResult {
     /// There is proof that the provider accepted the mail, which contradicts `not_sent`. Nothing was written.
     ProofExists,
     /// Somebody canceled the mail when it may already have been accepted. Nothing was written.
-    CalledOff,
+    Canceled,
 }
 
 /// Refuses a verdict about a mail that is not `unknown`, or is resolved already.
@@ -207,7 +207,7 @@ fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
         Some(MESSAGE_ID_FREE) => Ok(VerdictResult::MessageIdConflict),
         Some(NO_PROOF) => Ok(VerdictResult::ProofExists),
         Some(CONTENT_EXISTS) => Ok(VerdictResult::ContentGone),
-        Some(NOT_CANCELED) => Ok(VerdictResult::CalledOff),
+        Some(NOT_CANCELED) => Ok(VerdictResult::Canceled),
         _ => Err(error),
     }
 }

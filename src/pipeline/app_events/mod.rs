@@ -57,7 +57,10 @@ fn data_from_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> Ev
         // specified are searched as well.
         let mut candidates = to.clone();
         if row.word == EventKind::Bounced.as_str() {
-            candidates.extend(view.named().map(|(role, address)| (role, address.clone())));
+            candidates.extend(
+                view.specified_recipients()
+                    .map(|(role, address)| (role, address.clone())),
+            );
         }
         candidates
             .into_iter()

@@ -156,7 +156,7 @@ pub(crate) async fn record_parsed<W: World>(
             None => {}
         }
     }
-    // An inline send bypasses the queue, which is avoided if many requests shared the transaction.
+    // If many requests shared the transaction, queue the mails instead of sending them inline.
     disable_inline_send_if_busy(&mut accepted.to_publish, recorded.requests);
     log_recorded(world, &accepted, &new);
     Ok(accepted)

@@ -237,7 +237,7 @@ fn new_intent(
         cause == Cause::Recorded && !bulk && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
     let mut relay_at = not_before.unwrap_or(now).max(now);
     if is_queued_now || (cause == Cause::Held && not_before.is_none()) {
-        // The relay is only a backstop for these mails, so it waits a little.
+        // The relay waits a little, because this request queues the mail itself, or the mail is on hold.
         relay_at = relay_at.plus(config.timing.pending_grace);
     }
 

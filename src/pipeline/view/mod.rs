@@ -149,7 +149,7 @@ impl<'a> MailView<'a> {
     }
 
     /// All recipients that the app specified, in order, including those that were left out later.
-    pub(crate) fn named(&self) -> impl Iterator<Item = (Role, &Address)> {
+    pub(crate) fn specified_recipients(&self) -> impl Iterator<Item = (Role, &Address)> {
         self.content.recipients.iter()
     }
 
@@ -162,7 +162,7 @@ impl<'a> MailView<'a> {
         let is_redirect =
             |address: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&address.email));
         let mut recipients = Vec::new();
-        for (position, (role, mut address)) in self.named().enumerate() {
+        for (position, (role, mut address)) in self.specified_recipients().enumerate() {
             if self.mail.left_out.contains(&position) {
                 let is_excluded = allowed.is_some_and(|allowed| !allowed.admits(&address.email));
                 match redirect_to {
@@ -189,7 +189,11 @@ impl<'a> MailView<'a> {
 
     /// The recipients that the app specified but the request to the provider leaves out.
     pub(crate) fn left_out(&self) -> Vec<String> {
-        let addresses = self.mail.left_out.iter().filter_map(|at| self.named().nth(*at));
+        let addresses = self
+            .mail
+            .left_out
+            .iter()
+            .filter_map(|at| self.specified_recipients().nth(*at));
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
@@ -237,7 +241,7 @@ impl<'a> MailView<'a> {
 
     /// The subject alone, which spares the rendering of the rest.
     pub(crate) fn subject(&self) -> Option<String> {
-        self.own_subject()
+        self.app_subject()
             .or_else(|| Some(self.redacted(Parts::Subject)?.subject))
     }
 
@@ -256,7 +260,7 @@ impl<'a> MailView<'a> {
     /// The text that operators' substring searches match. It contains no secret, so searches cannot be used to guess
     /// one.
     pub(crate) fn search_text(&self) -> SearchText {
-        let recipients = self.named().map(|(_, address)| address);
+        let recipients = self.specified_recipients().map(|(_, address)| address);
         if self.config.policy.is_sensitive(&self.mail.family) {
             return SearchText::of_sensitive(recipients);
         }
@@ -264,7 +268,7 @@ impl<'a> MailView<'a> {
     }
 
     /// The subject that the app gave, if it gave one.
-    pub(crate) fn own_subject(&self) -> Option<String> {
+    pub(crate) fn app_subject(&self) -> Option<String> {
         let subject = match &self.content.body {
             Body::Ready(content) => &content.subject,
             Body::Data(_) => self.content.subject.as_ref()?,
@@ -274,7 +278,7 @@ impl<'a> MailView<'a> {
 
     /// The subject, HTML and text, with secrets masked.
     pub(crate) fn wording(&self) -> Wording {
-        let subject = self.own_subject();
+        let subject = self.app_subject();
         if let Body::Ready(content) = &self.content.body {
             let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide_in_part(part.as_ref()?)));
             return Wording { subject, html, text };

@@ -17,7 +17,7 @@ impl MailView<'_> {
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
         let hidden = match &self.withheld {
             Some(content) => {
-                let recipients = Vec::from_iter(self.named().map(|(_, address)| address.email.as_str()));
+                let recipients = Vec::from_iter(self.specified_recipients().map(|(_, address)| address.email.as_str()));
                 without_quotes(text, self.full_text(content).as_deref(), &recipients)
             }
             None => self.quoted_secrets(text).hide(text),
