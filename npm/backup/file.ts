@@ -103,18 +103,14 @@ export class BackupFile {
     return this.has('backup_info') ? JSON.parse(String(this.column('SELECT info FROM backup_info')[0])) : undefined;
   }
 
-  /** The names of a table's columns, and its rows one by one. */
-  read(table: string): [string[], Iterable<Cell[]>] {
-    const columns = this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
+  columnNames(table: string): string[] {
+    return this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
+  }
+
+  *rows(table: string, columns: string[]): Generator<Cell[]> {
     // Rows are read as JSON, because the library truncates a text at a NUL.
-    const rows = this.#engine
-      .prepare(`SELECT json_array(${columns}) FROM ${table}`)
-      .raw()
-      .iterate([]) as IterableIterator<[string]>;
-    function* parsed(): Generator<Cell[]> {
-      for (const [row] of rows) yield JSON.parse(row);
-    }
-    return [columns, parsed()];
+    const select = this.#engine.prepare(`SELECT json_array(${columns}) FROM ${table}`);
+    for (const [row] of select.raw().iterate([]) as Iterable<[string]>) yield JSON.parse(row);
   }
 
   close(): void {

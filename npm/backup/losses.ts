@@ -121,8 +121,7 @@ async function describeDroppedMails(
 /** Reads a list from the Worker until a page is empty. The first column is the cursor. */
 async function* pagesOf(worker: Worker, step: string, after?: Cell): AsyncGenerator<Cell[][]> {
   while (after !== undefined) {
-    const page: Rows = await worker.step(step, { after });
-    const rows = page.slice(1);
+    const [, ...rows]: Rows = await worker.step(step, { after });
     yield rows;
     after = rows.at(-1)?.[0];
   }

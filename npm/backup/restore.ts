@@ -68,7 +68,8 @@ export async function restore(options: Record<string, string>): Promise<void> {
     throw new Refusal(`${(error as Error).message}\n${unchangedNotice}`);
   }
   const info = file.info();
-  const summary = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
+  const mails = counted(file.count('outbox'), 'mail');
+  const summary = info ? `${mails} of ${info.takenAt}` : mails;
 
   // Closing stops all mail, so the user is asked to do it only after the file has passed every check.
   const mustClose = phaseOf(state) === 'in_use';
@@ -94,7 +95,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const isPaused = await load(worker, state, file).catch(async ({ message }: Error) => {
     throw new Failure(`${message}\n${await adviceAfterFailedLoad(worker)}`);
   });
-  sayPart('database', `is open, and has ${counted(file.count('outbox'), 'mail')}`);
+  sayPart('database', `is open, and has ${mails}`);
   say(
     isPaused ? `\n${stepsAfterDataLoss(commands)}` : 'Nothing has happened since the backup, so waiting mails go on.',
   );
@@ -177,8 +178,8 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   let rowsDone = 0;
   for (const [table] of tables) {
-    const [columns, rows] = file.read(table);
-    for (const batch of batchesOf(rows, worker)) {
+    const columns = file.columnNames(table);
+    for (const batch of batchesOf(file.rows(table, columns), worker)) {
       // `rowsMax` shrinks when a request fails, so one batch may take several requests.
       for (let inserted = 0; inserted < batch.length; )
         inserted += await worker.insert(table, columns, batch.slice(inserted));

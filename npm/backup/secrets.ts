@@ -40,14 +40,15 @@ export function reportSecrets(state: State, secrets: string): void {
  * `secrets` is the same JSON list as for `placeOf`.
  */
 export function checkSecrets(backup: SecretHashes, state: State, { env, secrets }: Record<string, string>): void {
+  const sharedKeys = backup.keySecrets.filter((hash) => state.keySecrets.includes(hash));
   const matches = {
-    KEY_SECRETS: backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
+    KEY_SECRETS: sharedKeys.length > 0,
     RECIPIENT_SECRET: backup.recipientSecret === state.recipientSecret,
   };
   const mismatchedNames = NAMES.filter((name) => !matches[name]);
   // KEY_SECRETS is a list, to allow rotation. A mail's idempotency key is hashed with every entry, so one shared entry
   // is enough to recognise repeats of recent mails.
-  if (matches.KEY_SECRETS && !backup.keySecrets.every((hash) => state.keySecrets.includes(hash)))
+  if (matches.KEY_SECRETS && sharedKeys.length < backup.keySecrets.length)
     sayPart(
       'warning',
       "the Worker's KEY_SECRETS lacks one of the backup's. Unless you have retired it, add it: a repeated request from before a rotation could be a second mail",

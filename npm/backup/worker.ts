@@ -127,18 +127,19 @@ export class Worker {
         status: 0,
         text: JSON.stringify({ code }),
       }));
-      if (acceptedStatuses.includes(response.status)) {
+      const { status } = response;
+      if (acceptedStatuses.includes(status)) {
         this.#recordSuccess();
         return response;
       }
-      const { code = String(response.status), detail = '' } = parseBody(response.text);
-      const isTransient = response.status === 0 || response.status === 429 || response.status >= 500;
+      const { code = String(status), detail = '' } = parseBody(response.text);
+      const isTransient = status === 0 || status === 429 || status >= 500;
       const reason = permanentFailure(code, detail, this.commands);
       // A network error before the first success more likely means a wrong URL than a busy Worker.
-      const isUnreachable = response.status === 0 && !this.#hasResponded;
+      const isUnreachable = status === 0 && !this.#hasResponded;
       if (reason || !isTransient || isUnreachable || attempts === ATTEMPTS_MAX) {
         // The class sets the exit code. A `Refusal` means that the Worker rejected the request and changed nothing.
-        const ErrorClass = isTransient || response.status < 400 ? Failure : Refusal;
+        const ErrorClass = isTransient || status < 400 ? Failure : Refusal;
         const message = `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`;
         throw new ErrorClass(reason ?? message.trimEnd(), { cause: code });
       }

@@ -67,6 +67,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
     ...facts,
     ...plan,
     account,
+    api: await account.api(),
     settings,
     id: randomUUID(),
     waitMs: Number(wait) * 1_000,

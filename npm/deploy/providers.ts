@@ -5,7 +5,6 @@
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
-import type { Account } from './account.ts';
 import type { Environment } from './environment.ts';
 import {
   cloudflareSteps,
@@ -54,8 +53,10 @@ export async function connectResend({ environment, secrets, running, url: worker
   // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
   // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
   const previousUrl = trimUrl(running?.vars.PUBLIC_URL);
-  if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.saved.webhookEndpoint ??= resendEndpoint(previousUrl);
-  if (secrets.has('WEBHOOK_SECRETS')) return;
+  if (secrets.has('WEBHOOK_SECRETS')) {
+    if (previousUrl) secrets.saved.webhookEndpoint ??= resendEndpoint(previousUrl);
+    return;
+  }
   const url = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
   for (const key of [secrets.saved.RESEND_API_KEY, secrets.saved.RESEND_ACCOUNT_KEY]) {
@@ -111,11 +112,10 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
 
 /** Offers to enable sending from a domain. Returns whether it is enabled, or undefined if that cannot be read. */
 async function offerToEnableSending(
-  account: Account,
+  { account, api }: Deploying,
   zoneId: string | undefined,
   domain: string,
 ): Promise<boolean | undefined> {
-  const api = await account.api();
   let state = zoneId ? await api.sendingDomain(zoneId, domain) : undefined;
   let canSend = state?.sends;
   if (
@@ -133,16 +133,13 @@ async function offerToEnableSending(
 }
 
 /** Subscribes to the events of Cloudflare Email Service. Returns instructions if the user has to act. */
-export async function connectCloudflare({
-  environment,
-  account,
-  settings: { from },
-}: Deploying): Promise<string | undefined> {
+export async function connectCloudflare(deploying: Deploying): Promise<string | undefined> {
+  const { environment, account, api } = deploying;
+  const { from } = deploying.settings;
   const queue = environment.eventsQueue;
   const domain = domainOf(from);
-  const api = await account.api();
   const zoneId = await api.zoneOf(domain);
-  const canSend = await offerToEnableSending(account, zoneId, domain);
+  const canSend = await offerToEnableSending(deploying, zoneId, domain);
   // This environment gets no events if it has no queue for them, or if production needs those of the same domain.
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   const { jurisdiction } = environment;

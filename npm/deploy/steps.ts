@@ -11,7 +11,7 @@ import { randomUUID } from 'node:crypto';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
-import { RESERVATION } from './api.ts';
+import { type Api, RESERVATION } from './api.ts';
 import { findPendingApp, howToDeploy } from './app/plan.ts';
 import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
@@ -31,6 +31,7 @@ import { reasonOf, requestWithTokens } from './worker.ts';
 /** A deployment that is under way. */
 export interface Deploying extends Facts, Plan {
   account: Account;
+  api: Api;
   settings: Settings;
   /** The `DEPLOYMENT_ID` of its latest upload. */
   id: string;
@@ -134,18 +135,17 @@ ${copyAdvice(environment.deployCommand)}`);
   // only after the step `bind`. The next run does not deploy it again.
   async app(deploying) {
     await untilItWorks(deploying);
-    const { pendingApp, app, account } = deploying;
+    const { pendingApp, app, api } = deploying;
     if (!pendingApp || !(await deployApp(deploying, pendingApp))) return;
     // A script that succeeds does not prove that the deployed app has its bindings.
-    app.workers[pendingApp.worker] = await (await account.api()).deployed(pendingApp.worker);
+    app.workers[pendingApp.worker] = await api.deployed(pendingApp.worker);
     deploying.pendingApp = findPendingApp(deploying);
   },
 
   // Uploads the Worker again, with the bindings that were `deferred` until the app existed. Waiting events arrive at
   // their next attempt.
   async bind(deploying) {
-    const { environment, account, databasePlan, pendingApp, deferred } = deploying;
-    const api = await account.api();
+    const { environment, api, databasePlan, pendingApp, deferred } = deploying;
     const { deployCommand } = environment;
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
@@ -201,7 +201,7 @@ async function requireUnchanged(deploying: Deploying): Promise<void> {
     );
 }
 
-async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
+async function isUnchangedSincePlan({ api, environment, bindings }: Deploying): Promise<boolean> {
   const serialize = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
-  return serialize(await (await account.api()).bindings(environment.workerName)) === serialize(bindings);
+  return serialize(await api.bindings(environment.workerName)) === serialize(bindings);
 }

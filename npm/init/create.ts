@@ -102,16 +102,15 @@ function writeProject(folder: string, toml: string, choices: Choices): void {
 }
 
 function checkFolder(folder: string): void {
-  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(folder, name)));
+  const exists = (name: string) => existsSync(join(folder, name));
+  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find(exists);
   const inApp = 'In an app, run `npx sealpost init --in-app`.';
   if (jsonConfig) {
     throw new Failure(
       `${jsonConfig} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
     );
   }
-  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter((name) =>
-    existsSync(join(folder, name)),
-  );
+  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter(exists);
   if (existingNames.length > 0)
     throw new Failure(
       `${existingNames.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,

@@ -10,6 +10,9 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { installedFor } from '../init/packages.ts';
+import { defaultRegistryOf } from '../init/runtimes.ts';
+import { CLOUDFLARE_PLUGIN } from '../init/source.ts';
 import { isProject } from '../lib/folders.mjs';
 import { pinnedNode, sealpostCommand } from '../lib/paths.mjs';
 import { clearStaleRecord, isUp, readRecord } from '../lib/record.mjs';
@@ -17,7 +20,6 @@ import { addressLines } from '../lib/welcome.mjs';
 import { POLL_MS, readiness, registriesOf, remoteBinding, syncAll } from '../link/index.ts';
 import { isRunning, Registries } from '../link/registry.ts';
 import { sourcesStamp } from '../local/stamp.ts';
-import { redirectRegistry } from './cloudflare.ts';
 import type { Config, Server } from './vite.ts';
 
 export interface Folders {
@@ -203,6 +205,20 @@ export class Stack {
     while (stackPidOf(child.home) === child.pid && Date.now() < deadline)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
   }
+}
+
+/**
+ * Makes the app's Workers register in the private `folder`, so that two checkouts can run at once. Returns the registry
+ * that they would otherwise use, which depends on the version of Cloudflare's plugin, or undefined without that plugin.
+ */
+function redirectRegistry({ root, plugins }: Config, folder: string): string | undefined {
+  if (!plugins.some(({ name }) => name === 'vite-plugin-cloudflare')) return undefined;
+  const plugin = installedFor(root, CLOUDFLARE_PLUGIN);
+  const defaultRegistry = plugin && defaultRegistryOf(plugin);
+  // Miniflare 5 reads the first variable, and Miniflare 4 the second.
+  if (defaultRegistry)
+    Object.assign(process.env, { CLOUDFLARE_DEV_REGISTRY_PATH: folder, MINIFLARE_REGISTRY_PATH: folder });
+  return defaultRegistry;
 }
 
 /** The process id of the `sealpost dev` that has written the record in `home`. */

@@ -120,7 +120,7 @@ export function findPendingApp({ environment, shell, app }: Facts): PendingApp |
   const config = configFor(environment, app.local);
   if (!config || config.pages_build_output_dir) return undefined;
   const { name: worker, env } = config;
-  const deployed = app.workers[config.name];
+  const deployed = app.workers[worker];
   const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
   if (deployed === undefined || senders.length + handlers.length === 0) return undefined;

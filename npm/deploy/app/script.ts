@@ -17,14 +17,14 @@ const COMMAND = 'npm run deploy';
  * to the user (`say`).
  */
 export async function deployApp(
-  { environment, account, app, shell }: Deploying,
+  { environment, api, app, shell }: Deploying,
   { worker, env, folder, why, how }: PendingApp,
 ): Promise<boolean> {
   const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
   if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
   const again = `\`${environment.deployCommand}\` goes on from here`;
   // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
-  if (how === 'run' && (await (await account.api()).deployed(worker)))
+  if (how === 'run' && (await api.deployed(worker)))
     throw new Failure(
       `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
     );

@@ -94,7 +94,7 @@ export interface Filter {
 }
 
 export class Store {
-  readonly #database: InstanceType<typeof Database>;
+  readonly #database: Database.Database;
   readonly #limits: { mails: number; bytes: number };
 
   constructor(file = ':memory:', limits = { mails: MAILS_MAX, bytes: BYTES_MAX }) {
