@@ -48,11 +48,11 @@ pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewInten
         let ids = json(&Vec::from_iter(intents.iter().map(|intent| &intent.id)));
         transaction.add(query!(
             "daily/hold_new",
-            ids = ids,
+            ids,
             limits = json(&[limit]),
             day = day_of(now),
             never = NEVER,
-            now = now
+            now
         ));
     }
 }
@@ -64,7 +64,7 @@ pub(super) fn allowances(
     token: &str,
     now: Millis,
 ) -> Option<Handle<Allowance>> {
-    let statement = || query!("daily/usage", limits = json(&limits), day = day_of(now), token = token);
+    let statement = || query!("daily/usage", limits = json(&limits), day = day_of(now), token);
     (!limits.is_empty()).then(|| transaction.fetch(statement()))
 }
 
@@ -97,9 +97,9 @@ pub(super) fn count<'a>(
             "daily/count_apps",
             mails = &mails,
             limits = json(&limits),
-            day = day
+            day
         ));
-        transaction.add(query!("daily/count_mails", mails = mails, day = day));
+        transaction.add(query!("daily/count_mails", mails, day));
     }
 }
 
@@ -114,7 +114,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
             "daily/prune",
             kept_back = json(&Wait::causes(|entry| !entry.is_late)),
             held_families = config.policy.held_families(),
-            day = day,
+            day,
             rows_max = PRUNED_ROWS_MAX
         ));
     }
@@ -124,12 +124,12 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
         "daily/release",
         limits = &limits,
         tokens = json(&config.producers.usable_names()),
-        day = day,
-        now = now,
+        day,
+        now,
         rows_max = WAKE_ROWS_MAX
     ));
     if has_limits {
         // Remember the released mails, so that the next run does not give their share of the quota to others.
-        transaction.add(query!("daily/note_released", limits = limits, now = now));
+        transaction.add(query!("daily/note_released", limits, now));
     }
 }

@@ -41,7 +41,7 @@ pub struct Email {
 /// Reads one of an app's mails. `names` are all the names under which the app's mails are stored. Returns `None` if
 /// there is no such mail, or if its content has been deleted.
 pub async fn read_email(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
-    read_first(database, query!("emails/one", names = json(&names), id = id)).await
+    read_first(database, query!("emails/one", names = json(&names), id)).await
 }
 
 /// Where a page of mails begins.
@@ -60,8 +60,8 @@ pub async fn list(
     rows_max: usize,
 ) -> Result<Vec<Email>, DatabaseError> {
     let statement = match cursor {
-        Cursor::OlderThan(id) => query!("emails/older", app = app, id = id, rows_max = rows_max),
-        Cursor::NewerThan(id) => query!("emails/newer", app = app, id = id, rows_max = rows_max),
+        Cursor::OlderThan(id) => query!("emails/older", app, id, rows_max),
+        Cursor::NewerThan(id) => query!("emails/newer", app, id, rows_max),
     };
     read_all(database, statement).await
 }
@@ -83,23 +83,23 @@ pub async fn reschedule(
     let rescheduled = transaction.fetch(query!(
         "emails/reschedule",
         names = json(&names),
-        id = id,
-        at = at,
+        id,
+        at,
         deadlines = json(deadlines),
-        now = now
+        now
     ));
     // Count the mail for its recipient at the new time, and roll everything back if that exceeds the limit.
     if !limits.is_empty() {
         transaction.add(query!(
             "emails/limit_moved",
-            id = id,
-            at = at,
+            id,
+            at,
             limits = json(limits),
-            now = now
+            now
         ));
         transaction.guard(
             WITHIN_RECIPIENT_LIMIT,
-            query!("emails/refuse_limited", id = id, at = at, now = now),
+            query!("emails/refuse_limited", id, at, now),
         );
     }
     Ok(transaction.run(database).await?.affected(&rescheduled)? > 0)

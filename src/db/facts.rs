@@ -93,18 +93,18 @@ impl Holds {
 
 /// The handles of the statements that read [`Holds`]. A handle retrieves a statement's rows once its transaction has
 /// run.
-pub(in crate::db) struct HoldsHandle(Handle<Pause>, Handle<Suppression>);
+pub(super) struct HoldsHandle(Handle<Pause>, Handle<Suppression>);
 
 impl HoldsHandle {
     /// Adds the reads for the mails in `ids`, and for those that a consumer has claimed with `token`.
-    pub(in crate::db) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
+    pub(super) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
         Self(
             transaction.fetch(query!("pauses")),
-            transaction.fetch(query!("suppressions", ids = json(&ids), token = token)),
+            transaction.fetch(query!("suppressions", ids = json(&ids), token)),
         )
     }
 
-    pub(in crate::db) fn read(&self, results: &Results) -> Result<Holds, DatabaseError> {
+    pub(super) fn read(&self, results: &Results) -> Result<Holds, DatabaseError> {
         Ok(Holds {
             pauses: results.all(&self.0)?,
             suppressions: results.all(&self.1)?,
@@ -113,22 +113,22 @@ impl HoldsHandle {
 }
 
 /// The handles of the statements that read the facts.
-pub(in crate::db) struct Facts {
+pub(super) struct Facts {
     mails: Handle<Mail>,
     holds: HoldsHandle,
 }
 
 impl Facts {
     /// Adds the statements that read the mails in `ids`, and those that a consumer has claimed (leased) with `token`.
-    pub(in crate::db) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
+    pub(super) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
         Self {
-            mails: transaction.fetch(query!("mails", ids = json(&ids), token = token)),
+            mails: transaction.fetch(query!("mails", ids = json(&ids), token)),
             holds: HoldsHandle::fetch(transaction, ids, token),
         }
     }
 
     /// The mails that exist, and everything outside their rows that decides their next step.
-    pub(in crate::db) fn read<'a>(
+    pub(super) fn read<'a>(
         &self,
         results: &Results,
         program: Program<'a>,

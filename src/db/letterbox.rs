@@ -36,7 +36,7 @@ pub async fn waiting(database: &impl Database, rows_max: usize) -> Result<Vec<Le
         database,
         query!(
             "letterbox/waiting_rows",
-            rows_max = rows_max,
+            rows_max,
             bytes_max = LETTERBOX_BYTES_MAX
         ),
     )
@@ -110,15 +110,15 @@ pub async fn adopt(
         "letterbox/refuse_conflicting_rows",
         intents = &list,
         letters = &letterbox_rows,
-        now = now
+        now
     ));
     let adopted = transaction.fetch(query!(
         "letterbox/adopt_rows",
         intents = list,
         letters = letterbox_rows,
-        now = now
+        now
     ));
-    transaction.add(query!("letterbox/refuse_rows", refused = json(&refused), now = now));
+    transaction.add(query!("letterbox/refuse_rows", refused = json(&refused), now));
     match recording.commit(transaction, database).await {
         Ok((recorded, results)) => Ok(Some((recorded, results.all(&adopted)?))),
         Err(error) if error.refused_by() == Some(CHANGED_SINCE_READ) => Ok(None),

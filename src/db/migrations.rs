@@ -216,7 +216,7 @@ pub fn scripts(now: Millis) -> Vec<String> {
 }
 
 /// Checks whether the cause is Turso's new engine, which alone has the function `turso_version`.
-async fn why_failed<D: Database>(database: &D, migration: &Migration, error: DatabaseError) -> MigrateError {
+async fn why_failed(database: &impl Database, migration: &Migration, error: DatabaseError) -> MigrateError {
     let statement = Statement::new("SELECT turso_version()", Vec::new());
     match database.run(Transaction::read(vec![statement])).await {
         Ok(_) => MigrateError::OtherEngine,
@@ -240,7 +240,7 @@ pub struct Applied {
 }
 
 /// The migrations that the database has had, in order; none if it was never migrated.
-pub async fn applied<D: Database>(database: &D) -> Result<Vec<Applied>, DatabaseError> {
+pub async fn applied(database: &impl Database) -> Result<Vec<Applied>, DatabaseError> {
     let exists = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations'";
     if read::<()>(database, Statement::new(exists, Vec::new()))
         .await?
@@ -260,7 +260,7 @@ async fn read<T: FromRow>(database: &impl Database, statement: Statement) -> Res
 }
 
 /// Whether the migration is recorded. Fails with `OtherHistory` if it is recorded with a different script hash.
-async fn is_applied<D: Database>(database: &D, migration: &Migration) -> Result<bool, MigrateError> {
+async fn is_applied(database: &impl Database, migration: &Migration) -> Result<bool, MigrateError> {
     let statement = Statement::new(
         "SELECT sha256 FROM schema_migrations WHERE version = ?1",
         vec![libsql::Value::Integer(i64::from(migration.version))],

@@ -20,10 +20,10 @@ pub async fn take_slot(
     let mut transaction = TransactionBuilder::write();
     let slot = transaction.fetch::<i64>(query!(
         "emails/take_slot",
-        bucket = bucket,
+        bucket,
         ms = interval_ms,
-        now = now,
-        latest = latest
+        now,
+        latest
     ));
     Ok(transaction.run(database).await?.first(&slot)?.map(Millis::new))
 }

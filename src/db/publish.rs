@@ -88,7 +88,7 @@ pub async fn mark_published(
         transaction.add(query!(
             "publish/mark_published",
             reservations = json(&list),
-            now = now,
+            now,
             relay_at = now.plus(patience)
         ));
         transaction.add(query!("publish/clear_queue_error"));
@@ -217,32 +217,32 @@ pub async fn reserve_page(
     }
     let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",
-        known_templates = known_templates,
-        now = now,
+        known_templates,
+        now,
         dead_since = given_up_until,
         rows_max = BATCH_MAX
     ));
     let reserved = transaction.fetch::<Reserved>(query!(
         "publish/reserve",
-        now = now,
+        now,
         rows_max = BATCH_MAX,
         waits = republish_waits
     ));
     transaction.add(query!(
         "letterbox/reopen_rows",
-        known_templates = known_templates,
+        known_templates,
         refused_until = given_up_until
     ));
     let letterbox_rows = transaction.fetch(query!("letterbox/any_row"));
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
-        now = now,
+        now,
         rows_max = bulk_rows_max,
         domains_max = DOMAINS_MAX,
         first_domain = first_domain.as_str()
     ));
     let in_flight = transaction.fetch(query!("publish/bulk_admitted"));
-    let busy_buckets = transaction.fetch(query!("publish/full_buckets", now = now));
+    let busy_buckets = transaction.fetch(query!("publish/full_buckets", now));
     let pauses = transaction.fetch(query!("pauses"));
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;

@@ -4,20 +4,29 @@
 //! `fragments/`; a statement includes it as `{name}`. The compiler splices it in, drops the comment lines and joins the
 //! other lines, so comments and layout cost nothing at run time.
 
-/// Builds the statement in a file with its arguments: `query!("consume/claim", ids = ids, now = now)`. An unknown
-/// fragment does not compile. A parameter that is unknown or missing fails every test that runs the statement.
+/// Builds the statement in a file with its arguments: `query!("consume/claim", ids = json(&ids), now)`. As in a struct
+/// literal, `now` is short for `now = now`.
+///
+/// An unknown fragment does not compile. A parameter that is unknown or missing fails every test that runs the
+/// statement.
 macro_rules! query {
-    ($file:literal $(, $name:ident = $value:expr)* $(,)?) => {{
+    ($file:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
         const FILE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/src/db/queries/", $file, ".sql"));
         const BYTES: [u8; $crate::db::query::expanded_length(FILE)] = $crate::db::query::expanded(FILE);
         const SQL: &str = $crate::db::query::as_text(&BYTES);
         $crate::ports::database::Statement {
             sql: std::borrow::Cow::Borrowed(SQL),
             names: &[$(stringify!($name)),*],
-            args: vec![$($crate::ports::database::Argument::to_value($value)),*],
+            args: vec![$($crate::ports::database::Argument::to_value(argument!($name $(= $value)?))),*],
             guard: None,
         }
     }};
+}
+
+/// The value of one argument of `query!`.
+macro_rules! argument {
+    ($name:ident) => { $name };
+    ($name:ident = $value:expr) => { $value };
 }
 
 macro_rules! fragments {
@@ -140,17 +149,17 @@ pub fn statement_text(file: &str) -> String {
     as_text(&text).to_owned()
 }
 
-pub(in crate::db) const fn expanded_length(file: &str) -> usize {
+pub(super) const fn expanded_length(file: &str) -> usize {
     expand(file.as_bytes(), &mut [], 0)
 }
 
-pub(in crate::db) const fn expanded<const LENGTH: usize>(file: &str) -> [u8; LENGTH] {
+pub(super) const fn expanded<const LENGTH: usize>(file: &str) -> [u8; LENGTH] {
     let mut text = [0; LENGTH];
     expand(file.as_bytes(), &mut text, 0);
     text
 }
 
-pub(in crate::db) const fn as_text(bytes: &[u8]) -> &str {
+pub(super) const fn as_text(bytes: &[u8]) -> &str {
     match core::str::from_utf8(bytes) {
         Ok(text) => text,
         // The Worker evaluates this at compile time only.
@@ -227,7 +236,7 @@ const fn fragment(name: &[u8]) -> &'static [u8] {
 }
 
 /// A list as an argument that `json_each` reads.
-pub(in crate::db) fn json(list: &impl serde::Serialize) -> libsql::Value {
+pub(super) fn json(list: &impl serde::Serialize) -> libsql::Value {
     // Structs of strings and numbers always serialize.
     libsql::Value::Text(serde_json::to_string(list).unwrap_or_default())
 }

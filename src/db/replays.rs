@@ -41,22 +41,22 @@ pub async fn record_replay(
         transaction.add(query!(
             "replays/mark_backfilled",
             intents = recording.identities(),
-            now = now,
+            now,
             also_claimed = false
         ));
         transaction.add(query!(
             "replays/mark_external",
             intents = recording.identities(),
-            now = now
+            now
         ));
     }
     // Store this request's counts, from which the totals are computed.
     transaction.add(query!(
         "replays/replay_line",
         intents = recording.identities(),
-        batch = batch,
+        batch,
         mode = mode.as_str(),
-        now = now
+        now
     ));
     let (recorded, _) = recording.commit(transaction, database).await?;
     Ok(recorded)
@@ -88,7 +88,7 @@ pub async fn predict_replay(
         "replays/dry_run",
         intents = lookup_json(intents),
         owners = owners(intents),
-        now = now
+        now
     );
     if intents.iter().all(|intent| intent.limit.is_none()) {
         return read_all(database, statement).await;
@@ -133,7 +133,7 @@ pub struct Totals {
 
 /// The totals of one replay, with an entry for each mode that it ran in.
 pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>, DatabaseError> {
-    read_all(database, query!("replays/replay_totals", batch = batch)).await
+    read_all(database, query!("replays/replay_totals", batch)).await
 }
 
 /// The totals of the replays in the last `REQUESTS_MAX` requests, the newest first, with an entry for each mode.

@@ -38,17 +38,17 @@ pub async fn resubscribe(
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!(
         "subscriptions/resubscribe",
-        id = id,
-        recipient_hash = recipient_hash,
-        family = family,
-        now = now
+        id,
+        recipient_hash,
+        family,
+        now
     ));
     let reason = transaction.fetch(query!(
         "subscriptions/still_suppressed",
-        id = id,
-        recipient_hash = recipient_hash,
-        family = family,
-        now = now
+        id,
+        recipient_hash,
+        family,
+        now
     ));
     transaction.run(database).await?.first(&reason)
 }

@@ -174,7 +174,7 @@ pub(super) async fn read_first<T: FromRow>(
 }
 
 /// Not generic over the row, so that the Worker has this future once and not once for each type of row.
-pub(in crate::db) async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
+pub(super) async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     transaction.add(statement);
     let Results(results) = transaction.run(database).await?;

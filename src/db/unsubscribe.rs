@@ -42,17 +42,17 @@ pub async fn unsubscribe(
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!(
         "subscriptions/unsubscribe",
-        id = id,
+        id,
         recipient_hash = hash,
-        family = family,
-        now = now
+        family,
+        now
     ));
     let ended = transaction.fetch::<Ended>(query!(
         "subscriptions/end_waiting",
-        id = id,
+        id,
         recipient_hash = hash,
-        family = family,
-        now = now,
+        family,
+        now,
         rows_max = ENDED_MAX
     ));
     let found = transaction.fetch(find(subscriber));
@@ -75,5 +75,5 @@ pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> 
 
 fn find(subscriber: Subscriber<'_>) -> Statement {
     let [id, hash, family] = subscriber.arguments();
-    query!("subscriptions/find", id = id, recipient_hash = hash, family = family)
+    query!("subscriptions/find", id, recipient_hash = hash, family)
 }

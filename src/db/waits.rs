@@ -13,7 +13,7 @@ const DOUBLINGS_MAX: u32 = 20;
 
 /// The argument `:waits`: a JSON array of the waits after 0, 1, 2, ... doublings, in ms. Its last entry holds for
 /// all higher counts.
-pub(in crate::db) fn doubling_waits(base: Duration, cap: Duration) -> Value {
+pub(super) fn doubling_waits(base: Duration, cap: Duration) -> Value {
     // SQL counts in whole ms, so a fraction must not be doubled.
     let base = Duration::from_millis(whole_ms(base).unsigned_abs());
     let wait = |doublings| whole_ms(doubled(base, doublings, cap));

@@ -13,7 +13,7 @@ use crate::db::publish::{InlineSend, Reservation};
 use crate::ports::{Broker, World};
 
 /// Publishes all the mails, and concurrently sends those that are marked for an inline send.
-pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
+pub async fn publish_and_send(world: &impl World, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
     let publication = publish(world, broker, config, mails, Publisher::Intake);
     // The database is a Durable Object, and has agreed to do the inline send itself (`send_offered` below).
     if world
@@ -30,7 +30,7 @@ pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config:
 
 /// Sends a new mail inline from within the Durable Object that recorded it. If the mail was a duplicate, no row has
 /// this id and nothing is sent.
-pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
+pub async fn send_offered(world: &impl World, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
     // The counts of a mail that was just recorded: queued once, never leased by a consumer, due now, and not bulk.
     let mail = Reservation {
         id,

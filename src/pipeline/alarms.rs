@@ -21,7 +21,7 @@ use crate::provider::lowest_tolerance;
 const MESSAGE_CHARS_MAX: usize = 2_000;
 
 /// Logs the alarms that are new.
-pub(crate) fn log<W: World>(world: &W, alarms: &[ActiveAlarm]) {
+pub(crate) fn log(world: &impl World, alarms: &[ActiveAlarm]) {
     for alarm in alarms.iter().filter(|alarm| alarm.is_new) {
         let fields = [
             ("alarm", Field::Code(alarm.code.as_str())),
@@ -40,7 +40,7 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[ActiveAlarm]) {
 
 /// Posts the alarms to `ALARM_URL`, and records whether that succeeded. If the invocation has no subrequests left, the
 /// relay's next run posts them.
-pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[ActiveAlarm]) {
+pub(crate) async fn post(world: &impl World, config: &Config, subrequests: &mut Subrequests, alarms: &[ActiveAlarm]) {
     let Some(url) = &config.alarm_url else { return };
     if alarms.is_empty() || !subrequests.try_take(ALARMS) {
         return;

@@ -19,8 +19,8 @@ use crate::pipeline::unreadable::Batch;
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 
 /// Handles a batch of the dead-letter queue, and returns one decision for each message, in their order.
-pub async fn consume_dead_letters<W: World>(
-    world: &W,
+pub async fn consume_dead_letters(
+    world: &impl World,
     config: &Config,
     messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {

@@ -53,7 +53,7 @@ fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
 ///
 /// # Errors
 /// The refusal, if a file could not be written. Nothing is recorded then.
-pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<(), Problem> {
+pub(crate) async fn write(world: &impl World, intents: &[NewIntent]) -> Result<(), Problem> {
     let Some(store) = world.file_store() else { return Ok(()) };
     if intents.iter().flat_map(objects).next().is_none() {
         return Ok(());
@@ -70,7 +70,7 @@ pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<
 
 /// Deletes the files of intents that turned out to be duplicates. No row will ever refer to them, so they need not wait
 /// for the sweep.
-pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent], recorded: &[RecordedIntent]) {
+pub(crate) async fn delete_duplicates(world: &impl World, intents: &[NewIntent], recorded: &[RecordedIntent]) {
     // An intent is a duplicate if its idempotency key led to a mail with another id.
     let matched_by_key = recorded.iter().filter(|row| row.by_key);
     let duplicates = matched_by_key.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
@@ -79,13 +79,13 @@ pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent]
 }
 
 /// Deletes the given objects unless a row still refers to them. Returns false on an error.
-pub(crate) async fn delete_unreferenced<W: World>(world: &W, keys: &[String]) -> bool {
+pub(crate) async fn delete_unreferenced(world: &impl World, keys: &[String]) -> bool {
     keys.is_empty() || delete_if_unreferenced(world, keys, None).await
 }
 
 /// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
 /// of outgoing requests. The sweep is skipped unless `FILE_SWEEP` of them are left.
-pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests) {
+pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut Subrequests) {
     let Some(store) = world.file_store() else { return };
     if !subrequests.has(FILE_SWEEP) {
         return;
@@ -123,7 +123,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
 }
 
 /// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
-async fn delete_if_unreferenced<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {
+async fn delete_if_unreferenced(world: &impl World, keys: &[String], sweep_after: Option<&str>) -> bool {
     match unreferenced(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,
         Err(error) => {
@@ -133,7 +133,7 @@ async fn delete_if_unreferenced<W: World>(world: &W, keys: &[String], sweep_afte
     }
 }
 
-async fn delete<W: World>(world: &W, keys: &[String]) -> bool {
+async fn delete(world: &impl World, keys: &[String]) -> bool {
     let Some(store) = world.file_store() else {
         return keys.is_empty();
     };
@@ -147,6 +147,6 @@ async fn delete<W: World>(world: &W, keys: &[String]) -> bool {
 }
 
 /// Logs that a request to the store failed.
-pub(crate) fn log_failure<W: World>(world: &W, request: &'static str) {
+pub(crate) fn log_failure(world: &impl World, request: &'static str) {
     world.log().warn(LogCode::FileStoreFailed, request);
 }

@@ -62,7 +62,7 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
 /// round trips.
 ///
 /// Mails with files in R2 are excluded, because the object cannot check that it has the same bucket as the Worker.
-pub(super) fn offer<W: World>(world: &W, intents: &[NewIntent], config: &Config, now: Millis) {
+pub(super) fn offer(world: &impl World, intents: &[NewIntent], config: &Config, now: Millis) {
     if let (Some(object), [intent]) = (world.database_object(), intents) {
         let inline_send = inline_send(intent, 1, config, now);
         let is_small =

@@ -53,7 +53,7 @@ pub struct Published {
 /// queue has ended in a retry.
 ///
 /// A failure is only logged, since the mail's first message or the relay retries it a little later.
-pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mails: &[(String, u32)]) {
+pub(super) async fn publish_again(world: &impl World, broker: &impl Broker, mails: &[(String, u32)]) {
     let again = mails.iter().take(BATCH_MAX).map(|(id, delay)| message(id, *delay));
     #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
     if !mails.is_empty()
@@ -64,8 +64,8 @@ pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mai
 }
 
 /// Sends the mails to the queue, and marks those that it has accepted.
-pub(super) async fn publish<W: World>(
-    world: &W,
+pub(super) async fn publish(
+    world: &impl World,
     broker: &impl Broker,
     config: &Config,
     reservations: &[Reservation],
@@ -98,8 +98,8 @@ pub(super) async fn publish<W: World>(
     published
 }
 
-async fn send<W: World>(
-    world: &W,
+async fn send(
+    world: &impl World,
     broker: &impl Broker,
     chunk: &[Reservation],
     attempts_max: u32,

@@ -90,7 +90,7 @@ pub async fn lease(
     ));
     transaction.add(query!(
         "app_events/create_deliveries",
-        now = now,
+        now,
         window = WINDOW_ROWS,
         endpoints = json(&endpoint_names),
         // The events of isolated apps never go to the endpoint that the other apps share.
@@ -102,19 +102,19 @@ pub async fn lease(
     for &endpoint in request.endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
         transaction.add(query!(
             "app_events/lease",
-            endpoint = endpoint,
-            now = now,
-            until = until,
-            token = token,
+            endpoint,
+            now,
+            until,
+            token,
             rows_max = request.rows_max
         ));
         handles.push(transaction.fetch(query!(
             "app_events/leased",
-            endpoint = endpoint,
-            now = now,
+            endpoint,
+            now,
             fresh_from = request.fresh_from,
-            until = until,
-            token = token
+            until,
+            token
         )));
     }
     let results = transaction.run(database).await?;
@@ -162,7 +162,7 @@ pub async fn settle(
         transaction.add(query!(
             "app_events/reschedule",
             deliveries = json(&postponed),
-            token = token
+            token
         ));
     }
     transaction.run(database).await.map(drop)
@@ -198,7 +198,7 @@ pub async fn undelivered(
     after_seq: i64,
     rows_max: i64,
 ) -> Result<Vec<Undelivered>, DatabaseError> {
-    let statement = query!("app_events/undelivered", after_seq = after_seq, rows_max = rows_max);
+    let statement = query!("app_events/undelivered", after_seq, rows_max);
     read_all(database, statement).await
 }
 
@@ -217,7 +217,7 @@ pub async fn retry(
         now = by.now,
         first = seq.unwrap_or(0),
         last = seq.unwrap_or(i64::MAX),
-        outbox_id = outbox_id,
+        outbox_id,
         rows_max = RETRY_ROWS_MAX
     ));
     // Record the operation in the operator log.

@@ -55,7 +55,7 @@ parts!(EventRow);
 fn start_feed(transaction: &mut TransactionBuilder, kept_since: Millis) {
     transaction.add(query!(
         "app_events/start_feed",
-        kept_since = kept_since,
+        kept_since,
         rows_max = EARLIER_ROWS_MAX
     ));
     transaction.add(query!("app_events/add_earlier", rows_max = EARLIER_ROWS_MAX));

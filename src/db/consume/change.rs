@@ -133,27 +133,27 @@ pub(in crate::db) fn add(
     // Mark mails as sent first. Closing an attempt rewrites its mail's row, which is cheaper once the mail has left the
     // indexes of unfinished mails.
     if let Some(accepted) = &accepted {
-        transaction.add(query!("consume/accept", changes = accepted, now = now));
+        transaction.add(query!("consume/accept", changes = accepted, now));
     }
     if let Some(partly_refused) = matching(|change| !change.unreached_recipients.is_empty()) {
         transaction.add(query!("consume/leave_out", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
-        transaction.add(query!("consume/suppress", changes = &refused, now = now));
+        transaction.add(query!("consume/suppress", changes = &refused, now));
         transaction.add_all(record_smtp_bounces(&refused, now));
     }
-    transaction.add(query!("consume/close_attempts", changes = &all, now = now));
+    transaction.add(query!("consume/close_attempts", changes = &all, now));
     if let Some(accepted) = &accepted {
         // Handle two anomalies: the message id belongs to another mail, or this mail already has a different one.
-        transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
-        transaction.add(query!("consume/second_mail", changes = accepted, now = now));
+        transaction.add(query!("consume/accept_conflict", changes = accepted, now));
+        transaction.add(query!("consume/second_mail", changes = accepted, now));
     }
     if let Some(proven_unsent) = matching(|change| change.proves_unsent) {
         transaction.add(query!(
             "consume/rule_out",
             changes = proven_unsent,
-            token = token,
-            now = now
+            token,
+            now
         ));
     }
     if let Some(others) = matching(|change| change.outcome != Outcome::Accepted) {
@@ -162,12 +162,12 @@ pub(in crate::db) fn add(
             "consume/change",
             changes = others,
             without_backoff = json(&Wait::causes(|entry| !entry.backs_off)),
-            token = token,
-            now = now
+            token,
+            now
         ));
     }
     if let Some(discarded) = matching(|change| change.discards_request.is_some()) {
-        transaction.add(query!("consume/discard_requests", changes = discarded, now = now));
+        transaction.add(query!("consume/discard_requests", changes = discarded, now));
     }
     if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
         // A stored batch request has the text of several mails. It is kept while one of them is `unknown` (possibly

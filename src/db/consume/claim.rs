@@ -148,7 +148,7 @@ pub async fn claim<'a>(
     transaction.add(query!(
         "consume/claim",
         ids = json(&request.ids),
-        token = token,
+        token,
         now = request.now,
         expires_at = request.expires_at,
         relay_at = request.relay_at,
@@ -164,20 +164,20 @@ pub async fn claim<'a>(
     ));
     let contents = transaction.fetch(query!(
         "consume/contents",
-        token = token,
+        token,
         isolated_crashes_max = crashes_max
     ));
     let files = transaction.fetch(query!(
         "consume/attachments",
-        token = token,
+        token,
         isolated_crashes_max = crashes_max
     ));
     let requests = transaction.fetch(query!(
         "consume/requests",
-        token = token,
+        token,
         isolated_crashes_max = crashes_max
     ));
-    let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token = token));
+    let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token));
     let states = transaction.fetch(mail_states::of(request.ids, token, request.now));
     let streaks = transaction.fetch(query!("consume/streaks"));
     let allowances = daily::allowances(&mut transaction, request.daily_limits, token, request.now);

@@ -22,9 +22,9 @@ pub async fn return_to_retry(
     transaction.add(query!(
         "consume/return_to_retry",
         ids = &ids,
-        now = now,
-        next_attempt_at = next_attempt_at
+        now,
+        next_attempt_at
     ));
-    let existing_ids = transaction.fetch(query!("consume/known_ids", ids = ids));
+    let existing_ids = transaction.fetch(query!("consume/known_ids", ids));
     transaction.run(database).await?.all(&existing_ids)
 }

@@ -37,5 +37,5 @@ pub struct MailState {
 
 /// The statement that reads the states of these mails. `token` identifies the caller's claim.
 pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {
-    query!("consume/mail_states", ids = json(&ids), token = token, now = now)
+    query!("consume/mail_states", ids = json(&ids), token, now)
 }

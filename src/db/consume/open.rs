@@ -217,8 +217,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     transaction.add(query!(
         "consume/freeze",
         mails = &mails,
-        token = token,
-        now = now,
+        token,
+        now,
         provider_scope = request.provider_scope
     ));
     for bodies in bodies {
@@ -226,16 +226,16 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             "consume/freeze_bodies",
             bodies = bodies.items,
             long_text = bodies.long_text,
-            token = token,
-            now = now
+            token,
+            now
         ));
     }
     if !request.probed_pauses.is_empty() {
         transaction.add(query!(
             "consume/start_probe",
             scopes = json(&request.probed_pauses),
-            token = token,
-            now = now,
+            token,
+            now,
             probe_ends = request.probe_ends
         ));
     }
@@ -243,15 +243,15 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         "consume/open_attempts",
         mails = &mails,
         takes = &slots,
-        token = token,
-        now = now,
+        token,
+        now,
         latest = request.latest
     ));
     if request.openings.iter().any(|opening| !opening.slots.is_empty()) {
         transaction.add(query!("consume/take_slots", takes = slots));
     }
     daily::count(&mut transaction, request.daily_limits, all_mails);
-    let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
+    let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
     // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
     settlement.wake(&mut transaction, now);
@@ -286,9 +286,9 @@ pub async fn hand_over(
     );
     if !finished.is_empty() {
         let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));
-        transaction.add(query!("consume/accept", changes = json(&accepted), now = now));
-        transaction.add(query!("consume/close_attempts", changes = json(&finished), now = now));
+        transaction.add(query!("consume/accept", changes = json(&accepted), now));
+        transaction.add(query!("consume/close_attempts", changes = json(&finished), now));
     }
-    let begun = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token = token));
+    let begun = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token));
     transaction.run(database).await?.all(&begun)
 }

@@ -100,14 +100,14 @@ impl SettleStatements {
                 .map(|scope| transaction.fetch(wake_for_provider(scope, now))),
         );
         let ended = (!ended.is_empty())
-            .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
+            .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token)));
         let mut begun = Vec::new();
         for pause in pauses {
             transaction.add(query!(
                 "consume/pause",
                 scopes = json(&pause.scopes),
                 reason = pause.reason,
-                now = now,
+                now,
                 // Each renewal doubles the pause's length.
                 waits = doubling_waits(pause.first, pause.max),
                 mail = pause.mail.as_deref(),
@@ -117,17 +117,17 @@ impl SettleStatements {
                 passing = passing(),
                 // A partial pause stops only bulk mails and retries.
                 is_full = !ProviderCode::is_partial_pause(pause.reason),
-                token = token
+                token
             ));
-            begun.push(transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now)));
+            begun.push(transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now)));
         }
         if !probed.is_empty() {
             // A probe that has neither ended nor renewed its pause is released, so that the next mail may probe.
             transaction.add(query!(
                 "consume/release_probes",
                 scopes = json(probed),
-                token = token,
-                now = now
+                token,
+                now
             ));
         }
         let needs_a_person = pauses.iter().any(NewPause::needs_a_person);
@@ -196,9 +196,9 @@ pub async fn start_health_checks(
         scopes = json(&providers.pause_scopes()),
         // The standby is a provider that is used only as the fallback.
         standby = providers.standby().map(pause_scope).as_deref(),
-        token = token,
-        now = now,
-        probe_ends = probe_ends
+        token,
+        now,
+        probe_ends
     ));
     transaction.run(database).await?.all(&checks)
 }

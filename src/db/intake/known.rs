@@ -73,7 +73,7 @@ pub async fn keyed_emails(
     let statement = query!(
         "intake/keyed_emails",
         intents = json(&list),
-        recorded_until = recorded_until
+        recorded_until
     );
     read_all(database, statement).await
 }

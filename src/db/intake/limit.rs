@@ -54,7 +54,7 @@ pub(super) fn statement(intents: &[NewIntent], revisions: &[RevisionKey], now: M
             keys = json(&revisions),
             // Lets the SQL recognise the calling app's earlier mails.
             owners = owners(intents),
-            now = now
+            now
         )
     })
 }

@@ -16,6 +16,6 @@ pub enum Origin {
 /// Returns `None` unless an app with one of these names recorded the mail. The result never changes, so it may be read
 /// before the transaction that relies on it.
 pub async fn origin(database: &impl Database, id: &str, names: &[String]) -> Result<Option<Origin>, DatabaseError> {
-    let via_emails: Option<bool> = read_first(database, query!("intake/origin", id = id, names = json(&names))).await?;
+    let via_emails: Option<bool> = read_first(database, query!("intake/origin", id, names = json(&names))).await?;
     Ok(via_emails.map(|via_emails| if via_emails { Origin::Emails } else { Origin::Intents }))
 }

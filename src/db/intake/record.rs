@@ -251,7 +251,7 @@ impl<'a> Recording<'a> {
             transaction.add(query!(
                 "intake/expire_keys",
                 intents = &self.identities,
-                recorded_until = recorded_until
+                recorded_until
             ));
         }
         transaction.add_all(former::link_earlier_mails(self.intents));
@@ -278,7 +278,7 @@ impl<'a> Recording<'a> {
         transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),
-            now = now,
+            now,
             replay = self.options.replay_batch
         ));
         transaction.add(query!("intake/record_keys", intents = &self.identities));
@@ -306,7 +306,7 @@ impl<'a> Recording<'a> {
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));
         if !self.options.skips_counters {
-            transaction.add(query!("intake/count_duplicates", intents = &self.identities, now = now));
+            transaction.add(query!("intake/count_duplicates", intents = &self.identities, now));
         }
     }
 

@@ -42,7 +42,7 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             "intake/cancel_replaced",
             keys = &keys,
             owners = &owners,
-            now = now,
+            now,
             cause = BY_APP
         ),
         // A mail that cannot be canceled at once is marked for later cancellation. `also_claimed` includes mails that a
@@ -52,7 +52,7 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             also_claimed = true,
             keys = &keys,
             owners = &owners,
-            now = now
+            now
         ),
         // This comes last, because the statements above need the fact key to find the previous highest revision.
         query!("intake/store_highest_revision", keys = &keys, owners = &owners),

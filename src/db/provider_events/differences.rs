@@ -51,22 +51,22 @@ pub async fn differences(
 ) -> Result<Option<Differences>, DatabaseError> {
     let end = day.get().saturating_add(DAY_MS);
     let mut transaction = TransactionBuilder::read();
-    let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day = day));
-    let missing = transaction.fetch(query!("provider_events/missing", day = day, rows_max = rows_max));
-    let overdue = transaction.fetch(query!("provider_events/overdue_mails", end = end, rows_max = rows_max));
+    let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day));
+    let missing = transaction.fetch(query!("provider_events/missing", day, rows_max));
+    let overdue = transaction.fetch(query!("provider_events/overdue_mails", end, rows_max));
     let without_events = transaction.fetch(query!(
         "provider_events/mails_without_events",
         // Providers that never send events are exempt.
         without_reports = json(&without_reports()),
-        day = day,
-        end = end,
-        rows_max = rows_max
+        day,
+        end,
+        rows_max
     ));
     let unmatched = transaction.fetch(query!(
         "provider_events/unmatched_events",
-        day = day,
-        end = end,
-        rows_max = rows_max
+        day,
+        end,
+        rows_max
     ));
     let results = transaction.run(database).await?;
     if results.count(&reconciled)? == 0 {

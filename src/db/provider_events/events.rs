@@ -154,18 +154,18 @@ async fn store_list(
         transaction.add(query!(
             "provider_events/record_ordinary",
             listed = json(&events),
-            now = now
+            now
         ));
         transaction.add(delivery(now, Some(&ids), None));
-        query!("provider_events/ordinary_result", event_ids = ids, now = now)
+        query!("provider_events/ordinary_result", event_ids = ids, now)
     } else {
         transaction.add(query!(
             "provider_events/record_event",
             listed = json(&events),
-            now = now
+            now
         ));
         transaction.add_all(apply_all_effects(now));
-        query!("provider_events/event_result", event_ids = ids, now = now)
+        query!("provider_events/event_result", event_ids = ids, now)
     };
     let detailed = events.iter().filter(|event| !event.details.is_empty());
     let details = Vec::from_iter(detailed.map(|event| (&event.event_id, &event.details)));
@@ -181,10 +181,10 @@ async fn store_list(
 pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
     query!(
         "provider_events/delivery",
-        now = now,
+        now,
         ranks = ranks(),
-        event_ids = event_ids,
-        id = id
+        event_ids,
+        id
     )
 }
 
@@ -198,7 +198,7 @@ pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec
 /// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
     with_delivery_effects(
-        vec![query!("provider_events/record_bounces", changes = changes, now = now)],
+        vec![query!("provider_events/record_bounces", changes, now)],
         now,
     )
 }
@@ -218,11 +218,11 @@ pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
 fn apply_all_effects(now: Millis) -> Vec<Statement> {
     let statements = vec![
         // Undo an operator's "sent" if the message id that they entered turns out to be another mail's.
-        query!("provider_events/disprove", now = now),
+        query!("provider_events/disprove", now),
         // Mark mails as sent, or as `unknown` if their message id belongs to another mail. Then record duplicates.
-        query!("provider_events/prove", now = now),
-        query!("provider_events/prove_conflict", now = now),
-        query!("provider_events/second_mail", now = now),
+        query!("provider_events/prove", now),
+        query!("provider_events/prove_conflict", now),
+        query!("provider_events/second_mail", now),
         // Match earlier events to the message ids that have just been learned.
         query!("provider_events/join_proved"),
         // A mail that was sent twice has not failed just because one copy was dropped.
@@ -235,8 +235,8 @@ fn apply_all_effects(now: Millis) -> Vec<Statement> {
 fn with_delivery_effects(mut statements: Vec<Statement>, now: Millis) -> Vec<Statement> {
     statements.extend([
         delivery(now, None, None),
-        query!("provider_events/suppress", now = now),
-        query!("provider_events/processed", now = now),
+        query!("provider_events/suppress", now),
+        query!("provider_events/processed", now),
     ]);
     statements
 }

@@ -59,8 +59,8 @@ pub async fn ambiguous_mails(
     let statement = query!(
         "provider_events/ambiguous_mails",
         provider = provider.name(),
-        recipient_hash = recipient_hash,
-        message_id = message_id,
+        recipient_hash,
+        message_id,
         body_chars_max = SUMMARY_CHARS_MAX,
         rows_max = AMBIGUOUS_MAILS_MAX
     );
@@ -93,9 +93,9 @@ pub async fn due(
 ) -> Result<Vec<String>, DatabaseError> {
     let statement = query!(
         "provider_events/look_up_due",
-        now = now,
+        now,
         rows_max = limit,
-        look_ups_max = look_ups_max,
+        look_ups_max,
         providers = json(&providers)
     );
     read_all(database, statement).await
@@ -182,29 +182,29 @@ pub async fn begin(
     let mails = transaction.fetch(query!(
         "provider_events/look_up_cases",
         ids = &ids,
-        due_only = due_only,
-        now = now,
+        due_only,
+        now,
         // An attempt without a recorded end may have lasted for its sender's whole lease.
         lease_ms = whole_ms(timing.lease),
         // The provider may have accepted the mail this long after the attempt's end.
         call_ms = whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
         cursor_rows_max = CURSOR_ROWS_MAX
     ));
-    let first_slot = transaction.fetch::<i64>(query!("provider_events/first_slot", ids = &ids, now = now));
+    let first_slot = transaction.fetch::<i64>(query!("provider_events/first_slot", ids = &ids, now));
     transaction.add(query!(
         "provider_events/take_look_up_slots",
         ids = &ids,
-        due_only = due_only,
-        now = now,
+        due_only,
+        now,
         interval_ms = request.call_interval_ms,
         calls_max = request.calls_max,
         latest_ms = wait_ms_max
     ));
     transaction.add(query!(
         "provider_events/postpone_look_up",
-        ids = ids,
-        due_only = due_only,
-        now = now,
+        ids,
+        due_only,
+        now,
         look_up_at = request.look_up_at
     ));
     let results = transaction.run(database).await?;
@@ -266,7 +266,7 @@ pub async fn finish(
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = json(&findings);
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!("provider_events/found", findings = &list, now = now));
+    transaction.add(query!("provider_events/found", findings = &list, now));
     transaction.add(query!("provider_events/look_again", findings = &list));
     transaction.add(query!(
         "provider_events/give_slots_back",

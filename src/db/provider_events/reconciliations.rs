@@ -47,7 +47,7 @@ fn last_day(now: Millis) -> [i64; 2] {
 /// The statement that returns a row if a day is due for reconciliation. A day before the first mail is not.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
-    query!("provider_events/reconciliation_due", day = day, end = end)
+    query!("provider_events/reconciliation_due", day, end)
 }
 
 /// Reconciles the last day. Counting scans an index of every mail, so it runs in a read-only transaction, which does
@@ -63,9 +63,9 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         "provider_events/count_day",
         // The providers that never send events.
         without_reports = json(&without_reports()),
-        day = day,
-        end = end,
-        now = now
+        day,
+        end,
+        now
     );
     let counts: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let store_counts = query!(
@@ -102,15 +102,15 @@ pub async fn accept(
         subject = name,
         result = "accepted",
         note = by.note,
-        day = day
+        day
     ));
-    let accepted = transaction.fetch(query!("provider_events/accept_missing", day = day));
+    let accepted = transaction.fetch(query!("provider_events/accept_missing", day));
     transaction.run(database).await?.first(&accepted)
 }
 
 /// Lists the reconciliations, the newest day first.
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
-    read_all(database, query!("provider_events/reconciliations", rows_max = rows_max)).await
+    read_all(database, query!("provider_events/reconciliations", rows_max)).await
 }
 
 /// A mail that the provider accepted, and that has no final event.
@@ -144,10 +144,10 @@ pub async fn undelivered(
         query!(
             "provider_events/undelivered",
             without_reports = json(&without_reports()),
-            taken_until = taken_until,
-            after_at = after_at,
-            after_seq = after_seq,
-            rows_max = rows_max
+            taken_until,
+            after_at,
+            after_seq,
+            rows_max
         ),
     )
     .await

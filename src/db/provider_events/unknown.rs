@@ -45,7 +45,7 @@ pub struct UnknownRow {
 pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
     read_all(
         database,
-        query!("provider_events/unknown", after = after, rows_max = rows_max),
+        query!("provider_events/unknown", after, rows_max),
     )
     .await
 }
@@ -104,8 +104,8 @@ pub async fn record_sent(
         MESSAGE_ID_FREE,
         query!(
             "provider_events/verdict_sent",
-            id = id,
-            message_id = message_id,
+            id,
+            message_id,
             now = by.now,
             provider = account.provider,
             provider_scope = account.scope
@@ -131,9 +131,9 @@ pub async fn record_not_sent(
     by: &Attribution<'_>,
 ) -> Result<VerdictResult, DatabaseError> {
     let mut transaction = while_unknown(id);
-    transaction.guard(NO_PROOF, query!("provider_events/no_proof", id = id));
-    transaction.add(query!("provider_events/rule_out", id = id, now = by.now));
-    transaction.add(query!("provider_events/verdict_not_sent", id = id, now = by.now));
+    transaction.guard(NO_PROOF, query!("provider_events/no_proof", id));
+    transaction.add(query!("provider_events/rule_out", id, now = by.now));
+    transaction.add(query!("provider_events/verdict_not_sent", id, now = by.now));
     transaction.add(line(by, "unknown_resolve", id, "not_sent"));
     transaction
         .run(database)
@@ -170,21 +170,21 @@ pub async fn record_send_again(
     let mut transaction = while_unknown(id);
     transaction.guard(
         CONTENT_EXISTS,
-        query!("provider_events/refuse_without_content", id = id),
+        query!("provider_events/refuse_without_content", id),
     );
-    transaction.guard(NOT_CANCELED, query!("provider_events/not_canceled", id = id));
+    transaction.guard(NOT_CANCELED, query!("provider_events/not_canceled", id));
     transaction.add(query!(
         "provider_events/send_again",
-        id = id,
-        new_id = new_id,
+        id,
+        new_id,
         now = by.now,
-        relay_at = relay_at
+        relay_at
     ));
-    transaction.add(query!("provider_events/copy_content", id = id, new_id = new_id));
-    transaction.add(query!("provider_events/copy_recipients", id = id, new_id = new_id));
-    transaction.add(query!("provider_events/copy_secrets", id = id, new_id = new_id));
-    transaction.add(query!("provider_events/copy_attachments", id = id, new_id = new_id));
-    transaction.add(query!("provider_events/resolve", id = id, now = by.now));
+    transaction.add(query!("provider_events/copy_content", id, new_id));
+    transaction.add(query!("provider_events/copy_recipients", id, new_id));
+    transaction.add(query!("provider_events/copy_secrets", id, new_id));
+    transaction.add(query!("provider_events/copy_attachments", id, new_id));
+    transaction.add(query!("provider_events/resolve", id, now = by.now));
     transaction.add(line(by, "unknown_resolve", id, "send_again"));
     let resend = transaction.fetch(resend_of(id));
     match transaction.run(database).await {
@@ -196,7 +196,7 @@ pub async fn record_send_again(
 /// Begins a verdict's transaction, which is refused unless the mail is `unknown` and unresolved.
 fn while_unknown(id: &str) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::write();
-    transaction.guard(STILL_UNKNOWN, query!("provider_events/still_unknown", id = id));
+    transaction.guard(STILL_UNKNOWN, query!("provider_events/still_unknown", id));
     transaction
 }
 
@@ -230,7 +230,7 @@ pub async fn verdict_state(
     id: &str,
 ) -> Result<Option<(Verdict, Option<Resend>)>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let verdict = transaction.fetch(query!("provider_events/verdict_state", id = id));
+    let verdict = transaction.fetch(query!("provider_events/verdict_state", id));
     let resend = transaction.fetch(resend_of(id));
     let results = transaction.run(database).await?;
     let resend = results.first(&resend)?;
@@ -238,5 +238,5 @@ pub async fn verdict_state(
 }
 
 fn resend_of(id: &str) -> Statement {
-    query!("provider_events/resend_of", id = id)
+    query!("provider_events/resend_of", id)
 }

@@ -50,7 +50,7 @@ pub(in crate::db) fn create_deletion_index(table: &str) -> Option<Statement> {
 pub(super) fn lease(now: Millis) -> Statement {
     query!(
         "relay/lease_deletion",
-        now = now,
+        now,
         rests_until = now.plus(PASS_INTERVAL),
         retry_at = now.plus(RETRY_AFTER)
     )
@@ -72,8 +72,8 @@ pub async fn delete_page(
     // Store the ids of this page's mails in `outbox_deletion.chosen`, where the following statements read them.
     transaction.add(query!(
         "relay/choose_deleted",
-        now = now,
-        ended_until = ended_until,
+        now,
+        ended_until,
         rows_max = mails_max.min(ROWS_MAX)
     ));
     // Unsubscribe links must keep working after their mail is deleted.
@@ -86,7 +86,7 @@ pub async fn delete_page(
     // Also delete the old statistics of replays (backlogs that apps submitted).
     transaction.add(query!(
         "relay/delete_replays",
-        ended_until = ended_until,
+        ended_until,
         rows_max = ROWS_MAX
     ));
     let has_more = transaction.fetch(query!("relay/end_deletion", rests_until = now.plus(PASS_INTERVAL)));

@@ -17,7 +17,7 @@ pub async fn unreferenced(
 ) -> Result<Vec<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     if let Some(after_key) = sweep_after {
-        transaction.add(query!("relay/move_sweep", after_key = after_key));
+        transaction.add(query!("relay/move_sweep", after_key));
     }
     let unreferenced = transaction.fetch(query!("relay/unreferenced_objects", keys = json(&keys)));
     transaction.run(database).await?.all(&unreferenced)

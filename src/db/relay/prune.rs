@@ -177,7 +177,7 @@ fn add_mails(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis, 
         "relay/mark_pruned",
         settled_until = cutoff,
         rows_max = mails_max,
-        now = now
+        now
     ))
 }
 

@@ -77,7 +77,7 @@ pub async fn record_tick(
     rates::pause_bouncing(&mut transaction, &guarded_families, now);
     let remaining = transaction.fetch(query!(
         "relay/tick",
-        now = now,
+        now,
         published = tick.published,
         moved = tick.moved,
         broker_error = tick.queue_error
@@ -105,7 +105,7 @@ pub async fn record_tick(
     transaction.add(query!(
         "relay/forget_provider_pauses",
         scopes = json(&config.providers.pause_scopes()),
-        now = now
+        now
     ));
     // Make mails due that are no longer held back by a pause (`None`: of any scope).
     transaction.add(pauses::wake(None, now));
@@ -116,7 +116,7 @@ pub async fn record_tick(
         held_families = config.policy.held_families(),
         providers = json(&Vec::from_iter(config.providers.open())),
         provider_scope = config.provider_scope.as_str(),
-        now = now,
+        now,
         rows_max = pauses::WAKE_ROWS_MAX
     ));
     let day_due = transaction.fetch(reconciliations::due(now));

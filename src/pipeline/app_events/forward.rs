@@ -24,8 +24,8 @@ const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
 /// Forwards an event that belongs to no recorded mail. Returns true if the app accepted it or has not subscribed to it,
 /// and false if the provider has to send it again.
-pub async fn forward<W: World>(
-    world: &W,
+pub async fn forward(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     event_id: &str,

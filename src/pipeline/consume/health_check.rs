@@ -33,7 +33,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 
 /// Checks each paused provider whose pause has expired. Single providers are paused only if there is a fallback, so
 /// without one this does nothing.
-pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, config: &Config) {
+pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, config: &Config) {
     if config.providers.fallback.is_some()
         && let Err(error) = check_all(world, config).await
     {
@@ -41,7 +41,7 @@ pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, con
     }
 }
 
-async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseError> {
+async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseError> {
     let (token, now) = (claim_token(world.random()), world.clock().now());
     let check_time = config.timing.provider_timeout.saturating_add(CHECK_INTERVAL);
     let overdue_at = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
@@ -84,7 +84,7 @@ const fn passes(signal: Option<Signal>) -> bool {
 }
 
 /// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.
-async fn last_signal<W: World>(world: &W, config: &Config, check: &HealthCheck) -> Option<Signal> {
+async fn last_signal(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
     let mut signal = call(world, config, &check.scope).await;
     for _ in 1..PASSES {
         if check.is_proof && passes(signal) {
@@ -95,7 +95,7 @@ async fn last_signal<W: World>(world: &W, config: &Config, check: &HealthCheck) 
     signal
 }
 
-async fn call<W: World>(world: &W, config: &Config, scope: &str) -> Option<Signal> {
+async fn call(world: &impl World, config: &Config, scope: &str) -> Option<Signal> {
     let key = &format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
     let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
     let body = provider.health_check(&address::parse(&config.sender.from).ok()?.email);

@@ -22,8 +22,8 @@ const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
 ///
 /// The caller must queue those mails again. Their original queue message may have arrived while we held the claim. It
 /// is then postponed until the claim would have expired, which may be later than the retry is due.
-pub(in crate::pipeline) async fn send_inline<W: World>(
-    world: &W,
+pub(in crate::pipeline) async fn send_inline(
+    world: &impl World,
     config: &Config,
     mails: &[Reservation],
 ) -> Vec<(String, u32)> {

@@ -98,8 +98,8 @@ pub enum IntakeError {
 }
 
 /// Records the intents in `body`. `uploads` are the files that were taken out of it.
-pub async fn record_intents<W: World>(
-    world: &W,
+pub async fn record_intents(
+    world: &impl World,
     config: &Config,
     body: &[u8],
     uploads: &[Upload],
@@ -113,8 +113,8 @@ pub async fn record_intents<W: World>(
 ///
 /// A *revision* is a number that an app raises to send a new version of a mail under the same key. For the keys in
 /// `revisions`, the highest revision replaces the others.
-pub(crate) async fn record_parsed<W: World>(
-    world: &W,
+pub(crate) async fn record_parsed(
+    world: &impl World,
     config: &Config,
     intents: &[Intent],
     revisions: &[RevisionKey],
@@ -178,8 +178,8 @@ fn log_recorded(world: &impl World, accepted: &Accepted, new: &[NewIntent]) {
 ///
 /// A duplicate of a recorded mail is not refused, or the app would assume that the mail was lost. The exception is
 /// `NotAllowed` for another app's mail, whose existence must not be revealed.
-pub(crate) async fn refusals<'a, W: World>(
-    world: &W,
+pub(crate) async fn refusals<'a>(
+    world: &impl World,
     intents: &'a [Intent],
     new: &[NewIntent],
 ) -> Result<Vec<Option<&'a Problem>>, DatabaseError> {
@@ -198,8 +198,8 @@ pub(crate) async fn refusals<'a, W: World>(
 }
 
 /// Fails the whole request if [`refusals`] returns an error for any intent.
-pub(crate) async fn refuse_unless_duplicate<W: World>(
-    world: &W,
+pub(crate) async fn refuse_unless_duplicate(
+    world: &impl World,
     intents: &[Intent],
     new: &[NewIntent],
 ) -> Result<(), IntakeError> {
@@ -220,8 +220,8 @@ fn refuse_two_fingerprints(new: &[NewIntent]) -> Result<(), Problem> {
 }
 
 /// Finds out which intents conflict with recorded mails, since the failed transaction does not report that.
-async fn explain_conflict<W: World>(
-    world: &W,
+async fn explain_conflict(
+    world: &impl World,
     unique: &[NewIntent],
     all: &[NewIntent],
 ) -> Result<Problem, DatabaseError> {

@@ -39,14 +39,14 @@ const INHERITED_SECRET_BYTES_MAX: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECR
 const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
-pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
+pub(crate) fn new_intents(world: &impl World, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
     build_rows(world, config, intents, &[], now, world.file_store().is_some())
 }
 
 /// Like `new_intents`, for intents that apps wrote into the database earlier, at the times in `requested_at`. Default
 /// deadlines count from those times, and all files stay in the database.
-pub(crate) fn new_intents_without_store<W: World>(
-    world: &W,
+pub(crate) fn new_intents_without_store(
+    world: &impl World,
     config: &Config,
     intents: &[Intent],
     requested_at: &[Millis],
@@ -55,8 +55,8 @@ pub(crate) fn new_intents_without_store<W: World>(
     build_rows(world, config, intents, requested_at, now, false)
 }
 
-fn build_rows<W: World>(
-    world: &W,
+fn build_rows(
+    world: &impl World,
     config: &Config,
     intents: &[Intent],
     requested_at: &[Millis],

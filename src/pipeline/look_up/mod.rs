@@ -123,8 +123,8 @@ pub struct LookUpReport {
 ///
 /// # Errors
 /// [`DatabaseError`]. If only the database's response was lost (`Ambiguous`), mails may have been marked `sent`.
-pub async fn look_up<W: World>(
-    world: &W,
+pub async fn look_up(
+    world: &impl World,
     config: &Config,
     ids: &[&str],
     request: &LookUpRequest<'_>,
@@ -161,7 +161,7 @@ pub async fn look_up<W: World>(
     Ok(reports)
 }
 
-fn log_report<W: World>(world: &W, report: &LookUpReport) {
+fn log_report(world: &impl World, report: &LookUpReport) {
     let id = ("outboxId", Field::Id(&report.id));
     let fields = [
         id,

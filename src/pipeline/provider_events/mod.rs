@@ -79,8 +79,8 @@ impl EventOutcome {
 ///
 /// # Errors
 /// [`DatabaseError`]: the provider has to send it again.
-pub async fn receive<W: World>(
-    world: &W,
+pub async fn receive(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     event: &Verified<'_>,
@@ -98,8 +98,8 @@ pub async fn receive<W: World>(
 /// # Errors
 /// [`DatabaseError`]. The failed transaction wrote nothing, unless the error is `DatabaseError::Ambiguous`, which means
 /// that it may have committed.
-pub async fn record_event<W: World>(
-    world: &W,
+pub async fn record_event(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     event_id: &str,
@@ -133,8 +133,8 @@ pub async fn record_event<W: World>(
 }
 
 /// Steps 0 and 1 for one parsed event.
-async fn record<W: World>(
-    world: &W,
+async fn record(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     mut event: DeliveryEvent,
@@ -210,7 +210,7 @@ async fn record<W: World>(
     }
 }
 
-fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
+fn skipped(world: &impl World, reason: &'static str) -> EventOutcome {
     world.log().write(
         Level::Info,
         LogCode::ProviderEventSkipped,
@@ -219,7 +219,7 @@ fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
     EventOutcome::Skipped
 }
 
-fn log_event<W: World>(world: &W, event: &DeliveryEvent, recorded: &StoredEvent) {
+fn log_event(world: &impl World, event: &DeliveryEvent, recorded: &StoredEvent) {
     let log = world.log();
     let event_type = ("news", Field::Code(event.event_type.as_str()));
     if recorded.known {

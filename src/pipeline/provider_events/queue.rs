@@ -20,8 +20,8 @@ const CALL_RUNNING_DELAY_S: u32 = 60;
 
 /// Handles a queue batch and returns one decision for each message, in their order. It never fails: an event that
 /// cannot be recorded is retried.
-pub async fn consume_events<W: World>(
-    world: &W,
+pub async fn consume_events(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     messages: &[ReceivedMessage],
@@ -40,8 +40,8 @@ pub async fn consume_events<W: World>(
     decisions
 }
 
-async fn record_message<W: World>(
-    world: &W,
+async fn record_message(
+    world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     message: &ReceivedMessage,

@@ -43,8 +43,8 @@ struct DeliveryResult {
 }
 
 /// Step 2: builds a delivery's event and posts it.
-async fn post<W: World>(
-    world: &W,
+async fn post(
+    world: &impl World,
     config: &Config,
     endpoint: &AppEndpoint,
     delivery: Rc<Delivery>,
@@ -54,8 +54,8 @@ async fn post<W: World>(
 }
 
 /// Posts a body once, with a signature. An app's handler is called through a service binding, and needs none.
-pub(super) async fn post_once<W: World>(
-    world: &W,
+pub(super) async fn post_once(
+    world: &impl World,
     endpoint: &AppEndpoint,
     event_id: &str,
     body: &str,
@@ -82,7 +82,7 @@ pub(super) async fn post_once<W: World>(
 
 /// Step 3: stores the results. A delivery that was not attempted is due again at once. Returns false if the write
 /// failed.
-async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) -> bool {
+async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -> bool {
     if results.is_empty() {
         return true;
     }
@@ -121,7 +121,7 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) 
         .is_ok()
 }
 
-fn log_failure<W: World>(world: &W, outbox_id: &str, error: PostError, next_try: Option<Millis>) {
+fn log_failure(world: &impl World, outbox_id: &str, error: PostError, next_try: Option<Millis>) {
     let (level, code) = match next_try {
         None => (Level::Alarm, LogCode::EventGivenUp),
         Some(_) => (Level::Warn, LogCode::EventNotDelivered),

@@ -50,8 +50,8 @@ const LEASE_EVENTS_MAX: usize = 30;
 ///
 /// If more are due, it calls `start_next`, which must start another run in a new invocation without awaiting it.
 /// Errors are logged, and a later run retries.
-pub async fn deliver_events<W: World>(
-    world: &W,
+pub async fn deliver_events(
+    world: &impl World,
     config: &Config,
     earlier_runs: RunState,
     start_next: impl AsyncFnOnce(RunState),
