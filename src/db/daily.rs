@@ -93,12 +93,7 @@ pub(super) fn count<'a>(
     }));
     if let Some(day) = counted.first().map(|first| first.place.day) {
         let mails = json(&counted);
-        transaction.add(query!(
-            "daily/count_apps",
-            mails = &mails,
-            limits = json(&limits),
-            day
-        ));
+        transaction.add(query!("daily/count_apps", mails = &mails, limits = json(&limits), day));
         transaction.add(query!("daily/count_mails", mails, day));
     }
 }

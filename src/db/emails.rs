@@ -90,17 +90,8 @@ pub async fn reschedule(
     ));
     // Count the mail for its recipient at the new time, and roll everything back if that exceeds the limit.
     if !limits.is_empty() {
-        transaction.add(query!(
-            "emails/limit_moved",
-            id,
-            at,
-            limits = json(limits),
-            now
-        ));
-        transaction.guard(
-            WITHIN_RECIPIENT_LIMIT,
-            query!("emails/refuse_limited", id, at, now),
-        );
+        transaction.add(query!("emails/limit_moved", id, at, limits = json(limits), now));
+        transaction.guard(WITHIN_RECIPIENT_LIMIT, query!("emails/refuse_limited", id, at, now));
     }
     Ok(transaction.run(database).await?.affected(&rescheduled)? > 0)
 }

@@ -26,19 +26,15 @@ pub struct LetterboxRow {
     pub seq: i64,
     /// How often the app has rewritten the row.
     pub edits: i64,
-    /// When the app wrote it, by the app's clock (Unix ms).
-    pub created_at: i64,
+    /// When the app wrote it, by the app's clock.
+    pub created_at: Millis,
 }
 
 /// Reads the waiting rows, oldest first.
 pub async fn waiting(database: &impl Database, rows_max: usize) -> Result<Vec<LetterboxRow>, DatabaseError> {
     read_all(
         database,
-        query!(
-            "letterbox/waiting_rows",
-            rows_max,
-            bytes_max = LETTERBOX_BYTES_MAX
-        ),
+        query!("letterbox/waiting_rows", rows_max, bytes_max = LETTERBOX_BYTES_MAX),
     )
     .await
 }

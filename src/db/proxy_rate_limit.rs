@@ -18,12 +18,6 @@ pub async fn take_slot(
     latest: Millis,
 ) -> Result<Option<Millis>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let slot = transaction.fetch::<i64>(query!(
-        "emails/take_slot",
-        bucket,
-        ms = interval_ms,
-        now,
-        latest
-    ));
-    Ok(transaction.run(database).await?.first(&slot)?.map(Millis::new))
+    let slot = transaction.fetch(query!("emails/take_slot", bucket, ms = interval_ms, now, latest));
+    transaction.run(database).await?.first(&slot)
 }

@@ -19,8 +19,8 @@ use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
-use crate::ports::{Clock as _, World};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -91,14 +91,13 @@ pub async fn mark_published(
             now,
             relay_at = now.plus(patience)
         ));
-        transaction.add(query!("publish/clear_queue_error"));
-        transaction.run(world.database()).await.map(drop)
+        transaction
+            .execute(world.database(), query!("publish/clear_queue_error"))
+            .await
     };
     // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
     let lane = may_share.then(|| "publications".to_owned());
-    share(world, lane, reservations, world.clock().now(), mark)
-        .await
-        .map(drop)
+    share(world, lane, reservations, world.now(), mark).await.map(drop)
 }
 
 /// If one version of the Worker cannot render a mail, the mail is given up as a dead letter. This is how long it waits
@@ -239,7 +238,7 @@ pub async fn reserve_page(
         now,
         rows_max = bulk_rows_max,
         domains_max = DOMAINS_MAX,
-        first_domain = first_domain.as_str()
+        first_domain
     ));
     let in_flight = transaction.fetch(query!("publish/bulk_admitted"));
     let busy_buckets = transaction.fetch(query!("publish/full_buckets", now));

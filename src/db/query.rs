@@ -25,8 +25,12 @@ macro_rules! query {
 
 /// The value of one argument of `query!`.
 macro_rules! argument {
-    ($name:ident) => { $name };
-    ($name:ident = $value:expr) => { $value };
+    ($name:ident) => {
+        $name
+    };
+    ($name:ident = $value:expr) => {
+        $value
+    };
 }
 
 macro_rules! fragments {

@@ -44,11 +44,7 @@ pub async fn record_replay(
             now,
             also_claimed = false
         ));
-        transaction.add(query!(
-            "replays/mark_external",
-            intents = recording.identities(),
-            now
-        ));
+        transaction.add(query!("replays/mark_external", intents = recording.identities(), now));
     }
     // Store this request's counts, from which the totals are computed.
     transaction.add(query!(

@@ -36,13 +36,7 @@ pub async fn resubscribe(
 ) -> Result<Option<String>, DatabaseError> {
     let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!(
-        "subscriptions/resubscribe",
-        id,
-        recipient_hash,
-        family,
-        now
-    ));
+    transaction.add(query!("subscriptions/resubscribe", id, recipient_hash, family, now));
     let reason = transaction.fetch(query!(
         "subscriptions/still_suppressed",
         id,

@@ -8,6 +8,7 @@ use libsql::Value;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
 use crate::mail::status::Status;
+use crate::mail::time::Millis;
 use crate::ports::database::{DatabaseError, Rows};
 
 /// One row, with the names of its columns.
@@ -42,7 +43,7 @@ impl Row<'_> {
     /// [`DatabaseError::Shape`] where it holds another type.
     pub fn get<C: Column>(self, name: &str) -> Result<C, DatabaseError> {
         let value = self.value(name);
-        let counts_as_null = matches!(value, Value::Blob(_)) && !C::BYTES;
+        let counts_as_null = value.is_blob() && !C::BYTES;
         C::read(if counts_as_null { &Value::Null } else { value }).ok_or(DatabaseError::Shape)
     }
 
@@ -144,16 +145,12 @@ words!(EventKind);
 
 /// A text, where the column holds one.
 pub(crate) fn text_of(value: &Value) -> Option<&str> {
-    if let Value::Text(text) = value {
-        Some(text)
-    } else {
-        None
-    }
+    value.as_text().map(String::as_str)
 }
 
 impl Column for String {
     fn read(value: &Value) -> Option<Self> {
-        text_of(value).map(str::to_owned)
+        value.as_text().cloned()
     }
 }
 
@@ -161,21 +158,19 @@ impl Column for Vec<u8> {
     const BYTES: bool = true;
 
     fn read(value: &Value) -> Option<Self> {
-        if let Value::Blob(bytes) = value {
-            Some(bytes.clone())
-        } else {
-            None
-        }
+        value.as_blob().cloned()
     }
 }
 
 impl Column for i64 {
     fn read(value: &Value) -> Option<Self> {
-        if let Value::Integer(number) = value {
-            Some(*number)
-        } else {
-            None
-        }
+        value.as_integer().copied()
+    }
+}
+
+impl Column for Millis {
+    fn read(value: &Value) -> Option<Self> {
+        i64::read(value).map(Self::new)
     }
 }
 
@@ -210,7 +205,7 @@ macro_rules! single_column {
         })*
     };
 }
-single_column!(String, i64, usize, bool);
+single_column!(String, i64, Millis, usize, bool);
 
 /// A row of which only the existence matters.
 impl FromRow for () {
@@ -221,7 +216,7 @@ impl FromRow for () {
 
 impl<C: Column> Column for Option<C> {
     fn read(value: &Value) -> Option<Self> {
-        if matches!(value, Value::Null) {
+        if value.is_null() {
             Some(None)
         } else {
             C::read(value).map(Some)

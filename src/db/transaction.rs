@@ -76,7 +76,7 @@ impl TransactionBuilder {
     }
 
     /// Adds statements whose rows are not needed.
-    pub(super) fn add_all(&mut self, statements: Vec<Statement>) {
+    pub(super) fn add_all(&mut self, statements: impl IntoIterator<Item = Statement>) {
         for statement in statements {
             self.add(statement);
         }

@@ -38,19 +38,13 @@ pub async fn unsubscribe(
         status: Status,
     }
 
-    let [id, hash, family] = subscriber.arguments();
+    let [id, recipient_hash, family] = subscriber.arguments();
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!(
-        "subscriptions/unsubscribe",
-        id,
-        recipient_hash = hash,
-        family,
-        now
-    ));
+    transaction.add(query!("subscriptions/unsubscribe", id, recipient_hash, family, now));
     let ended = transaction.fetch::<Ended>(query!(
         "subscriptions/end_waiting",
         id,
-        recipient_hash = hash,
+        recipient_hash,
         family,
         now,
         rows_max = ENDED_MAX
@@ -74,6 +68,6 @@ pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> 
 }
 
 fn find(subscriber: Subscriber<'_>) -> Statement {
-    let [id, hash, family] = subscriber.arguments();
-    query!("subscriptions/find", id, recipient_hash = hash, family)
+    let [id, recipient_hash, family] = subscriber.arguments();
+    query!("subscriptions/find", id, recipient_hash, family)
 }

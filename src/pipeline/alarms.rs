@@ -14,7 +14,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
 use crate::ports::subrequests::{ALARMS, Subrequests};
-use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
+use crate::ports::{AlarmSink as _, Field, Level, Log as _, World};
 use crate::provider::lowest_tolerance;
 
 /// The longest message, in characters. This is Discord's limit; other chats allow more.
@@ -54,7 +54,7 @@ pub(crate) async fn post(world: &impl World, config: &Config, subrequests: &mut 
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
         Posted::Failed
     };
-    if let Err(error) = record_post(world.database(), alarms, posted, world.clock().now()).await {
+    if let Err(error) = record_post(world.database(), alarms, posted, world.now()).await {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
 }

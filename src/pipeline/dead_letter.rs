@@ -16,7 +16,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::time::backoff::backoff;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use crate::pipeline::unreadable::Batch;
-use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
+use crate::ports::{Field, Level, Log as _, World, random_number};
 
 /// Handles a batch of the dead-letter queue, and returns one decision for each message, in their order.
 pub async fn consume_dead_letters(
@@ -31,7 +31,7 @@ pub async fn consume_dead_letters(
         return batch.decisions;
     }
     let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
-    let now = world.clock().now();
+    let now = world.now();
     // Wait as long as after a first failed attempt.
     let retry_at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
     match return_to_retry(world.database(), &ids, now, retry_at).await {

@@ -20,7 +20,7 @@ use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
 use crate::ports::file_store::{FileStore, StoreError};
 use crate::ports::subrequests::{FILE_SWEEP, Subrequests};
-use crate::ports::{Clock as _, Log as _, World};
+use crate::ports::{Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
 pub(crate) const CONNECTIONS_MAX: usize = 6;
@@ -58,10 +58,10 @@ pub(crate) async fn write(world: &impl World, intents: &[NewIntent]) -> Result<(
     if intents.iter().flat_map(objects).next().is_none() {
         return Ok(());
     }
-    let began = world.clock().now();
+    let began = world.now();
     let puts = stream::iter(intents.iter().flat_map(objects)).map(|(key, bytes)| store.put(key, bytes));
     let written: Result<(), StoreError> = puts.buffer_unordered(CONNECTIONS_MAX).try_collect().await;
-    if written.is_ok() && world.clock().now().since(began) <= WRITING_TIME_MAX {
+    if written.is_ok() && world.now().since(began) <= WRITING_TIME_MAX {
         return Ok(());
     }
     log_failure(world, "put");
@@ -110,7 +110,7 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         // After the last page, the next sweep starts over.
         _ => String::new(),
     };
-    let written_until = world.clock().now().minus(GRACE);
+    let written_until = world.now().minus(GRACE);
     let old = page
         .objects
         .into_iter()

@@ -25,14 +25,14 @@ use crate::mail::problem::Problem;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{Families, build_response, is_exact_copy, new_intents_without_store, refusals};
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The most rows that one transaction adopts: as many as one API request may record.
 pub const LETTERBOX_ROWS_MAX: usize = 100;
 
 /// The lowest plausible `created_at`, in Unix ms (the year 2001). A value in seconds, or 0, would make the mail expire
 /// at once, so it is ignored.
-const CREATED_AT_MIN_MS: i64 = 1_000_000_000_000;
+const CREATED_AT_MIN: Millis = Millis::new(1_000_000_000_000);
 
 /// Selects the rows to adopt.
 #[derive(Clone, Copy, Debug)]
@@ -74,7 +74,7 @@ pub async fn adopt_letterbox_rows(
     if letterbox_rows.is_empty() {
         return Ok(Adopted::default());
     }
-    let now = world.clock().now();
+    let now = world.now();
     // Attachments stay in the database: a row has at most 4 MB, and an outage of the file store must not block later
     // rows.
     let families = Families::of(world, config).without_file_store();
@@ -140,8 +140,8 @@ pub async fn adopt_letterbox_rows(
 }
 
 fn plausible_created_at(row: &LetterboxRow, now: Millis) -> Millis {
-    if (CREATED_AT_MIN_MS..now.get()).contains(&row.created_at) {
-        Millis::new(row.created_at)
+    if (CREATED_AT_MIN..now).contains(&row.created_at) {
+        row.created_at
     } else {
         now
     }

@@ -44,7 +44,7 @@ pub struct Published {
     /// The number of messages that the queue accepted.
     pub accepted: usize,
     /// Why the queue refused the rest, if it did.
-    pub queue_error: Option<BrokerError>,
+    pub queue_error: Option<&'static str>,
     /// The code of the database error, if the mails could not be marked `enqueued`.
     pub database_error: Option<&'static str>,
 }
@@ -81,7 +81,7 @@ pub(super) async fn publish(
     for chunk in reservations.chunks(BATCH_MAX) {
         if let Err(error) = send(world, broker, chunk, attempts_max).await {
             world.log().warn(LogCode::PublishRefused, error.code());
-            published.queue_error = Some(error);
+            published.queue_error = Some(error.code());
             // A queue that refuses one chunk refuses the next as well.
             break;
         }
@@ -107,7 +107,7 @@ async fn send(
     let mut pause = INTAKE_PAUSE;
     let mut attempt = 1;
     loop {
-        let now = world.clock().now();
+        let now = world.now();
         let messages = chunk.iter().map(|row| message(&row.id, delay(row.due_at, now)));
         #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
         match broker.send_batch(messages.collect()).await {

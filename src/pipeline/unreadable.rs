@@ -11,7 +11,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::envelope::{Envelope, EnvelopeError};
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The bytes of a queue message that are stored, beside its hash and length. An envelope of ours is far shorter.
 const BODY_BYTES_MAX: usize = 16 * 1024;
@@ -139,7 +139,7 @@ pub(crate) async fn quarantine_provider_event(
 }
 
 async fn store(world: &impl World, inputs: &[UnreadableInput]) -> Result<(), DatabaseError> {
-    quarantine(world.database(), inputs, world.clock().now())
+    quarantine(world.database(), inputs, world.now())
         .await
         .inspect_err(|error| world.log().warn(LogCode::QuarantineFailed, error.code()))
 }

@@ -26,6 +26,7 @@ use serde_json::{Map, Value};
 
 use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
 pub use mailer::{CallResult, HEALTH_CHECK_PREFIX, LookUp, MailRequest, Mailer};
@@ -110,15 +111,16 @@ pub struct Backlog {
     pub oldest_at: Option<Millis>,
 }
 
-/// The severity of a log line.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Level {
-    /// Normal operation.
-    Info,
-    /// A failure or delay from which the pipeline recovers by itself.
-    Warn,
-    /// A problem that needs an operator's attention.
-    Alarm,
+string_enum! {
+    /// The severity of a log line.
+    pub enum Level {
+        /// Normal operation.
+        Info = "info",
+        /// A failure or delay from which the pipeline recovers by itself.
+        Warn = "warn",
+        /// A problem that needs an operator's attention.
+        Alarm = "alarm",
+    }
 }
 
 /// A value in a log line. There is no variant for free text: a log holds only codes, numbers and our own ids.
@@ -136,17 +138,6 @@ impl Field<'_> {
     /// A number of things.
     pub fn count(count: usize) -> Self {
         Self::Number(az::saturating_cast(count))
-    }
-}
-
-impl Level {
-    /// The level's name in a log line.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Info => "info",
-            Self::Warn => "warn",
-            Self::Alarm => "alarm",
-        }
     }
 }
 
@@ -177,6 +168,11 @@ pub trait Log {
     /// Writes the warning that a step has failed with this error.
     fn warn(&self, code: LogCode, error: &'static str) {
         self.write(Level::Warn, code, &[("error", Field::Code(error))]);
+    }
+
+    /// Writes a line whose only field is the id of a mail.
+    fn about_mail(&self, level: Level, code: LogCode, id: &str) {
+        self.write(level, code, &[("outboxId", Field::Id(id))]);
     }
 }
 
@@ -250,6 +246,11 @@ pub trait World {
     fn zones(&self) -> &Self::Zones;
     /// The protection of forms.
     fn gate(&self) -> &Self::Gate;
+
+    /// Reads the clock.
+    fn now(&self) -> Millis {
+        self.clock().now()
+    }
 
     /// The additional features of the database, if it is a Durable Object.
     fn database_object(&self) -> Option<&dyn database::DatabaseObject> {

@@ -43,8 +43,8 @@ pub struct Delivery {
     pub event: EventRow,
     /// The number of failed attempts.
     pub tries: u32,
-    /// When the attempts began (Unix ms).
-    pub since: i64,
+    /// When the attempts began.
+    pub since: Millis,
     /// Whether its endpoint has a backlog: deliveries that failed, or that another run has held for a while.
     pub is_behind: bool,
 }
@@ -77,7 +77,13 @@ pub async fn lease(
     request: &LeaseRequest<'_>,
     now: Millis,
 ) -> Result<Leased, DatabaseError> {
-    let LeaseRequest { token, until, .. } = *request;
+    let LeaseRequest {
+        endpoints,
+        rows_max,
+        token,
+        until,
+        fresh_from,
+    } = *request;
     let endpoint_names = Vec::from_iter(config.app_endpoints.iter().map(|endpoint| &endpoint.name));
     let mut transaction = TransactionBuilder::write();
     // The first two steps act only on first use: they initialise the event log (feed) and the webhook's cursor in it.
@@ -99,31 +105,17 @@ pub async fn lease(
     ));
     let has_more_events = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
-    for &endpoint in request.endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
-        transaction.add(query!(
-            "app_events/lease",
-            endpoint,
-            now,
-            until,
-            token,
-            rows_max = request.rows_max
-        ));
-        handles.push(transaction.fetch(query!(
-            "app_events/leased",
-            endpoint,
-            now,
-            fresh_from = request.fresh_from,
-            until,
-            token
-        )));
+    for &endpoint in endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
+        transaction.add(query!("app_events/lease", endpoint, now, until, token, rows_max));
+        handles.push(transaction.fetch(query!("app_events/leased", endpoint, now, fresh_from, until, token)));
     }
     let results = transaction.run(database).await?;
     let mut shares = Vec::new();
-    for (&endpoint, handle) in request.endpoints.iter().zip(&handles) {
+    for (&endpoint, handle) in endpoints.iter().zip(&handles) {
         let deliveries = results.all(handle)?;
         shares.push(Share {
             endpoint,
-            has_more: deliveries.len() >= request.rows_max,
+            has_more: deliveries.len() >= rows_max,
             deliveries,
         });
     }
@@ -159,11 +151,7 @@ pub async fn settle(
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("app_events/delivered", seqs = json(&delivered)));
     if !postponed.is_empty() {
-        transaction.add(query!(
-            "app_events/reschedule",
-            deliveries = json(&postponed),
-            token
-        ));
+        transaction.add(query!("app_events/reschedule", deliveries = json(&postponed), token));
     }
     transaction.run(database).await.map(drop)
 }

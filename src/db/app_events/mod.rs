@@ -33,16 +33,16 @@ pub struct EventRow {
     pub is_provider_event: bool,
     /// The reason code, or the kind of a bounce.
     pub cause: String,
-    /// When the event happened (Unix ms).
-    pub at: i64,
+    /// When the event happened.
+    pub at: Millis,
     /// The hash of the address that a provider event names.
     pub recipient_hash: Option<String>,
     /// True if the mail has several recipients, and the provider did not specify which one the event is about.
     pub recipient_unclear: bool,
     /// The details of a provider event, such as a bounce message, as JSON.
     pub details: Option<String>,
-    /// When the mail was recorded (Unix ms).
-    pub created_at: i64,
+    /// When the mail was recorded.
+    pub created_at: Millis,
     /// The id that the app sees: `outbox_id`, or the original's id if an operator sent this mail in place of another.
     pub email_id: String,
     /// The mail.
@@ -53,10 +53,6 @@ parts!(EventRow);
 
 /// Adds the statements that initialise the feed on first use. Events from before `kept_since` are left out.
 fn start_feed(transaction: &mut TransactionBuilder, kept_since: Millis) {
-    transaction.add(query!(
-        "app_events/start_feed",
-        kept_since,
-        rows_max = EARLIER_ROWS_MAX
-    ));
+    transaction.add(query!("app_events/start_feed", kept_since, rows_max = EARLIER_ROWS_MAX));
     transaction.add(query!("app_events/add_earlier", rows_max = EARLIER_ROWS_MAX));
 }

@@ -149,12 +149,7 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/second_mail", changes = accepted, now));
     }
     if let Some(proven_unsent) = matching(|change| change.proves_unsent) {
-        transaction.add(query!(
-            "consume/rule_out",
-            changes = proven_unsent,
-            token,
-            now
-        ));
+        transaction.add(query!("consume/rule_out", changes = proven_unsent, token, now));
     }
     if let Some(others) = matching(|change| change.outcome != Outcome::Accepted) {
         // `without_backoff` lists the reasons for waiting that do not lengthen the mail's next backoff.

@@ -139,7 +139,21 @@ pub async fn claim<'a>(
     request: &ClaimRequest<'_>,
     program: Program<'a>,
 ) -> Result<Claimed<'a>, DatabaseError> {
-    let (token, crashes_max) = (request.token, program.isolated_crashes_max);
+    let ClaimRequest {
+        ids,
+        token,
+        now,
+        expires_at,
+        relay_at,
+        calls_max,
+        calls_beside_poison,
+        bytes_max,
+        alone,
+        batch_families,
+        slot_by,
+        daily_limits,
+    } = *request;
+    let isolated_crashes_max = program.isolated_crashes_max;
     // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = program.providers.open().flat_map(buckets_of_provider).collect();
@@ -147,40 +161,28 @@ pub async fn claim<'a>(
     transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
         "consume/claim",
-        ids = json(&request.ids),
+        ids = json(&ids),
         token,
-        now = request.now,
-        expires_at = request.expires_at,
-        relay_at = request.relay_at,
-        alone = request.alone,
-        batch_families = request.batch_families,
-        calls_max = request.calls_max,
-        calls_beside_poison = request.calls_beside_poison,
-        bytes_max = request.bytes_max,
+        now,
+        expires_at,
+        relay_at,
+        alone,
+        batch_families,
+        calls_max,
+        calls_beside_poison,
+        bytes_max,
         mails_max = MAILS_MAX,
-        slot_by = request.slot_by,
+        slot_by,
         lanes = json(&lanes),
         claimed_max = CLAIMED_MAILS_MAX
     ));
-    let contents = transaction.fetch(query!(
-        "consume/contents",
-        token,
-        isolated_crashes_max = crashes_max
-    ));
-    let files = transaction.fetch(query!(
-        "consume/attachments",
-        token,
-        isolated_crashes_max = crashes_max
-    ));
-    let requests = transaction.fetch(query!(
-        "consume/requests",
-        token,
-        isolated_crashes_max = crashes_max
-    ));
+    let contents = transaction.fetch(query!("consume/contents", token, isolated_crashes_max));
+    let files = transaction.fetch(query!("consume/attachments", token, isolated_crashes_max));
+    let requests = transaction.fetch(query!("consume/requests", token, isolated_crashes_max));
     let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token));
-    let states = transaction.fetch(mail_states::of(request.ids, token, request.now));
+    let states = transaction.fetch(mail_states::of(ids, token, now));
     let streaks = transaction.fetch(query!("consume/streaks"));
-    let allowances = daily::allowances(&mut transaction, request.daily_limits, token, request.now);
+    let allowances = daily::allowances(&mut transaction, daily_limits, token, now);
     // Read the claimed mails with their pauses and suppressions. The token selects them, so the list of ids is empty.
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;

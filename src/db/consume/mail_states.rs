@@ -16,8 +16,8 @@ pub struct MailState {
     pub status: Status,
     /// Why it is in that state.
     pub cause: String,
-    /// When it was last changed (Unix ms).
-    pub updated_at: i64,
+    /// When it was last changed.
+    pub updated_at: Millis,
     /// The provider's id, where it has one.
     pub provider_message_id: Option<String>,
     /// True if the mail is sent and may have gone out twice on purpose (`at_least_once`), so that a second message id
@@ -27,10 +27,10 @@ pub struct MailState {
     pub request_id: Option<String>,
     /// Whether the calling consumer holds the mail's claim.
     pub is_ours: bool,
-    /// When its current claim ends (Unix ms).
-    pub claim_expires_at: Option<i64>,
-    /// When the next attempt is allowed (Unix ms): after both its backoff and its scheduled time.
-    pub due_at: i64,
+    /// When its current claim ends.
+    pub claim_expires_at: Option<Millis>,
+    /// When the next attempt is allowed: after both its backoff and its scheduled time.
+    pub due_at: Millis,
     /// Whether it may be a poison message: a Worker crashed while holding it, so it must run in isolation.
     pub is_poison: bool,
 }

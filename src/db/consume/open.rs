@@ -111,8 +111,8 @@ pub struct OpenRequest<'a> {
 pub struct OpenedAttempt {
     /// The attempt.
     pub id: String,
-    /// Its slot (Unix ms).
-    pub planned_at: i64,
+    /// Its slot.
+    pub planned_at: Millis,
 }
 
 /// The result of [`open`].
@@ -198,29 +198,34 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         id: &'a str,
         mails: usize,
     }
-    let (token, now) = (request.token, request.now);
+    let OpenRequest {
+        token,
+        now,
+        probe_ends,
+        provider_scope,
+        changes,
+        findings,
+        openings,
+        daily_limits,
+        probed_pauses,
+        latest,
+    } = *request;
     // `lists` packs the new requests' bodies into as few SQL arguments as the database's size limit allows.
-    let bodies = lists(request.openings.iter().filter_map(|opening| {
+    let bodies = lists(openings.iter().filter_map(|opening| {
         let members = Body {
             id: opening.id,
             mails: opening.mails.len(),
         };
         Some((members, opening.body?))
     }));
-    let all_mails = request.openings.iter().flat_map(|opening| &opening.mails);
+    let all_mails = openings.iter().flat_map(|opening| &opening.mails);
     let mail_ids = Vec::from_iter(all_mails.clone().map(|mail| mail.id));
     let (mails, slots) = (request.mails_as_json(), request.slots_as_json());
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
-    let mut settlement = SettleStatements::add(&mut transaction, token, now, request.changes, request.findings);
-    transaction.add(query!(
-        "consume/freeze",
-        mails = &mails,
-        token,
-        now,
-        provider_scope = request.provider_scope
-    ));
+    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, findings);
+    transaction.add(query!("consume/freeze", mails = &mails, token, now, provider_scope));
     for bodies in bodies {
         transaction.add(query!(
             "consume/freeze_bodies",
@@ -230,13 +235,13 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             now
         ));
     }
-    if !request.probed_pauses.is_empty() {
+    if !probed_pauses.is_empty() {
         transaction.add(query!(
             "consume/start_probe",
-            scopes = json(&request.probed_pauses),
+            scopes = json(&probed_pauses),
             token,
             now,
-            probe_ends = request.probe_ends
+            probe_ends
         ));
     }
     transaction.add(query!(
@@ -245,12 +250,12 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         takes = &slots,
         token,
         now,
-        latest = request.latest
+        latest
     ));
-    if request.openings.iter().any(|opening| !opening.slots.is_empty()) {
+    if openings.iter().any(|opening| !opening.slots.is_empty()) {
         transaction.add(query!("consume/take_slots", takes = slots));
     }
-    daily::count(&mut transaction, request.daily_limits, all_mails);
+    daily::count(&mut transaction, daily_limits, all_mails);
     let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
     // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.

@@ -85,12 +85,12 @@ impl SettleStatements {
             transaction.add(match streak {
                 Some(streak) => query!(
                     "consume/set_streak",
-                    provider = *provider,
+                    provider,
                     since = streak.since,
                     mails = streak.mails,
                     recipients = json(&streak.recipients)
                 ),
-                None => query!("consume/end_streak", provider = *provider),
+                None => query!("consume/end_streak", provider),
             });
         }
         // `ended` has the scopes whose pauses are over, and `pauses` the pauses to start or renew.
@@ -99,8 +99,8 @@ impl SettleStatements {
                 .iter()
                 .map(|scope| transaction.fetch(wake_for_provider(scope, now))),
         );
-        let ended = (!ended.is_empty())
-            .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token)));
+        let ended =
+            (!ended.is_empty()).then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token)));
         let mut begun = Vec::new();
         for pause in pauses {
             transaction.add(query!(
@@ -110,7 +110,7 @@ impl SettleStatements {
                 now,
                 // Each renewal doubles the pause's length.
                 waits = doubling_waits(pause.first, pause.max),
-                mail = pause.mail.as_deref(),
+                mail = &pause.mail,
                 // From this time on, the probe is a real mail instead of a health check.
                 mail_probes_at = pause.mail_probes_at,
                 // The reasons that are transient faults.
@@ -123,12 +123,7 @@ impl SettleStatements {
         }
         if !probed.is_empty() {
             // A probe that has neither ended nor renewed its pause is released, so that the next mail may probe.
-            transaction.add(query!(
-                "consume/release_probes",
-                scopes = json(probed),
-                token,
-                now
-            ));
+            transaction.add(query!("consume/release_probes", scopes = json(probed), token, now));
         }
         let needs_a_person = pauses.iter().any(NewPause::needs_a_person);
         Self {
@@ -157,7 +152,7 @@ impl SettleStatements {
         let mut states = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
         // If a mail's pause was lifted meanwhile, the mail was woken after its state was read, so correct its due time.
         for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {
-            mail.due_at = now.get();
+            mail.due_at = now;
         }
         Ok(Settled {
             states,
@@ -195,7 +190,7 @@ pub async fn start_health_checks(
         "consume/start_health_checks",
         scopes = json(&providers.pause_scopes()),
         // The standby is a provider that is used only as the fallback.
-        standby = providers.standby().map(pause_scope).as_deref(),
+        standby = providers.standby().map(pause_scope),
         token,
         now,
         probe_ends

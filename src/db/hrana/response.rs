@@ -96,13 +96,11 @@ struct BatchResult {
     step_errors: Vec<Option<StepError>>,
 }
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
+#[serde(default)]
 struct StepResult {
-    #[serde(default)]
     cols: Vec<Column>,
-    #[serde(default)]
     rows: Vec<Vec<Cell>>,
-    #[serde(default)]
     affected_row_count: u64,
 }
 
@@ -124,11 +122,10 @@ struct Column {
 
 /// An error of one step. Depending on the server, the code is missing, basic (`SQLITE_BUSY`) or extended
 /// (`SQLITE_BUSY_SNAPSHOT`), so codes are compared by prefix. The message is never kept.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
+#[serde(default)]
 struct StepError {
-    #[serde(default)]
     code: Option<String>,
-    #[serde(default)]
     message: String,
 }
 

@@ -70,10 +70,6 @@ pub async fn keyed_emails(
     let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
     // Idempotency keys of Resend's API expire after a day, so mails recorded at or before `recorded_until` are ignored.
     let recorded_until = now.minus(EMAILS_KEY_LIFETIME);
-    let statement = query!(
-        "intake/keyed_emails",
-        intents = json(&list),
-        recorded_until
-    );
+    let statement = query!("intake/keyed_emails", intents = json(&list), recorded_until);
     read_all(database, statement).await
 }

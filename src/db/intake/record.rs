@@ -33,7 +33,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// A mail to insert. The SQL reads its JSON form, and the fields that serde skips go to statements of their own.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
     pub id: String,
@@ -248,11 +248,7 @@ impl<'a> Recording<'a> {
         let mut transaction = TransactionBuilder::repeatable_write();
         if self.intents.iter().any(|intent| intent.via_emails) {
             let recorded_until = self.now.minus(EMAILS_KEY_LIFETIME);
-            transaction.add(query!(
-                "intake/expire_keys",
-                intents = &self.identities,
-                recorded_until
-            ));
+            transaction.add(query!("intake/expire_keys", intents = &self.identities, recorded_until));
         }
         transaction.add_all(former::link_earlier_mails(self.intents));
         transaction
@@ -296,9 +292,7 @@ impl<'a> Recording<'a> {
                 long_text = attached.long_text
             ));
         }
-        if let Some(statement) = limit::statement(intents, self.options.revisions, now) {
-            transaction.add(statement);
-        }
+        transaction.add_all(limit::statement(intents, self.options.revisions, now));
         // Hold back the mails that exceed their app's daily quota.
         daily::hold_new(transaction, intents, now);
         // Cancel replaced revisions before reusing one-time codes and links: a correction need not repeat the link of a

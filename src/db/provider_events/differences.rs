@@ -62,12 +62,7 @@ pub async fn differences(
         end,
         rows_max
     ));
-    let unmatched = transaction.fetch(query!(
-        "provider_events/unmatched_events",
-        day,
-        end,
-        rows_max
-    ));
+    let unmatched = transaction.fetch(query!("provider_events/unmatched_events", day, end, rows_max));
     let results = transaction.run(database).await?;
     if results.count(&reconciled)? == 0 {
         return Ok(None);

@@ -151,19 +151,11 @@ async fn store_list(
     let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
     let mut transaction = TransactionBuilder::repeatable_write();
     let result = if events.iter().all(|event| event.is_ordinary) {
-        transaction.add(query!(
-            "provider_events/record_ordinary",
-            listed = json(&events),
-            now
-        ));
+        transaction.add(query!("provider_events/record_ordinary", listed = json(&events), now));
         transaction.add(delivery(now, Some(&ids), None));
         query!("provider_events/ordinary_result", event_ids = ids, now)
     } else {
-        transaction.add(query!(
-            "provider_events/record_event",
-            listed = json(&events),
-            now
-        ));
+        transaction.add(query!("provider_events/record_event", listed = json(&events), now));
         transaction.add_all(apply_all_effects(now));
         query!("provider_events/event_result", event_ids = ids, now)
     };
@@ -179,13 +171,7 @@ async fn store_list(
 /// Recomputes the delivery result of the mails with unprocessed events, of the mails of `event_ids`, and of the mail
 /// `id`.
 pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
-    query!(
-        "provider_events/delivery",
-        now,
-        ranks = ranks(),
-        event_ids,
-        id
-    )
+    query!("provider_events/delivery", now, ranks = ranks(), event_ids, id)
 }
 
 /// The statements that match and process events which arrived before their mail's message id was stored. `settlements`
@@ -197,10 +183,7 @@ pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec
 /// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
 /// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
-    with_delivery_effects(
-        vec![query!("provider_events/record_bounces", changes, now)],
-        now,
-    )
+    with_delivery_effects(vec![query!("provider_events/record_bounces", changes, now)], now)
 }
 
 /// The statements with which the relay matches and processes events whose mail got its message id in any other way.

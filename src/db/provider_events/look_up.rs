@@ -30,8 +30,8 @@ pub struct AmbiguousMail {
     pub id: String,
     /// Its state.
     pub status: Status,
-    /// When the provider may first have seen it (Unix ms).
-    pub first_call_at: Option<i64>,
+    /// When the provider may first have seen it.
+    pub first_call_at: Option<Millis>,
     /// The subject that was sent to the provider; `None` if it cannot be read.
     pub subject: Option<String>,
     /// For a mail that was sent twice on purpose: whether one of the copies is known to have the event's message id.
@@ -53,7 +53,7 @@ pub async fn ambiguous_mails(
         stored: StoredMail,
         has_the_id: bool,
         status: Status,
-        first_call_at: Option<i64>,
+        first_call_at: Option<Millis>,
         body_start: Option<String>,
     }
     let statement = query!(
@@ -132,11 +132,11 @@ pub struct UnknownMail {
     pub provider: Option<String>,
     /// How often it was looked up.
     pub look_ups: u32,
-    /// The start of the first attempt that the provider may have accepted (Unix ms); `None` if there is no such
+    /// The start of the first attempt that the provider may have accepted; `None` if there is no such
     /// attempt.
-    pub first_at: Option<i64>,
-    /// When the last such attempt was over, at the latest (Unix ms).
-    pub last_at: Option<i64>,
+    pub first_at: Option<Millis>,
+    /// When the last such attempt was over, at the latest.
+    pub last_at: Option<Millis>,
     /// JSON array of the message ids that the provider gave its attempts.
     pub message_ids: String,
     /// The stored body of the send request, in the provider's own format. It is personal data.
@@ -176,7 +176,15 @@ pub async fn begin(
     timing: &Timing,
     request: &BeginRequest<'_>,
 ) -> Result<LookUpPlan, DatabaseError> {
-    let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
+    let BeginRequest {
+        ids,
+        due_only,
+        now,
+        look_up_at,
+        calls_max,
+        call_interval_ms: interval_ms,
+    } = *request;
+    let ids = json(&ids);
     let wait_ms_max = whole_ms(timing.rate_limit_wait);
     let mut transaction = TransactionBuilder::write();
     let mails = transaction.fetch(query!(
@@ -196,8 +204,8 @@ pub async fn begin(
         ids = &ids,
         due_only,
         now,
-        interval_ms = request.call_interval_ms,
-        calls_max = request.calls_max,
+        interval_ms,
+        calls_max,
         latest_ms = wait_ms_max
     ));
     transaction.add(query!(
@@ -205,7 +213,7 @@ pub async fn begin(
         ids,
         due_only,
         now,
-        look_up_at = request.look_up_at
+        look_up_at
     ));
     let results = transaction.run(database).await?;
     let first_slot_at = results.one(&first_slot)?;
@@ -214,7 +222,7 @@ pub async fn begin(
     Ok(LookUpPlan {
         mails: results.all(&mails)?,
         first_slot_at,
-        interval_ms: request.call_interval_ms,
+        interval_ms,
         has_slots: wait <= wait_ms_max,
     })
 }

@@ -59,7 +59,7 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
 /// [`DatabaseError`]; the scheduled job tries again a minute later.
 pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
-    let counted = query!(
+    let count_day = query!(
         "provider_events/count_day",
         // The providers that never send events.
         without_reports = json(&without_reports()),
@@ -67,17 +67,26 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         end,
         now
     );
-    let counts: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
+    let Reconciliation {
+        day,
+        at,
+        recorded,
+        counted,
+        sent,
+        heard,
+        strays,
+        owed,
+    } = read_first(database, count_day).await?.ok_or(DatabaseError::Shape)?;
     let store_counts = query!(
         "provider_events/store_reconciliation",
-        day = counts.day,
-        at = counts.at,
-        recorded = counts.recorded,
-        counted = counts.counted,
-        sent = counts.sent,
-        heard = counts.heard,
-        strays = counts.strays,
-        owed = counts.owed
+        day,
+        at,
+        recorded,
+        counted,
+        sent,
+        heard,
+        strays,
+        owed
     );
     TransactionBuilder::repeatable_write()
         .execute(database, store_counts)

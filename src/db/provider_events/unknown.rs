@@ -43,11 +43,7 @@ pub struct UnknownRow {
 
 /// Lists the unresolved unknown mails after the sequence number `after`, in the order of their recording.
 pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
-    read_all(
-        database,
-        query!("provider_events/unknown", after, rows_max),
-    )
-    .await
+    read_all(database, query!("provider_events/unknown", after, rows_max)).await
 }
 
 /// The result of applying a verdict.
@@ -168,18 +164,9 @@ pub async fn record_send_again(
     by: &Attribution<'_>,
 ) -> Result<(VerdictResult, Option<Resend>), DatabaseError> {
     let mut transaction = while_unknown(id);
-    transaction.guard(
-        CONTENT_EXISTS,
-        query!("provider_events/refuse_without_content", id),
-    );
+    transaction.guard(CONTENT_EXISTS, query!("provider_events/refuse_without_content", id));
     transaction.guard(NOT_CANCELED, query!("provider_events/not_canceled", id));
-    transaction.add(query!(
-        "provider_events/send_again",
-        id,
-        new_id,
-        now = by.now,
-        relay_at
-    ));
+    transaction.add(query!("provider_events/send_again", id, new_id, now = by.now, relay_at));
     transaction.add(query!("provider_events/copy_content", id, new_id));
     transaction.add(query!("provider_events/copy_recipients", id, new_id));
     transaction.add(query!("provider_events/copy_secrets", id, new_id));

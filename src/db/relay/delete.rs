@@ -68,7 +68,7 @@ pub async fn delete_page(
 ) -> Result<bool, DatabaseError> {
     let ended_until = now.minus(age);
     let mut transaction = TransactionBuilder::write();
-    transaction.add_all(Vec::from_iter(INDEXED.into_iter().filter_map(create_deletion_index)));
+    transaction.add_all(INDEXED.into_iter().filter_map(create_deletion_index));
     // Store the ids of this page's mails in `outbox_deletion.chosen`, where the following statements read them.
     transaction.add(query!(
         "relay/choose_deleted",
@@ -84,11 +84,7 @@ pub async fn delete_page(
         transaction.add(Statement::new(sql, Vec::new()));
     }
     // Also delete the old statistics of replays (backlogs that apps submitted).
-    transaction.add(query!(
-        "relay/delete_replays",
-        ended_until,
-        rows_max = ROWS_MAX
-    ));
+    transaction.add(query!("relay/delete_replays", ended_until, rows_max = ROWS_MAX));
     let has_more = transaction.fetch(query!("relay/end_deletion", rests_until = now.plus(PASS_INTERVAL)));
     transaction.run(database).await?.one(&has_more)
 }

@@ -140,80 +140,43 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, cutoff: Mil
 
 /// Prunes the oldest finished mails, and returns a handle that counts them. Every statement selects the same mails,
 /// those not yet marked as pruned, so the one that marks them must come last.
-fn add_mails(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis, mails_max: i64) -> Handle<()> {
-    transaction.add(query!(
-        "relay/prune_contents",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
+fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, rows_max: i64) -> Handle<()> {
+    transaction.add(query!("relay/prune_contents", settled_until, rows_max));
     // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
-    transaction.add(query!(
-        "relay/prune_secret_links",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attachments",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
+    transaction.add(query!("relay/prune_secret_links", settled_until, rows_max));
+    transaction.add(query!("relay/prune_attachments", settled_until, rows_max));
     // The stored body of a batch request to the provider contains the mail too.
-    transaction.add(query!(
-        "relay/prune_in_requests",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attempts",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_events",
-        settled_until = cutoff,
-        rows_max = mails_max
-    ));
-    transaction.fetch(query!(
-        "relay/mark_pruned",
-        settled_until = cutoff,
-        rows_max = mails_max,
-        now
-    ))
+    transaction.add(query!("relay/prune_in_requests", settled_until, rows_max));
+    transaction.add(query!("relay/prune_attempts", settled_until, rows_max));
+    transaction.add(query!("relay/prune_events", settled_until, rows_max));
+    transaction.fetch(query!("relay/mark_pruned", settled_until, rows_max, now))
 }
 
 /// Prunes the mails whose outcome was unknown, and that an operator has resolved. They keep the state `unknown` and
 /// never count as finished, so `add_mails` misses them. As there, the statement that marks them must come last.
-fn add_resolved_mails(transaction: &mut TransactionBuilder, cutoff: Millis) {
+fn add_resolved_mails(transaction: &mut TransactionBuilder, settled_until: Millis) {
     transaction.add(query!(
         "relay/prune_resolved_contents",
-        settled_until = cutoff,
+        settled_until,
         rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/prune_resolved_attachments",
-        settled_until = cutoff,
+        settled_until,
         rows_max = FEW_MAILS
     ));
     transaction.add(query!(
         "relay/prune_resolved_secret_links",
-        settled_until = cutoff,
+        settled_until,
         rows_max = FEW_MAILS
     ));
-    transaction.add(query!(
-        "relay/mark_contents_gone",
-        settled_until = cutoff,
-        rows_max = FEW_MAILS
-    ));
+    transaction.add(query!("relay/mark_contents_gone", settled_until, rows_max = FEW_MAILS));
 }
 
 /// Advances the start of the event feed that apps read, and deletes the events and webhook deliveries before it.
 /// Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
-fn add_event_feed(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis) {
-    transaction.add(query!(
-        "relay/move_feed",
-        settled_until = cutoff,
-        rows_max = FEED_ROWS_MAX
-    ));
+fn add_event_feed(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) {
+    transaction.add(query!("relay/move_feed", settled_until, rows_max = FEED_ROWS_MAX));
     transaction.add(query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX));
     transaction.add(query!(
         "relay/prune_deliveries",

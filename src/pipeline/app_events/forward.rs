@@ -12,7 +12,6 @@ use crate::config::Config;
 use crate::db::provider_events::look_up::{AmbiguousMail, ambiguous_mails};
 use crate::mail::codes::LogCode;
 use crate::mail::proof::keys::recipient_hash;
-use crate::mail::time::Millis;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
@@ -69,7 +68,7 @@ pub async fn forward(
 /// Whether the event's mail could be ours: the subjects match, and it was created while we may have been sending. A
 /// missing time counts as a match. `skew` is the tolerated difference between clocks.
 fn may_be_same_mail(mail: &UnlabelledMail, our_mail: &AmbiguousMail, skew: Duration) -> bool {
-    let times = mail.created_at.zip(our_mail.first_call_at.map(Millis::new));
+    let times = mail.created_at.zip(our_mail.first_call_at);
     let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);
     is_in_time && our_mail.subject.as_deref().map(str::trim) == Some(mail.subject.trim())
 }

@@ -16,7 +16,6 @@ use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
 use crate::mail::proof::keys::recipient_hash;
-use crate::mail::time::Millis;
 
 /// Replaces each one-time code or link in an event's subject.
 const HIDDEN_IN_SUBJECT: &str = "***";
@@ -25,12 +24,12 @@ const HIDDEN_IN_SUBJECT: &str = "***";
 pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     // `row.word` is the stored name of what happened, such as `bounced`.
     let event_type = AppEventType::of_row(&row.word, row.is_provider_event)?;
-    let created_at = Millis::new(row.at).to_string();
+    let created_at = row.at.to_string();
     // The mail's content with its secrets masked; `None` once the content is deleted.
     let view = MailView::of(&row.mail, config);
     let data = EventData {
         email_id: row.email_id.clone(),
-        created_at: Millis::new(row.created_at).to_string(),
+        created_at: row.created_at.to_string(),
         sealpost: OwnData {
             family: row.mail.family.clone(),
             cause: row.cause.clone(),

@@ -59,13 +59,13 @@ pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing)
     if mail.status.phase() != status::Phase::Open {
         return AckOrRetry::Acknowledge;
     }
-    if let Some(end) = mail.claim_expires_at.map(Millis::new) {
+    if let Some(end) = mail.claim_expires_at {
         // Another Worker holds the claim, or crashed while holding it. Retry a second after the claim expires, allowing
         // for the difference between clocks (`skew`).
         let wait = end.plus(timing.skew).since(now);
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }
-    let wait = Millis::new(mail.due_at).since(now);
+    let wait = mail.due_at.since(now);
     if queue_holds_message(wait, timing) {
         retry_after(wait)
     } else {

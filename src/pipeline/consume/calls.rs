@@ -78,7 +78,7 @@ pub(super) async fn call_all(
                 changes.extend(ended.unwrap_or_default());
             }
         }
-        let now = world.clock().now();
+        let now = world.now();
         // A blocked request makes no call, so it need not delay the next one.
         if shared.blocked_by(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
@@ -96,7 +96,7 @@ impl<W: World> CallRound<'_, '_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
     /// of a short rate limit. `None` means that it may start.
     fn wait_for_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
-        let now = self.world.clock().now();
+        let now = self.world.now();
         let turn = match self.blocked_by(request, now) {
             None => planned_at,
             Some(NotCalled::CoolingDown(until)) if until.since(now) <= COOLDOWN_WAIT_MAX => planned_at.max(until),
@@ -159,7 +159,7 @@ impl<W: World> CallRound<'_, '_, W> {
             true => world.mailer().send_in_dialogue(mail_request, &dialogue).await,
             false => world.mailer().send(mail_request).await,
         };
-        let now = world.clock().now();
+        let now = world.now();
         let history = History { now, ..history };
         if dialogue.is_aborted.get() {
             return release(request, NotCalled::LeaseTooShort, &history, config);
@@ -180,8 +180,9 @@ impl<W: World> CallRound<'_, '_, W> {
         }
         // The provider has already seen this idempotency key with a different body.
         if changes.iter().any(|change| Cause::PayloadConflict == change.cause) {
-            let id = [("outboxId", Field::Id(&claimed.mail.id))];
-            world.log().write(Level::Alarm, LogCode::PayloadConflict, &id);
+            world
+                .log()
+                .about_mail(Level::Alarm, LogCode::PayloadConflict, &claimed.mail.id);
         }
         changes
     }

@@ -112,7 +112,7 @@ async fn read_all(
     let reads = stream::iter(files).map(|file| read(world, store, file));
     let time_limit = async {
         match read_by {
-            Some(at) => world.clock().sleep(at.since(world.clock().now())).await,
+            Some(at) => world.clock().sleep(at.since(world.now())).await,
             None => core::future::pending().await,
         }
         Err(Cause::FilesUnavailable)

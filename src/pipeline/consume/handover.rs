@@ -23,7 +23,7 @@ use crate::db::consume::open::hand_over;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::ports::handover::{Handover, Waited};
-use crate::ports::{Clock as _, Log as _, World};
+use crate::ports::{Log as _, World};
 
 /// The last step needs at least the provider timeout divided by this. With less time for the server's reply, the mail
 /// would more likely end as `unknown` than as `sent`.
@@ -65,7 +65,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
     /// uses this to decide when to send without them.
     fn waited(&self) -> Waited {
         let mail = &self.claimed.mail;
-        let now = self.world.clock().now();
+        let now = self.world.now();
         let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
         let (attempts, time) = deferrals.map_or_else(Default::default, |(attempts, since)| {
             (attempts, now.since(Millis::new(since)))
@@ -86,11 +86,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
     async fn begin(&self) -> Option<Duration> {
         let is_recorded = self.record_with_group().await;
-        let claim_time_left = self
-            .claim
-            .expires_at
-            .minus(self.timing.skew)
-            .since(self.world.clock().now());
+        let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(self.world.now());
         let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
@@ -114,7 +110,7 @@ impl<W: World> Dialogue<'_, W> {
             let result = hand_over(
                 world.database(),
                 &self.claim.token,
-                world.clock().now(),
+                world.now(),
                 &group.attempts,
                 &group.finished,
             )

@@ -42,7 +42,7 @@ pub(in crate::pipeline) async fn check_paused_providers(world: &impl World, conf
 }
 
 async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseError> {
-    let (token, now) = (claim_token(world.random()), world.clock().now());
+    let (token, now) = (claim_token(world.random()), world.now());
     let check_time = config.timing.provider_timeout.saturating_add(CHECK_INTERVAL);
     let overdue_at = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
     let checks = start_health_checks(world.database(), &config.providers, &token, now, overdue_at).await?;
@@ -72,7 +72,7 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
         }
     }
     // The empty list means that no mail changes its state.
-    let settled = settle(world.database(), &token, world.clock().now(), &[], &findings).await?;
+    let settled = settle(world.database(), &token, world.now(), &[], &findings).await?;
     log_pauses(world, &findings, &settled);
     Ok(())
 }
@@ -106,7 +106,7 @@ async fn call(world: &impl World, config: &Config, scope: &str) -> Option<Signal
         batch: false,
     };
     let response = world.mailer().send(request).await;
-    let responses = provider.classify(&response, &body, None, world.clock().now());
+    let responses = provider.classify(&response, &body, None, world.now());
     // Interpret the response as for a single mail at its primary provider, and keep only the health signal.
     let case = Case {
         role: Role::Primary,

@@ -11,8 +11,8 @@ use super::run::{ClaimKind, MessageOutcome, Run};
 use crate::config::Config;
 use crate::db::publish::{InlineSend, Reservation};
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
+use crate::ports::World;
 use crate::ports::subrequests::INTAKE;
-use crate::ports::{Clock as _, World};
 
 /// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
 const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
@@ -33,7 +33,7 @@ pub(in crate::pipeline) async fn send_inline(
     // If any mail is urgent, the claim does not depend on the rate limit being free right now.
     let kind = match mails.iter().map(|mail| mail.inline_send).max() {
         Some(InlineSend::Urgent) => ClaimKind::Ordinary,
-        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.clock().now().plus(SLOT_FREE_WITHIN)),
+        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.now().plus(SLOT_FREE_WITHIN)),
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();

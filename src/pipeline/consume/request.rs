@@ -23,7 +23,7 @@ use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 use crate::pipeline::quiet_hours::QuietHours;
-use crate::ports::{Clock as _, World, random_number};
+use crate::ports::{World, random_number};
 use crate::provider::{self, Provider};
 
 /// The retry limit of a mail whose family is not configured. It matches the families of the first release.
@@ -104,7 +104,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             family,
             own_sender: content.as_ref().is_some_and(|content| content.own_sender),
             has_files: content.as_ref().is_some_and(|content| content.attachments.is_some()),
-            attempt: attempt_id(world.clock().now(), world.random()),
+            attempt: attempt_id(world.now(), world.random()),
             position: mail.request_position.unwrap_or(0),
             size: 0,
             left_out: mail.left_out.clone(),
@@ -195,7 +195,7 @@ impl ProviderRequest {
 
     /// Combines the retry histories of the request's mails, so that all of them get the same wait.
     pub(super) fn history(&self, world: &impl World) -> History {
-        let (now, random) = (world.clock().now(), random_number(world.random()));
+        let (now, random) = (world.now(), random_number(world.random()));
         let deadlines = self.mails.iter().filter_map(|claimed| claimed.mail.not_after);
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
         History {

@@ -21,7 +21,7 @@ use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
 use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REQUEST, REQUEST_WITH_RETRY, Subrequests};
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Level, Log as _, World};
 use crate::provider::{self, Provider};
 
 /// The most bytes of content, attachments and stored requests that one claim reads.
@@ -136,7 +136,7 @@ impl<'a, W: World> Run<'a, W> {
     /// Leases the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
     pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Claim)> {
         let timing = &self.config.timing;
-        let now = self.world.clock().now();
+        let now = self.world.now();
         let mut lease = Claim {
             kind,
             token: claim_token(self.world.random()),
@@ -169,7 +169,7 @@ impl<'a, W: World> Run<'a, W> {
         self.subrequests.take(REQUEST);
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
-                lease.round_trip = self.world.clock().now().since(now).min(ROUND_TRIP_LEAD_MAX);
+                lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);
                 Some((claimed, lease))
             }
             Err(error) => {
@@ -181,7 +181,7 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
     fn set_first_outcomes(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
-        let now = self.world.clock().now();
+        let now = self.world.now();
         // Assume that every mail is missing. The loop overwrites that for those that the database returned.
         self.outcomes
             .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
@@ -216,19 +216,17 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Logs the mails that others have claimed or changed since our claim, and decides about their messages.
     pub(super) fn report_lost_claims(&mut self, states: &[MailState]) {
-        let now = self.world.clock().now();
+        let now = self.world.now();
         for mail in states.iter().filter(|mail| !mail.is_ours) {
             self.decide_by_state(mail, now);
-            self.world
-                .log()
-                .write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);
+            self.world.log().about_mail(Level::Warn, LogCode::ClaimLost, &mail.id);
         }
     }
 }
 
 /// Whether a mail could be claimed now, but only in isolation, because its last claim ended without a settle.
 fn must_run_isolated(mail: &MailState, now: Millis) -> bool {
-    let is_over = |at: i64| at <= now.get();
+    let is_over = |at| at <= now;
     mail.status.phase() == status::Phase::Open
         && mail.is_poison
         && is_over(mail.due_at)

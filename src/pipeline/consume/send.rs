@@ -32,7 +32,7 @@ use crate::mail::wait::Wait;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
 use crate::ports::subrequests::REQUEST;
-use crate::ports::{Clock as _, Log as _, World};
+use crate::ports::{Log as _, World};
 
 /// How long mails wait when the database is too full to send them. The cleanup job runs once in that time.
 const FULL_DATABASE_WAIT: Duration = Duration::from_secs(60);
@@ -42,7 +42,7 @@ impl<W: World> Run<'_, W> {
     /// calls made.
     pub(super) async fn send(&mut self, mut claimed: Claimed<'_>, claim: &Claim, calls_max: usize) -> usize {
         let (world, config) = (self.world, self.config);
-        let now = world.clock().now();
+        let now = world.now();
         let requests = group_by_request(&mut claimed, world, config);
         let conditions = &claimed.conditions;
         // The circuit breaker pauses sending after provider faults. `streaks` counts unexplained refusals in a row.
@@ -131,7 +131,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         if are_all_stopped {
             return Ok(());
         }
-        let now = self.run.world.clock().now();
+        let now = self.run.world.now();
         let planned = self.plan_slots(&round, now);
         // The transaction counts against Cloudflare's limit on an invocation's subrequests.
         self.run.subrequests.take(REQUEST);
@@ -262,5 +262,5 @@ impl<W: World> Dispatch<'_, '_, W> {
 fn granted_slot(opened: &Opened, request: &ProviderRequest) -> Option<Millis> {
     let attempt_of = |claimed: &ClaimedMail| opened.attempts.iter().find(|attempt| attempt.id == claimed.attempt);
     let attempts: Option<Vec<_>> = request.mails.iter().map(attempt_of).collect();
-    attempts?.first().map(|attempt| Millis::new(attempt.planned_at))
+    attempts?.first().map(|attempt| attempt.planned_at)
 }

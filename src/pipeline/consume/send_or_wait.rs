@@ -19,7 +19,7 @@ use crate::mail::next_step::{NextStep, Payload, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 use crate::provider;
 
 /// The next states of mails that each have a reason of their own. A batch is split up unless it is in doubt.
@@ -52,7 +52,7 @@ pub(super) fn changes_if_withheld(
     world: &impl World,
     config: &Config,
 ) -> Option<Vec<Change>> {
-    let now = world.clock().now();
+    let now = world.now();
     let release_all = |reason| Some(release(request, reason, &request.history(world), config));
     let steps = Vec::from_iter(
         request

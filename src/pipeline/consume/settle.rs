@@ -14,7 +14,7 @@ use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::REQUEST;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 use crate::provider;
 
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
@@ -42,7 +42,7 @@ impl<W: World> Run<'_, W> {
         let mut stack = Vec::from_iter((!changes.is_empty()).then_some((changes, 0u32)));
         while let Some((mut changes, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
-            let now = self.world.clock().now();
+            let now = self.world.now();
             self.subrequests.take(REQUEST);
             // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
             // them until one succeeds.
@@ -68,11 +68,11 @@ impl<W: World> Run<'_, W> {
 
     /// Logs what a transaction has written at the time `at`, and decides about the messages of its mails.
     pub(super) fn report(&mut self, settled: &Settled, changes: &[Change], findings: &Findings, at: Millis) {
-        let (now, log) = (self.world.clock().now(), self.world.log());
+        let (now, log) = (self.world.now(), self.world.log());
         let mut sent = 0;
         for change in changes {
             let Some(mail) = settled.states.iter().find(|mail| mail.id == change.id) else {
-                log.write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&change.id))]);
+                log.about_mail(Level::Warn, LogCode::ClaimLost, &change.id);
                 continue;
             };
             self.decide_by_state(mail, now);
@@ -103,32 +103,31 @@ impl<W: World> Run<'_, W> {
 /// Logs anything unusual about a change that was written at the time `at`. `mail` is the state that resulted.
 fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, at: Millis) {
     let log = world.log();
-    let id = [("outboxId", Field::Id(&change.id))];
+    let id = &change.id;
     let is_accepted = change.message_id.is_some();
     // The row has our change if it has our time and cause. That also holds if the transaction was retried.
-    let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
+    let is_changed = mail.updated_at == at && mail.cause == change.cause;
     // The mail was given up without a provider call, which usually means that its row is corrupt.
     let is_dead_without_call = change.status == Status::DeadLetter && change.outcome == Outcome::NotSent;
     // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
     if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
-        log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
+        log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id);
     } else if !is_accepted && !is_changed {
-        log.write(Level::Warn, LogCode::ClaimLost, &id);
+        log.about_mail(Level::Warn, LogCode::ClaimLost, id);
     } else if is_dead_without_call && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
-        let [id] = id;
         log.write(
             Level::Alarm,
             LogCode::RowUnreadable,
-            &[id, ("reason", Field::Code(change.cause))],
+            &[("outboxId", Field::Id(id)), ("reason", Field::Code(change.cause))],
         );
     } else if mail.status == Status::DeadLetter {
-        log.write(Level::Alarm, LogCode::DeadLettered, &id);
+        log.about_mail(Level::Alarm, LogCode::DeadLettered, id);
     } else if Cause::CopiesLeftOut == change.cause {
         // The provider blocks one of the recipients, so the mail is retried without `cc` and `bcc`.
-        log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
+        log.about_mail(Level::Warn, LogCode::CopiesLeftOut, id);
     }
     if mail.status == Status::Unknown && !is_dead_without_call {
-        log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);
+        log.about_mail(Level::Alarm, LogCode::OutcomeUnknown, id);
     }
 }
 

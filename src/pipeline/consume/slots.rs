@@ -11,7 +11,7 @@ use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::SlotReservation;
 use crate::mail::time::Millis;
-use crate::mail::time::rate_limit::{Buckets, CallCost, Lane};
+use crate::mail::time::rate_limit::{Buckets, Lane};
 
 /// An urgent call borrows an ordinary slot only if that is at most this many ms away. Otherwise a flood of urgent mails
 /// could book every slot for which ordinary mails can wait.
@@ -41,7 +41,7 @@ impl RateLimits {
         now: Millis,
         latest: Millis,
     ) -> Vec<PlannedCall<'a>> {
-        let (mut buckets, mut planned, mut demands) = (Buckets::default(), Vec::new(), Vec::<CallCost>::new());
+        let (mut buckets, mut planned, mut demands) = (Buckets::default(), Vec::new(), Vec::new());
         for (request, lane) in requests.iter().zip(self.lanes(requests, config, now)) {
             let costs = bucket_costs(request, lane, config).into_iter();
             let slots = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| SlotReservation {

@@ -26,7 +26,7 @@ pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
 pub(crate) use families::Families;
 pub(crate) use keys::Hashes;
 use outlook::{Obstacle, obstacle};
-pub(crate) use rows::{default_deadlines, hash_recipients, mark_as_bulk, new_intents, new_intents_without_store};
+pub(crate) use rows::{base_row, default_deadlines, mark_as_bulk, new_intents, new_intents_without_store};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};
@@ -43,7 +43,7 @@ use crate::mail::time::Millis;
 use crate::pipeline::files;
 use crate::pipeline::inline_send::{disable_inline_send_if_busy, inline_send, is_urgent, offer};
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The result for one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -119,7 +119,7 @@ pub(crate) async fn record_parsed(
     intents: &[Intent],
     revisions: &[RevisionKey],
 ) -> Result<Accepted, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     // `new` has the database row to insert for each intent. `unique` is the same without the request's exact repeats.
     let new = new_intents(world, config, intents, now);
     refuse_unless_duplicate(world, intents, &new).await?;

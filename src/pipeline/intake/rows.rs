@@ -126,14 +126,35 @@ fn encoded_bytes(file: &NewAttachment) -> usize {
     file.body.len() + file.object.as_ref().map_or(0, |(_, bytes)| base64_len(bytes.len()))
 }
 
-/// All recipients by their hashes.
-pub(crate) fn hash_recipients(config: &Config, recipients: &Recipients) -> Vec<Recipient> {
-    let hashed = recipients.iter().map(|(role, address)| Recipient {
+/// Returns a row with what every mail has: its app, and the hashes of its keys and recipients. The rest is empty.
+pub(crate) fn base_row(config: &Config, hashes: Hashes, recipients: &Recipients) -> NewIntent {
+    let hashed = Vec::from_iter(recipients.iter().map(|(role, address)| Recipient {
         hash: recipient_hash(&config.recipient_secret, address),
         domain_hash: domain_hash(&config.recipient_secret, address),
         is_to: role == Role::To,
-    });
-    hashed.collect()
+    }));
+    let (recipient_hash, domain_hash) = hashed
+        .first()
+        .map(|first| (first.hash.clone(), first.domain_hash.clone()))
+        .unwrap_or_default();
+    NewIntent {
+        recipient_hash,
+        domain_hash,
+        to_hashes: hashed
+            .iter()
+            .filter(|recipient| recipient.is_to)
+            .map(|recipient| recipient.hash.clone())
+            .collect(),
+        // A single recipient is stored only in the fields above.
+        recipients: if recipients.are_several() { hashed } else { Vec::new() },
+        app: config.caller.as_ref().map(|app| app.name.clone()),
+        app_tokens: config.caller_tokens(),
+        keys: hashes.keys,
+        send_id: hashes.send_id,
+        secret_lookup_keys: hashes.secret_lookup_keys,
+        former: hashes.former,
+        ..NewIntent::default()
+    }
 }
 
 /// Marks the rows as bulk mails, whatever their family. The relay then queues them gradually, so that current mails do
@@ -218,7 +239,6 @@ fn new_intent(
     now: Millis,
 ) -> NewIntent {
     let not_before = times.not_before;
-    let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
     let current_key = hashes.current_key();
     let family = config.policy.family(&intent.family);
@@ -249,11 +269,7 @@ fn new_intent(
         0
     };
     let attachment_bytes: usize = attachments.iter().map(encoded_bytes).sum();
-    let recipients = hash_recipients(config, &intent.content.recipients);
-    let (recipient_hash, domain_hash) = recipients
-        .first()
-        .map(|first| (first.hash.clone(), first.domain_hash.clone()))
-        .unwrap_or_default();
+    let base = base_row(config, hashes, &intent.content.recipients);
 
     // Operators search the mail as they would see it, with its codes and links masked.
     let template = family.and_then(|family| family.template);
@@ -280,32 +296,15 @@ fn new_intent(
         fingerprint: current_key.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,
         fingerprint_secret_id: current_key.secret_id,
-        recipient_hash,
-        domain_hash,
-        to_hashes: recipients
-            .iter()
-            .filter(|recipient| recipient.is_to)
-            .map(|recipient| recipient.hash.clone())
-            .collect(),
-        // A single recipient is stored only in the fields above.
-        recipients: if intent.content.recipients.are_several() {
-            recipients
-        } else {
-            Vec::new()
-        },
         requested: family.is_some_and(|family| family.requested),
         limit: family.and_then(|family| Limit::of(family, times.due)),
         daily_limit: config
             .daily_limits
             .iter()
             // The first of a limit's names is the app's current one.
-            .find(|limit| limit.names.first() == app.as_ref())
+            .find(|limit| limit.names.first() == base.app.as_ref())
             .cloned(),
-        app,
-        app_tokens: config.caller_tokens(),
         via_emails,
-        batch_of: None,
-        former: hashes.former,
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
         // The final 0 counts operators' resends.
@@ -323,14 +322,9 @@ fn new_intent(
             .saturating_add(attachment_bytes),
         content: content.into(),
         attachments: attachments.into(),
-        keys: hashes.keys,
-        send_id: hashes.send_id,
-        secret_lookup_keys: hashes.secret_lookup_keys,
         secret: intent.content.secret_json(),
-        // `duplicates.rs` completes these three by comparing the intents of one request. `copies` counts exact repeats,
-        // and `contradicts` means that an earlier one has the same key but another recipient or content.
-        copies: 0,
+        // `duplicates.rs` also sets this, `copies` and `contradicts`, by comparing the intents of one request.
         skips_insert: intent.refusal.is_some(),
-        contradicts: false,
+        ..base
     }
 }

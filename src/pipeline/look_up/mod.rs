@@ -22,8 +22,9 @@ use crate::db::provider_events::look_up::{BeginRequest, Finding, LookedUp, begin
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::mail::time::backoff::doubled;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The most look-ups of one mail by the relay: a mail that ten look-ups over days did not find will hardly appear. A
 /// look-up counts only if it asked the provider about this mail, and an operator's never does.
@@ -129,7 +130,7 @@ pub async fn look_up(
     ids: &[&str],
     request: &LookUpRequest<'_>,
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
-    let now = world.clock().now();
+    let now = world.now();
     let begin_request = BeginRequest {
         ids,
         due_only: request.attribution.is_none(),
@@ -148,7 +149,7 @@ pub async fn look_up(
     for unknown in &plan.mails {
         searched.push(search.search_for(unknown, request.calls_max).await);
     }
-    let now = world.clock().now();
+    let now = world.now();
     let findings = Vec::from_iter(searched.iter().map(|result| result.finding(request, now)));
     // An operator looks up one mail at a time, and its result goes into the operator log.
     let result = searched.first().map_or("not_now", SearchResult::code);
@@ -162,17 +163,17 @@ pub async fn look_up(
 }
 
 fn log_report(world: &impl World, report: &LookUpReport) {
-    let id = ("outboxId", Field::Id(&report.id));
+    let (log, id) = (world.log(), &report.id);
     let fields = [
-        id,
+        ("outboxId", Field::Id(id)),
         ("result", Field::Code(report.conclusion.code())),
         ("pages", Field::count(report.pages)),
         ("candidates", Field::count(report.candidates)),
     ];
-    world.log().write(Level::Info, LogCode::LookedUp, &fields);
+    log.write(Level::Info, LogCode::LookedUp, &fields);
     match report.conclusion {
-        LookUpResult::RestrictedKey => world.log().write(Level::Warn, LogCode::LookUpRefused, &[id]),
-        LookUpResult::MessageIdConflict => world.log().write(Level::Alarm, LogCode::MessageIdConflict, &[id]),
+        LookUpResult::RestrictedKey => log.about_mail(Level::Warn, LogCode::LookUpRefused, id),
+        LookUpResult::MessageIdConflict => log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id),
         LookUpResult::Sent
         | LookUpResult::NotFound
         | LookUpResult::NotConclusive
@@ -237,9 +238,7 @@ impl SearchResult<'_> {
         let wait = self.wait_if_cut_short();
         let counts = request.attribution.is_none() && wait.is_none();
         let look_ups = self.mail.look_ups.saturating_add(u32::from(counts));
-        let backoff = RETRY_WAIT_BASE
-            .saturating_mul(1 << self.mail.look_ups.min(16))
-            .min(RETRY_WAIT_CAP);
+        let backoff = doubled(RETRY_WAIT_BASE, self.mail.look_ups, RETRY_WAIT_CAP);
         Finding {
             id: self.mail.id.clone(),
             message_id: self.message_id(),

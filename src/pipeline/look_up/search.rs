@@ -88,13 +88,13 @@ impl<'a> SearchCriteria<'a> {
             (summary.recipients.into_iter().next()?, summary.subject?)
         };
         let timing = &config.timing;
-        let until = Millis::new(unknown.last_at?).plus(timing.provider_timeout);
+        let until = unknown.last_at?.plus(timing.provider_timeout);
         Some(Self {
             outbox_id: &unknown.id,
             environment: &config.sender.environment,
             to,
             subject,
-            from: Millis::new(unknown.first_at?).minus(timing.skew),
+            from: unknown.first_at?.minus(timing.skew),
             until: until.plus(timing.skew),
         })
     }
@@ -104,7 +104,7 @@ impl<'a> SearchCriteria<'a> {
     fn candidates_in<'p>(&self, page: &'p Page) -> Vec<&'p str> {
         // A record without a time may be from any time.
         let is_in_time = |mail: &ProviderRecord| mail.created_at.is_none_or(|at| self.from <= at && at <= self.until);
-        let (named, others): (Vec<&ProviderRecord>, Vec<&ProviderRecord>) = page
+        let (named, others): (Vec<_>, Vec<_>) = page
             .mails
             .iter()
             .partition(|mail| mail.is_named(self.outbox_id, self.environment));

@@ -35,7 +35,7 @@ pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Mill
     if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
         return MailMatch::Found(known.id.clone());
     }
-    let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
+    let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at) {
         (Some(mail_subject), Some(first_call)) => mail_subject.trim() == subject.trim() && first_call <= at.plus(skew),
         (None, Some(first_call)) => first_call <= at.plus(skew) && at.since(first_call) <= LATE_MAX,
         (_, None) => false,
@@ -60,7 +60,7 @@ mod tests {
         AmbiguousMail {
             id: id.to_owned(),
             status,
-            first_call_at: Some(1_000),
+            first_call_at: Some(Millis::new(1_000)),
             has_the_id: false,
             subject: Some(subject.to_owned()),
         }

@@ -30,7 +30,7 @@ use crate::mail::proof::keys::recipient_hash;
 use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 use crate::provider::Provider;
 use crate::provider::webhook::Verified;
 
@@ -141,7 +141,7 @@ async fn record(
     event_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
-    let now = world.clock().now();
+    let now = world.now();
     if event.at > now.plus(AHEAD_MAX) {
         // An event from the future would outrank every later one.
         return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
@@ -233,25 +233,28 @@ fn log_event(world: &impl World, event: &DeliveryEvent, recorded: &StoredEvent) 
         log.write(level, LogCode::ProviderEventWaits, &[event_type]);
         return;
     };
-    let id = ("outboxId", Field::Id(id));
-    log.write(Level::Info, LogCode::ProviderEventRecorded, &[event_type, id]);
+    log.write(
+        Level::Info,
+        LogCode::ProviderEventRecorded,
+        &[event_type, ("outboxId", Field::Id(id))],
+    );
     // The event has proved that an ambiguous mail was sent.
     if recorded.proved {
-        log.write(Level::Warn, LogCode::SentByProviderEvent, &[id]);
+        log.about_mail(Level::Warn, LogCode::SentByProviderEvent, id);
     }
     // The event shows that the mail went out twice.
     if recorded.second_mail {
-        log.write(Level::Alarm, LogCode::DuplicateSeen, &[id]);
+        log.about_mail(Level::Alarm, LogCode::DuplicateSeen, id);
     }
     // The event's message id belongs to another mail.
     if recorded.conflict {
-        log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
+        log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id);
     }
     if suppresses(event) && (recorded.recipient_unclear || event.named == Named::Several) {
-        log.write(Level::Alarm, LogCode::ProviderEventRecipientUnclear, &[id]);
+        log.about_mail(Level::Alarm, LogCode::ProviderEventRecipientUnclear, id);
     }
     if event.bounce == Some(BounceKind::Undetermined) {
-        log.write(Level::Warn, LogCode::BounceUndetermined, &[id]);
+        log.about_mail(Level::Warn, LogCode::BounceUndetermined, id);
     }
 }
 

@@ -44,7 +44,7 @@ pub(super) async fn look_up_unknown_mail(
     subrequests: &mut Subrequests,
     ends_at: Millis,
 ) {
-    let now = world.clock().now();
+    let now = world.now();
     let calls_max = subrequests.beyond(LOOK_UP).min(LOOK_UP_CALLS_MAX);
     // The providers for which we have an API key with read access.
     let readable = config.credentials.readable();

@@ -83,7 +83,7 @@ pub struct Tick {
 
 /// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
 pub async fn tick(world: &impl World, broker: &impl Broker, config: &Config) -> Tick {
-    let ends_at = world.clock().now().plus(TICK_TIME_MAX);
+    let ends_at = world.now().plus(TICK_TIME_MAX);
     let mut relay = Relay::new(world, broker, config);
     let pages = relay.publish_pages(TICK_TIME_MAX, CAPACITY_TIME_MAX);
     let ((), published) = join(check_paused_providers(world, config), pages).await;
@@ -173,7 +173,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             }
 
             let published = self.publish(&mails).await;
-            self.queue_error = published.queue_error.map(|error| error.code());
+            self.queue_error = published.queue_error;
             // If the mails were queued but not marked, the next page would queue the same bulk mails again.
             if let Some(code) = self.queue_error.or(published.database_error) {
                 return Err(code);
@@ -220,7 +220,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             Either::Left((backlog, _)) => backlog,
             Either::Right(_) => None,
         };
-        let now = world.clock().now();
+        let now = world.now();
         let stuck = backlog.filter(|backlog| backlog.oldest_at.is_some_and(|oldest| now.since(oldest) > LATE_MAX));
         let space = world.database_object().map(|object| object.space());
         let megabytes = space.map(|space| space.bytes / 1_000_000);

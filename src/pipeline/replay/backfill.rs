@@ -8,8 +8,8 @@ use crate::db::intake::record::NewIntent;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::Fact;
 use crate::mail::status::Status;
-use crate::pipeline::intake::{Hashes, hash_recipients};
-use crate::ports::{Clock as _, World};
+use crate::pipeline::intake::{Hashes, base_row};
+use crate::ports::World;
 
 /// Marks a backfilled mail as having no fingerprint (hash of its content), so that no later intent conflicts with it.
 const NO_FINGERPRINT_VERSION: u32 = 0;
@@ -32,57 +32,23 @@ pub(super) fn rows(world: &impl World, config: &Config, facts: &[Fact]) -> Vec<N
             let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
                 String::new()
             });
-            let recipients = hash_recipients(config, &fact.recipients);
-            let (recipient_hash, domain_hash) = recipients
-                .first()
-                .map(|first| (first.hash.clone(), first.domain_hash.clone()))
-                .unwrap_or_default();
+            let key = hashes.current_key().key;
+            let base = base_row(config, hashes, &fact.recipients);
             NewIntent {
-                id: outbox_id(&fact.prefix, world.clock().now(), world.random()),
+                id: outbox_id(&fact.prefix, world.now(), world.random()),
                 family: fact.family.clone(),
                 template: config.policy.family(&fact.family).and_then(|family| family.template),
                 revision: fact.revision,
-                fingerprint: String::new(),
                 fingerprint_version: NO_FINGERPRINT_VERSION,
                 fingerprint_secret_id: config.keys.mint().id().to_owned(),
-                to_hashes: vec![recipient_hash.clone()],
-                recipient_hash,
-                domain_hash,
-                // A single recipient is stored only in the two fields above.
-                recipients: if fact.recipients.are_several() {
-                    recipients
-                } else {
-                    Vec::new()
-                },
-                requested: false,
-                limit: None,
-                app: config.caller.as_ref().map(|app| app.name.clone()),
-                app_tokens: config.caller_tokens(),
-                daily_limit: None,
-                via_emails: false,
-                batch_of: None,
-                search_text: None,
+                to_hashes: vec![base.recipient_hash.clone()],
                 priority: PRIORITY_LAST,
-                bulk: false,
                 // The key for the provider, in the same format as for ordinary mails (`intake/rows.rs`).
-                idempotency_key: format!("sealpost-{}-0", hashes.current_key().key),
-                former: hashes.former,
+                idempotency_key: format!("sealpost-{key}-0"),
                 status: Status::External,
                 cause: "backfilled",
-                relay_at: None,
-                publish_count: 0,
-                not_before: None,
-                not_after: None,
-                content: "".into(),
-                attachments: [].into(),
                 content_bytes: NO_CONTENT_BYTES,
-                keys: hashes.keys,
-                send_id: None,
-                secret_lookup_keys: Vec::new(),
-                secret: None,
-                copies: 0,
-                skips_insert: false,
-                contradicts: false,
+                ..base
             }
         })
         .collect()

@@ -29,7 +29,7 @@ use crate::pipeline::intake::{
     refuse_unless_duplicate,
 };
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// The result for one intent of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -112,7 +112,7 @@ pub async fn replay(
         dry_run,
         replayed,
     } = parse_replay(body, uploads, &Families::of(world, config))?;
-    let now = world.clock().now();
+    let now = world.now();
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);

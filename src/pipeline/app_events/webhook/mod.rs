@@ -29,7 +29,7 @@ use crate::mail::app_event::next_try;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::ports::webhook::{Post, PostError, WebhookSender as _};
-use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
+use crate::ports::{Field, Level, Log as _, World, random_number};
 use crate::provider::resend::signature::sign;
 
 /// How long an endpoint may take to respond.
@@ -61,7 +61,7 @@ pub(super) async fn post_once(
     body: &str,
 ) -> Result<(), PostError> {
     let headers = match &endpoint.keys {
-        Some(keys) => sign(keys, event_id, body, world.clock().now()),
+        Some(keys) => sign(keys, event_id, body, world.now()),
         None if endpoint.is_handler => Vec::new(),
         None => return Err(PostError::SecretMissing),
     };
@@ -86,7 +86,7 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
     if results.is_empty() {
         return true;
     }
-    let now = world.clock().now();
+    let now = world.now();
     let (mut delivered, mut postponed) = (Vec::new(), Vec::new());
     for DeliveryResult { delivery, result } in results {
         let event = &delivery.event;
@@ -98,7 +98,7 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
             Some(Err(error)) => {
                 // The next retry, with back-off; `None` gives the delivery up.
                 let at = next_try(
-                    Millis::new(delivery.since),
+                    delivery.since,
                     delivery.tries.saturating_add(1),
                     now,
                     random_number(world.random()),

@@ -102,7 +102,7 @@ struct Run<'a, W> {
 
 impl<'a, W: World> Run<'a, W> {
     fn new(world: &'a W, config: &'a Config, earlier_runs: RunState) -> Self {
-        let now = world.clock().now();
+        let now = world.now();
         let mut run = Self {
             world,
             config,
@@ -134,19 +134,19 @@ impl<'a, W: World> Run<'a, W> {
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_out_of_budget(&self) -> bool {
         let needed = REQUEST + usize::from(self.endpoint_states.iter().any(EndpointState::needs_lease));
-        !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
+        !self.subrequests.has(needed) || self.world.now() >= self.ends_at
     }
 
     /// Whether the run can start no more posts, and awaits only slow endpoints while a faster one has events waiting.
     fn must_hand_over_early(&self) -> bool {
         self.is_out_of_budget()
             && self.database_step.is_none()
-            && connections::must_hand_over(&self.endpoint_states, self.world.clock().now())
+            && connections::must_hand_over(&self.endpoint_states, self.world.now())
     }
 
     /// Gives out the free connections, to the database first.
     fn use_connections(&mut self) {
-        let now = self.world.clock().now();
+        let now = self.world.now();
         let connections = CONNECTIONS_MAX
             .saturating_sub(self.earlier_runs.busy_connections)
             .max(1);
@@ -264,7 +264,7 @@ impl<'a, W: World> Run<'a, W> {
                 // A lease that ends earlier has been held for longer than a quick endpoint needs.
                 fresh_from: until.minus(connections::QUICK_TIME_MAX),
             };
-            lease(world.database(), config, &request, world.clock().now())
+            lease(world.database(), config, &request, world.now())
                 .await
                 .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
                 .ok()
@@ -307,7 +307,7 @@ impl<'a, W: World> Run<'a, W> {
     }
 
     fn end_post(&mut self, index: usize, result: Result<(), PostError>) {
-        let (post, now) = (self.posts.remove(index), self.world.clock().now());
+        let (post, now) = (self.posts.remove(index), self.world.now());
         if let Some(state) = self.endpoint_states.get_mut(post.endpoint) {
             let has_responded = result != Err(PostError::TimedOut);
             state.end(has_responded.then(|| now.since(post.began)), now);
@@ -389,7 +389,7 @@ impl<'a, W: World> Run<'a, W> {
     ///
     /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
     fn prepare_successor(&mut self) -> RunState {
-        let now = self.world.clock().now();
+        let now = self.world.now();
         let mut next = self.earlier_runs.clone();
         next.runs_before = next.runs_before.saturating_add(1);
         if let Some(newest) = self.posts.last() {
