@@ -22,7 +22,7 @@ use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
 use crate::operate::handler::Failure;
-use crate::operate::story::time;
+use crate::operate::mail_record::time;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
 

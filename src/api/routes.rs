@@ -15,7 +15,7 @@ use crate::operate::handler::Failure;
 use crate::operate::health;
 use crate::operate::metrics;
 use crate::operate::run::{operate, run_for_app, to_response};
-use crate::operate::story::no_such_intent;
+use crate::operate::mail_record::no_such_intent;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 

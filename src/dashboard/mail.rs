@@ -33,7 +33,7 @@ use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::CanSendAgain;
-use crate::operate::story::Story as MailRecord;
+use crate::operate::mail_record::MailRecord;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};

@@ -1,7 +1,7 @@
 //! `GET /v1/alarms`: lists the conditions that need an operator now, such as late mails or a paused provider.
 
 use super::handler::{Context, Failure};
-use super::story::time;
+use super::mail_record::time;
 use crate::db::monitoring::alarms;
 use crate::http::lists::Page;
 use crate::http::responses::{Items, Time, responses};

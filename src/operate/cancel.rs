@@ -12,7 +12,7 @@
 //! find a finished mail and acknowledge it.
 
 use super::handler::{Context, Failure};
-use super::story::no_such_intent;
+use super::mail_record::no_such_intent;
 use crate::db::operate::cancel::{cancel_with_copies, is_canceled_on_request};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::responses::{ProblemDocument, responses};

@@ -2,7 +2,7 @@
 //! which actions are possible. The reasoning is in `mail/explain`; this handler loads the data and builds the response.
 
 use super::handler::{Context, Failure};
-use super::story::{SecondCopy, no_such_intent, second_copy, time};
+use super::mail_record::{SecondCopy, no_such_intent, second_copy, time};
 use crate::db::operate::explain::explanation_data;
 use crate::db::operate::inspect::{AttemptRow, effective_row};
 use crate::http::responses::{Time, responses};

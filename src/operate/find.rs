@@ -10,7 +10,7 @@
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
 use super::search::{FoundMail, Matches, SearchArguments, exact_matches, search_result};
-use super::story::time;
+use super::mail_record::time;
 use crate::db::monitoring::refusals;
 use crate::db::operate::find::{candidates, log_and_bound_scan, read_found, store_search_texts};
 use crate::db::operate::search::Filter;

@@ -1,7 +1,7 @@
 //! The argument and result types shared by all handlers of the operators' API.
 
 use super::failure::database_failed;
-use super::story::no_such_intent;
+use super::mail_record::no_such_intent;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Reservation;

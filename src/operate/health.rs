@@ -4,7 +4,7 @@
 use core::time::Duration;
 
 use super::pauses::{ShownPause, listed};
-use super::story::time;
+use super::mail_record::time;
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;

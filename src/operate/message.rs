@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::handler::{Context, Failure};
 use super::send_again::CanSendAgain;
-use super::story::{no_such_intent, time};
+use super::mail_record::{no_such_intent, time};
 use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;

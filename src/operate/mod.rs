@@ -37,7 +37,7 @@ pub(crate) mod run;
 pub(crate) mod search;
 mod search_keys;
 pub(crate) mod send_again;
-pub(crate) mod story;
+pub(crate) mod mail_record;
 pub(crate) mod suppressions;
 pub(crate) mod timeline;
 pub(crate) mod tokens;

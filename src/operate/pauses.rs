@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::handler::{Context, Done, Failure};
-use super::story::time;
+use super::mail_record::time;
 use super::suppressions::known_family;
 use crate::db::operate::pauses::{self, Pause};
 use crate::http::lists::{note, selection};

@@ -12,7 +12,7 @@ use super::dead_letters::retry;
 use super::handler::{Context, Done, Failure};
 use super::quarantined_body::without_secrets;
 use super::retry_dead;
-use super::story::time;
+use super::mail_record::time;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;

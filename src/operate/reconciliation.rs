@@ -7,7 +7,7 @@ use az::SaturatingAs;
 
 use super::handler::{Context, Failure};
 use super::mails;
-use super::story::time;
+use super::mail_record::time;
 use crate::db::provider_events::differences::{self, Gap, UnmatchedEvent};
 use crate::db::provider_events::reconciliations::{self, days};
 use crate::http::lists::{Page, query_invalid, required_note};

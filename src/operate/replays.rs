@@ -5,7 +5,7 @@
 //! for each *mode*: `send` sends the new mails, and `backfill` only records them.
 
 use super::handler::{Context, Failure};
-use super::story::time;
+use super::mail_record::time;
 use crate::db::replays::{Totals, latest, totals};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;

@@ -15,7 +15,7 @@ use super::download::{BYTES, download};
 use super::dry_run::{OperationWorld, options};
 use super::failure::{database_failed, operation_failed};
 use super::handler::{Context, Done, Failure};
-use super::story::{no_such_intent, story};
+use super::mail_record::{no_such_intent, mail_record};
 use crate::config::Config;
 use crate::db::intake::origin::origin;
 use crate::http::auth::Operator;
@@ -73,8 +73,8 @@ pub(crate) async fn run_for_app<W: World>(
         return Ok(no_such_intent());
     }
     match operation.name {
-        // The API calls a mail an *intent*, and `story` is its state and history.
-        "intent" => Ok(Response::json(200, story(world, id).await?)),
+        // The API calls a mail an *intent*, and `mail_record` is its state and history.
+        "intent" => Ok(Response::json(200, mail_record(world, id).await?)),
         "cancel" => cancel_for_app(world, request, operation, id).await,
         _ => Ok(Response::no_such_endpoint()),
     }

@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use super::handler::{Context, Failure, optional_time};
 use super::search_keys::key_hashes;
-use super::story::time;
+use super::mail_record::time;
 use crate::config::Config;
 use crate::db::operate::search::{Filter, FoundRow, SearchTerms, find, newest};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};

@@ -11,7 +11,7 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure};
-use super::story::no_such_intent;
+use super::mail_record::no_such_intent;
 use crate::config::Config;
 use crate::db::facts::about;
 use crate::db::intake::record::NewIntent;

@@ -1,12 +1,12 @@
 //! `GET /v1/intents/{id}/timeline`: what happened to a mail, in one list of plain sentences without personal data.
 //!
 //! The API calls a requested mail an *intent*. Its *retention* is the time for which its content and history are kept.
-//! A `Story` has the mail's database row (`intent`), attempts, state changes (`events`) and provider events.
+//! A `MailHistory` has the mail's database row (`intent`), attempts, state changes (`events`) and provider events.
 
 use super::handler::{Context, Failure};
-use super::story::{no_such_intent, second_copy, time};
+use super::mail_record::{no_such_intent, second_copy, time};
 use crate::config::{AppEndpoint, Config};
-use crate::db::operate::inspect::{AttemptRow, IntentRow, ProviderEventRow, Story};
+use crate::db::operate::inspect::{AttemptRow, IntentRow, ProviderEventRow, MailHistory};
 use crate::db::operate::message::{AppEventRow, TimelineData, timeline_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
@@ -23,30 +23,30 @@ const SHARED_ENDPOINT: &str = "";
 
 /// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
-    let history = timeline_data(context.world.database(), context.mail_id()?).await?;
-    Ok(timeline(&history.ok_or_else(no_such_intent)?, context.config))
+    let data = timeline_data(context.world.database(), context.mail_id()?).await?;
+    Ok(timeline(&data.ok_or_else(no_such_intent)?, context.config))
 }
 
 /// Merges a mail's attempts, state changes, provider events and events for the app into one chronological list.
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
-pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
-    let (story, row) = (&history.story, &history.story.intent);
+pub(super) fn timeline(data: &TimelineData, config: &Config) -> Timeline {
+    let (history, row) = (&data.history, &data.history.intent);
     let mut steps = creation_steps(row);
-    steps.extend(story.attempts.iter().filter_map(failed_attempt_step));
-    steps.extend(second_copy_step(story));
-    steps.extend(state_steps(story));
-    steps.extend(left_out_steps(row, &history.outcomes));
-    steps.extend(delivery_steps(story, &history.outcomes.left_out));
+    steps.extend(history.attempts.iter().filter_map(failed_attempt_step));
+    steps.extend(second_copy_step(history));
+    steps.extend(state_steps(history));
+    steps.extend(left_out_steps(row, &data.outcomes));
+    steps.extend(delivery_steps(history, &data.outcomes.left_out));
     let unsubscribed = "The recipient used its link to unsubscribe.";
     steps.extend(
         row.unsubscribed_at
             .map(|at| step(at, "unsubscribed", unsubscribed, None)),
     );
     // These rows are loaded newest first.
-    let app_events = history.app_events.iter().rev();
-    steps.extend(app_events.filter_map(|event| app_event_step(event, story, config)));
-    steps.extend(history.copies.iter().map(|copy| {
+    let app_events = data.app_events.iter().rev();
+    steps.extend(app_events.filter_map(|event| app_event_step(event, history, config)));
+    steps.extend(data.copies.iter().map(|copy| {
         let text = format!("An operator had it sent again as {}.", copy.id);
         step(copy.created_at, "sent_again", &text, None)
     }));
@@ -61,8 +61,8 @@ pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
         family: row.family.clone(),
         state: row.state.clone(),
         resend_of: row.resend_of.clone(),
-        sent_again_as: history.copies.iter().map(|copy| copy.id.clone()).collect(),
-        recipients: recipients(&history.outcomes),
+        sent_again_as: data.copies.iter().map(|copy| copy.id.clone()).collect(),
+        recipients: recipients(&data.outcomes),
         timeline: steps,
     }
 }
@@ -85,10 +85,10 @@ fn creation_steps(row: &IntentRow) -> Vec<TimelineStep> {
 }
 
 /// A mail can be configured to go out through a second provider if its first attempt got no clear response.
-fn second_copy_step(story: &Story) -> Option<TimelineStep> {
-    let copy = second_copy(&story.intent)?;
-    let last_attempt = story.attempts.iter().rfind(|attempt| attempt.provider == copy.provider);
-    let at = last_attempt.map_or(sending_ended_at(&story.intent), |attempt| attempt.opened_at);
+fn second_copy_step(history: &MailHistory) -> Option<TimelineStep> {
+    let copy = second_copy(&history.intent)?;
+    let last_attempt = history.attempts.iter().rfind(|attempt| attempt.provider == copy.provider);
+    let at = last_attempt.map_or(sending_ended_at(&history.intent), |attempt| attempt.opened_at);
     Some(step(at, "second_copy", &copy.text, None))
 }
 
@@ -179,10 +179,10 @@ fn failed_attempt_step(attempt: &AttemptRow) -> Option<TimelineStep> {
 
 /// The steps for the state changes that matter to a reader. If retention has deleted the history, the final state comes
 /// from the mail's row.
-fn state_steps(story: &Story) -> Vec<TimelineStep> {
-    let row = &story.intent;
+fn state_steps(history: &MailHistory) -> Vec<TimelineStep> {
+    let row = &history.intent;
     let (mut steps, mut last_status) = (Vec::new(), None);
-    for change in &story.events {
+    for change in &history.events {
         // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
         if change.from_status != Some(change.to_status) || change.to_status == Status::Retry {
             steps.extend(state_step(row, change.at, change.to_status, &change.cause));
@@ -249,9 +249,9 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 
 /// The steps for the provider's events. If retention has deleted them, their result comes from the mail's row.
 /// `left_out` has the positions of recipients who were not sent the mail.
-fn delivery_steps(story: &Story, left_out: &[usize]) -> Vec<TimelineStep> {
-    let row = &story.intent;
-    let mut events = story.provider_events.clone();
+fn delivery_steps(history: &MailHistory, left_out: &[usize]) -> Vec<TimelineStep> {
+    let row = &history.intent;
+    let mut events = history.provider_events.clone();
     if events.is_empty()
         && let (Some(at), Some(event_type)) = (row.delivery_at, row.delivery.clone())
     {
@@ -309,10 +309,10 @@ fn delivery_step(event: &ProviderEventRow, row: &IntentRow, left_out: &[usize]) 
 
 /// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
 /// delivery is not stored.
-fn app_event_step(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimelineStep> {
+fn app_event_step(event: &AppEventRow, history: &MailHistory, config: &Config) -> Option<TimelineStep> {
     // `word` is the stored state or provider event type, which is mapped to the event's public name.
     let name = AppEventType::of_row(&event.word, event.is_provider_event)?.as_str();
-    let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
+    let endpoint = endpoint_of(config, history.intent.app.as_deref(), &history.intent.app_tokens);
     let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
     let (outcome, text) = match &event.last_error {
         Some(error) if event.is_given_up => (

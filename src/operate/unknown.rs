@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure};
 use super::run::NoArguments;
-use super::story::{no_such_intent, time};
+use super::mail_record::{no_such_intent, time};
 use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
 use crate::db::publish::{InlineSend, Reservation};
 use crate::http::lists::{Page, note, query_invalid};

@@ -4,7 +4,7 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Failure};
-use super::story::time;
+use super::mail_record::time;
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::Response;

@@ -21,7 +21,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
 use crate::operate::handler::Failure;
-use crate::operate::story::time;
+use crate::operate::mail_record::time;
 use crate::pipeline::intake::default_deadlines;
 use crate::pipeline::view::{MailView, ShownHead, Wording};
 use crate::ports::{Clock as _, World};

@@ -134,7 +134,7 @@ pub struct ProviderEventRow {
 }
 
 /// One mail's history.
-pub struct Story {
+pub struct MailHistory {
     /// The row.
     pub intent: IntentRow,
     /// Its attempts, oldest first.
@@ -146,10 +146,10 @@ pub struct Story {
 }
 
 /// Reads one mail's history; `None` if there is no such mail.
-pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
+pub async fn mail_history(database: &impl Database, id: &str) -> Result<Option<MailHistory>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let story = HistoryRead::add(&mut transaction, id);
-    story.read(&transaction.run(database).await?)
+    let history = HistoryRead::add(&mut transaction, id);
+    history.read(&transaction.run(database).await?)
 }
 
 /// The statements of a transaction that read one mail's history.
@@ -170,11 +170,11 @@ impl HistoryRead {
         }
     }
 
-    pub(super) fn read(&self, results: &Results) -> Result<Option<Story>, DatabaseError> {
+    pub(super) fn read(&self, results: &Results) -> Result<Option<MailHistory>, DatabaseError> {
         let Some(intent) = results.first(&self.intent)? else {
             return Ok(None);
         };
-        Ok(Some(Story {
+        Ok(Some(MailHistory {
             intent,
             attempts: results.all(&self.attempts)?,
             events: results.all(&self.events)?,

@@ -1,7 +1,7 @@
 //! Reads one mail in full for an operator: its timeline, content and attachments. Content and attachments are personal
 //! data, so the transaction that reads them also records the access in the operator log.
 
-use super::inspect::{HISTORY_ROWS_MAX, HistoryRead, Story};
+use super::inspect::{HISTORY_ROWS_MAX, HistoryRead, MailHistory};
 use super::operator_log::Attribution;
 use super::reveal::reveal_line;
 use crate::db::row::{derive_with, row};
@@ -103,7 +103,7 @@ pub struct AppEventRow {
 /// The data for a mail's timeline, without personal data.
 pub struct TimelineData {
     /// Its row, attempts, state changes and provider events.
-    pub story: Story,
+    pub history: MailHistory,
     /// The events for the app, the newest first.
     pub app_events: Vec<AppEventRow>,
     /// The copies created by sending it again.
@@ -114,7 +114,7 @@ pub struct TimelineData {
 
 /// The statements of a transaction that read [`TimelineData`].
 struct TimelineRead {
-    story: HistoryRead,
+    history: HistoryRead,
     app_events: Handle<AppEventRow>,
     copies: Handle<CopyRow>,
     outcomes: Handle<RecipientResults>,
@@ -123,7 +123,7 @@ struct TimelineRead {
 impl TimelineRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
         Self {
-            story: HistoryRead::add(transaction, id),
+            history: HistoryRead::add(transaction, id),
             app_events: transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
             copies: transaction.fetch(query!("operate/copies", id = id)),
             outcomes: transaction.fetch(query!("operate/reach", id = id)),
@@ -132,9 +132,9 @@ impl TimelineRead {
 
     fn read(&self, results: &Results) -> Result<Option<TimelineData>, DatabaseError> {
         let (app_events, copies) = (results.all(&self.app_events)?, results.all(&self.copies)?);
-        let mail = self.story.read(results)?.zip(results.first(&self.outcomes)?);
-        Ok(mail.map(|(story, outcomes)| TimelineData {
-            story,
+        let mail = self.history.read(results)?.zip(results.first(&self.outcomes)?);
+        Ok(mail.map(|(history, outcomes)| TimelineData {
+            history,
             app_events,
             copies,
             outcomes,

@@ -33,7 +33,7 @@ use crate::http::responses::{Items, Paged};
 use crate::operate::handler::{Context, Done, Failure};
 use crate::operate::{
     alarms, audit, cancel, causes, explain, file, find, forget, mails, message, pauses, purge, quarantine, queues,
-    rates, reconciliation, replays, retry_dead, reveal, search, send_again, story, suppressions, timeline, tokens,
+    rates, reconciliation, replays, retry_dead, reveal, search, send_again, mail_record, suppressions, timeline, tokens,
     try_now, unknown, webhook,
 };
 use crate::ports::World;
@@ -119,7 +119,7 @@ operations! {
     shows(Viewer, "explain", "/v1/explain/{id}", explain::respond => Explain(explain::Explained),
         "Tells a mail's state, why it has not been sent, what happens next, and what you can do now.",
         [MAIL_ID]),
-    shows(Viewer, "intent", "/v1/intents/{id}", story::respond => Intent(story::Story),
+    shows(Viewer, "intent", "/v1/intents/{id}", mail_record::respond => Intent(mail_record::MailRecord),
         "Shows a mail's full record: its times, attempts, changes of state and the provider's events.",
         [MAIL_ID]).for_apps(),
     changes(Admin, "cancel", "/v1/intents/{id}/cancel", cancel::respond => Cancel(cancel::Canceled),

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use self::explanation::{EVERYTHING, Explanation, explained_as, explanation};
 use super::handler::{Context, Failure};
-use super::story::time;
+use super::mail_record::time;
 use crate::config::Config;
 use crate::db::monitoring::alarms;
 use crate::db::monitoring::causes::{HeldGroup, causes};

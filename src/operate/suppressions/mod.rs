@@ -11,7 +11,7 @@ use serde::Deserialize;
 pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure, optional_time};
-use super::story::time;
+use super::mail_record::time;
 use crate::config::Config;
 use crate::db::monitoring::refusals;
 use crate::db::operate::mails::RecentMail;

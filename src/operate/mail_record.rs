@@ -17,14 +17,14 @@ pub(crate) fn no_such_intent() -> Response {
 }
 
 /// The handler for operators. Requests from apps go through `run.rs`.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Story, Failure> {
-    story(context.world, context.mail_id()?).await
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailRecord, Failure> {
+    mail_record(context.world, context.mail_id()?).await
 }
 
 /// Responds with a mail's state, attempts, state changes and provider events.
-pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failure> {
-    let story = inspect::story(world.database(), id).await?.ok_or_else(no_such_intent)?;
-    let attempts = story
+pub(crate) async fn mail_record<W: World>(world: &W, id: &str) -> Result<MailRecord, Failure> {
+    let history = inspect::mail_history(world.database(), id).await?.ok_or_else(no_such_intent)?;
+    let attempts = history
         .attempts
         .into_iter()
         .map(|attempt| Attempt {
@@ -37,7 +37,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             provider: attempt.provider,
         })
         .collect();
-    let events = story
+    let events = history
         .events
         .into_iter()
         .map(|event| StateChange {
@@ -48,7 +48,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             replay_batch: event.replay_batch,
         })
         .collect();
-    let provider_events = story
+    let provider_events = history
         .provider_events
         .into_iter()
         .map(|provider_event| ProviderEvent {
@@ -59,10 +59,10 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             recipient_unclear: provider_event.recipient_unclear,
         })
         .collect();
-    let row = story.intent;
+    let row = history.intent;
     // If the mail was sent again as a new one, the fields about its state come from that replacement.
     let effective = inspect::effective_row(world.database(), &row).await?;
-    Ok(Story {
+    Ok(MailRecord {
         second_copy: second_copy(&row),
         id: row.id,
         seq: row.seq,
@@ -179,7 +179,8 @@ responses! {
     }
 
     /// An intent's state and history, without personal data.
-    struct Story {
+    #[serde(rename = "Story")]
+    struct MailRecord {
         id: String,
         // Its sequence number, which rises in the order of recording.
         seq: i64,
