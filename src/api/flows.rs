@@ -21,8 +21,7 @@ use crate::http::message::{Request, Response};
 use crate::http::responses::{OrNull, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
-use crate::operate::handler::Failure;
-use crate::operate::mail_record::time;
+use crate::operate::handler::{Failure, time};
 use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
 

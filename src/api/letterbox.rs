@@ -14,8 +14,7 @@ use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
-use crate::operate::handler::Failure;
-use crate::operate::mail_record::time;
+use crate::operate::handler::{Failure, time};
 use crate::pipeline::letterbox::{LETTERBOX_ROWS_MAX, RowSelection, adopt_letterbox_rows};
 use crate::ports::World;
 

@@ -11,11 +11,10 @@ use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
-use crate::operate::handler::Failure;
+use crate::operate::handler::{Failure, no_such_intent};
 use crate::operate::health;
 use crate::operate::metrics;
 use crate::operate::run::{operate, run_for_app, to_response};
-use crate::operate::mail_record::no_such_intent;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 

@@ -82,18 +82,17 @@ pub(super) fn waiting(list: &ListContext<'_>, items: &[Mail]) -> Markup {
 
 /// Renders the list of sent mails, or of mails that did not arrive.
 pub(super) fn ended(list: &ListContext<'_>, items: &[Mail]) -> Markup {
-    let rows = items.iter().map(|mail| MailRow {
+    let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         time: mail.settled_at,
         ..mail.into()
-    });
-    let rows: Vec<_> = rows.collect();
+    }));
     let period = period_filter(&list.visit.params, "settledFrom", "settledUntil");
     html! { (filters(list, &rows, "mails", &period, &[])) (mails(list, "When", &rows)) }
 }
 
 /// Renders the mails that the provider may or may not have accepted, which an operator has to resolve.
 pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
-    let rows = items.iter().map(|mail| MailRow {
+    let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
         status: "unknown",
@@ -109,8 +108,8 @@ pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
             },
         ),
         ..MailRow::default()
-    });
-    mails(list, "Since", &rows.collect::<Vec<_>>())
+    }));
+    mails(list, "Since", &rows)
 }
 
 pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup {
@@ -127,7 +126,7 @@ pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup
     if !items.is_empty() {
         actions.push(list.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
     }
-    let rows = items.iter().map(|mail| MailRow {
+    let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
         status: "dead_letter",
@@ -138,8 +137,7 @@ pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup
             (visit.button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
         },
         ..MailRow::default()
-    });
-    let rows: Vec<_> = rows.collect();
+    }));
     html! {
         (switch(
             "dead_letters",
@@ -154,18 +152,18 @@ pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup
 
 /// Renders the sent mails for which the provider has reported neither a delivery nor a bounce.
 pub(super) fn undelivered(list: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
-    let rows = items.iter().map(|mail| MailRow {
+    let rows = Vec::from_iter(items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
         status: "sent",
         delivery: or_empty(&mail.delivery),
         time: Some(mail.sent_at),
         ..MailRow::default()
-    });
+    }));
     let ages = [("24", "Older than a day"), ("1", "An hour"), ("72", "Three days")];
     html! {
         (switch("undelivered", &list.visit.params, "hours", &ages))
-        (mails(list, "Sent", &rows.collect::<Vec<_>>()))
+        (mails(list, "Sent", &rows))
     }
 }
 

@@ -105,8 +105,7 @@ fn mail_list_url(cause: &Holdup) -> String {
         return url("undelivered_events", &[]);
     }
     // Dead letters are mails that are stuck until an operator acts.
-    let dead_class = or_empty(&cause.dead_class);
-    if !dead_class.is_empty() {
+    if let Some(dead_class) = &cause.dead_class {
         return url("dead_letters", &[("class", dead_class)]);
     }
     // A pause covers all mail (`*`), one provider or one family (kind of mail). The list can only filter by family.

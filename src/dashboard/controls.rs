@@ -199,7 +199,7 @@ pub(super) fn families(queues: &[Queue]) -> Markup {
         _ => html! { (grouped(number)) (unit) },
     };
     let cells = |family: &FamilySettings| {
-        let (name, mode) = (family.name, family.mode);
+        let FamilySettings { name, mode, .. } = *family;
         vec![
             link(&url("mails", &[("family", name)]), name),
             badge(&phrase(mode), if mode == "live" { Tone::Good } else { Tone::Warn }),

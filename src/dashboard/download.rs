@@ -2,10 +2,10 @@
 //! have chosen to see such data, and the download is logged.
 
 use super::frame::{PageContext, redirect};
-use super::parts::{mail_url, plain, refusal_alert};
+use super::parts::{mail_url, refusal_alert};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
-use crate::operate::download::download;
+use crate::operate::file::download;
 use crate::ports::World;
 
 /// Responds with the attachment at `position`. While personal data is hidden, it redirects to the mail's page instead.
@@ -24,7 +24,7 @@ pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response 
         Err(refused) => visit.page(
             refused.status,
             "/mails",
-            &plain("This file cannot be downloaded"),
+            &"This file cannot be downloaded",
             &refusal_alert(&refused),
         ),
     }

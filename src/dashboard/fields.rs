@@ -100,7 +100,6 @@ impl Fields {
                 ArgumentType::Texts(_) => text
                     .split([',', ' ', '\n', '\r'])
                     .filter(|text| !text.is_empty())
-                    .map(Value::from)
                     .collect(),
             };
             arguments.insert(argument.name.to_owned(), value);

@@ -22,7 +22,7 @@ use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
 use super::operation_page::{Field, Input, OperationPage};
 use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
-use super::parts::{alert, hidden, input, link, mail_url, plain, refusal_alert, search_url};
+use super::parts::{alert, hidden, input, link, mail_url, refusal_alert, search_url};
 use super::personal::Revealed;
 use super::search_box::exact_search;
 use crate::http::lists::{note, query_invalid, required_note};
@@ -180,8 +180,7 @@ impl Form<'_> {
 
     fn page(&self, status: u16, body: &Markup) -> Response {
         let body = html! { p.lead { (self.action.about) } (self.target) div.card.sheet { (body) } };
-        self.visit
-            .page(status, self.action.tab, &plain(self.action.title), &body)
+        self.visit.page(status, self.action.tab, &self.action.title, &body)
     }
 
     /// Whether the operation requires a note; `None` if it has no such argument.

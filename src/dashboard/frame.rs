@@ -3,7 +3,7 @@
 
 use core::cell::Cell;
 
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Markup, Render, html};
 use serde_json::Value;
 
 use super::access::SIGN_OUT;
@@ -136,7 +136,7 @@ impl Visit<'_> {
     }
 
     /// Wraps `body` in a whole page. `menu_path` is the page's path in the menu, or that of the list it belongs to.
-    pub(super) fn page(&self, status: u16, menu_path: &str, title: &Markup, body: &Markup) -> Response {
+    pub(super) fn page(&self, status: u16, menu_path: &str, title: &dyn Render, body: &Markup) -> Response {
         // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
         // of the first of them, and get an extra row of links.
         let is_set_up = SET_UP.iter().any(|(path, _)| *path == menu_path);

@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use super::fields::Fields;
 use super::frame::{PageContext, Visit};
 use super::operation_page::{OperationPage, page};
-use super::parts::{paging, plain, refusal_with_link, switch};
+use super::parts::{paging, refusal_with_link, switch};
 use super::personal::Revealed;
 use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
@@ -117,7 +117,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
         Err(refused) => {
             let problem = refusal_with_link(&refused, &format!("/dashboard{}", page.tab), "Show the whole list");
             let body = html! { p.lead { (page.about) } (problem) };
-            return visit.page(refused.status, page.tab, &plain(page.title), &body);
+            return visit.page(refused.status, page.tab, &page.title, &body);
         }
     };
     let mut list = ListContext {
@@ -154,7 +154,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, page: &Operatio
             ))
         } (content) (paging(page.name, &visit.params, next.as_deref()))
     };
-    visit.page(200, page.tab, &plain(page.title), &body)
+    visit.page(200, page.tab, &page.title, &body)
 }
 
 /// Returns the ids of the mails whose recipients a list can show.

@@ -106,7 +106,6 @@ fn revealed(entry: &LogEntry) -> Markup {
 /// Renders the results of the daily checks. A "report" is an event from the provider, such as a delivery or a bounce.
 pub(super) fn days(visit: &Visit<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
-        let day_query = [("day", day.day.as_str())];
         let missing = day.missing;
         let findings = [
             (day.owed, "mail", " not finished"),
@@ -125,7 +124,7 @@ pub(super) fn days(visit: &Visit<'_>, items: &[ReconciledDay]) -> Markup {
             },
             plain(&grouped(day.sent)),
             plain(&grouped(day.recorded)),
-            html! { @if !is_clean { (visit.button(&url("differences", &day_query), "See the findings")) } },
+            html! { @if !is_clean { (visit.button(&url("differences", &[("day", &day.day)]), "See the findings")) } },
         ]
     };
     let columns = ["Day", "Result", "Sent that day", "Recorded in all", ""];

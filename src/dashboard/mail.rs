@@ -31,9 +31,9 @@ use crate::mail::rates::is_rate_reason;
 use crate::mail::status::Status;
 use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
+use crate::operate::mail_record::MailRecord;
 use crate::operate::message::ShownMessage;
 use crate::operate::send_again::CanSendAgain;
-use crate::operate::mail_record::MailRecord;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
@@ -75,7 +75,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         (Ok(explained), Ok(record), Ok(OperationResponse::Timeline(history))) => (explained, record, history, None),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
             let body = refusal_with_link(refused, "/dashboard/mails", "See all mails");
-            return visit.page(refused.status, "/mails", &plain("This mail cannot be shown"), &body);
+            return visit.page(refused.status, "/mails", &"This mail cannot be shown", &body);
         }
         _ => return super::not_found(),
     };

@@ -121,7 +121,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             }
         }
     };
-    visit.page(200, "", &plain("Overview"), &body)
+    visit.page(200, "", &"Overview", &body)
 }
 
 /// Converts the rows that one refresh reads into a wait, at `MS_PER_ROW` each. `live.js` spaces its refreshes by this,

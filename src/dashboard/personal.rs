@@ -7,7 +7,7 @@ use maud::{Markup, html};
 
 use super::fields::Fields;
 use super::frame::{PageContext, Visit, redirect};
-use super::parts::{hidden, plain, refusal_alert, refusal_with_link};
+use super::parts::{hidden, refusal_alert, refusal_with_link};
 use super::session::REVEAL;
 use crate::http::lists::note;
 use crate::http::message::Response;
@@ -43,7 +43,7 @@ pub(super) fn show(visit: &Visit<'_>) -> Response {
     // Validate the reason. It must not contain an email address, because the log is kept for ever.
     if let Err(problem) = note(Some(reason.clone())) {
         let body = refusal_with_link(&problem, visit.params.back(), "Go back");
-        return visit.page(422, "/mails", &plain("Show personal data"), &body);
+        return visit.page(422, "/mails", &"Show personal data", &body);
     }
     redirect(visit.params.back()).with_header("set-cookie", visit.session.reveal(&reason, visit.now))
 }

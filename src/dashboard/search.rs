@@ -86,7 +86,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
         (_, Some(address)) => html! { "Mails to " (address) },
         (_, None) => html! { "Mails to recipient " (short(hash)) },
     };
-    let text_if_empty = if !or_empty(&found.next).is_empty() {
+    let text_if_empty = if found.next.is_some() {
         "None of the mails that were looked through matches. The next page looks further back."
     } else if params.has_any(&FILTERS) {
         "No mail matches these filters."

@@ -7,7 +7,7 @@
 use super::fields::{Fields, url};
 use super::format::or_empty;
 use super::frame::{PageContext, redirect};
-use super::parts::{mail_url, plain, refusal_with_link, search_url};
+use super::parts::{mail_url, refusal_with_link, search_url};
 use crate::http::message::Response;
 use crate::mail::search::query::bare;
 use crate::operate::find::FoundByParts;
@@ -43,7 +43,7 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
         Err(refused) => {
             let body = refusal_with_link(&refused, "/dashboard/mails", "See all mails");
             let status = if refused.status >= 500 { 503 } else { 200 };
-            return visit.page(status, "/mails", &plain("No mail found"), &body);
+            return visit.page(status, "/mails", &"No mail found", &body);
         }
     };
     if needs_word_search(context, text, &found).await {
@@ -66,8 +66,7 @@ pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &
 
 /// Whether to show the word search instead of what the exact search has `found`.
 async fn needs_word_search<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
-    let hash = or_empty(&found.recipient_hash);
-    if !hash.is_empty() {
+    if let Some(hash) = &found.recipient_hash {
         // The text has other words besides the recipient's address.
         if text.contains(' ') && word_search_finds_more(context, text, found).await {
             return true;

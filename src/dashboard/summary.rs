@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use super::fields::Fields;
 use super::format::grouped;
 use super::frame::PageContext;
-use super::parts::{Tone, plain, tile};
+use super::parts::{Tone, tile};
 use super::troubles;
 use crate::http::message::Response;
 use crate::http::responses::Paged;
@@ -26,7 +26,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     )
     .await;
     let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
-    context.visit.page(200, "/attention", &plain("Needs attention"), &body)
+    context.visit.page(200, "/attention", &"Needs attention", &body)
 }
 
 /// Renders a tile with a count for each kind of task. An argument is `None` if it was not read, and is then left out.

@@ -1,7 +1,6 @@
 //! `GET /v1/alarms`: lists the conditions that need an operator now, such as late mails or a paused provider.
 
-use super::handler::{Context, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Failure, time};
 use crate::db::monitoring::alarms;
 use crate::http::lists::Page;
 use crate::http::responses::{Items, Time, responses};

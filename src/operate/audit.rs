@@ -1,7 +1,6 @@
 //! `GET /v1/audit`: lists the operator log, the audit trail of what operators have changed or viewed.
 
-use super::handler::{Context, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Failure, time};
 use crate::db::operate::operator_log::{Linked, Start, VIEWS, lines};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::responses::{Paged, Time, responses};

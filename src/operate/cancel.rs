@@ -11,8 +11,7 @@
 //! and all its copies, so the request can be repeated after a crash. The queue message is left alone: its consumer will
 //! find a finished mail and acknowledge it.
 
-use super::handler::{Context, Failure};
-use super::mail_record::no_such_intent;
+use super::handler::{Context, Failure, no_such_intent};
 use crate::db::operate::cancel::{cancel_with_copies, is_canceled_on_request};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::responses::{ProblemDocument, responses};

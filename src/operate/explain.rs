@@ -1,8 +1,8 @@
 //! `GET /v1/explain/{id}`: explains a mail's state to an operator: why it has not been sent, what happens next, and
 //! which actions are possible. The reasoning is in `mail/explain`; this handler loads the data and builds the response.
 
-use super::handler::{Context, Failure};
-use super::mail_record::{SecondCopy, no_such_intent, second_copy, time};
+use super::handler::{Context, Failure, no_such_intent, time};
+use super::mail_record::{SecondCopy, second_copy};
 use crate::db::operate::explain::explanation_data;
 use crate::db::operate::inspect::{AttemptRow, effective_row};
 use crate::http::responses::{Time, responses};
@@ -55,7 +55,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         family: mail.family.clone(),
         status: effective.status,
         cause: effective.cause,
-        state_of: row.state_of.clone(),
+        second_copy: second_copy(&row),
+        state_of: row.state_of,
         delivery: effective.delivery,
         why: explanation.why,
         text,
@@ -64,7 +65,6 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
             .or(expiry_advice)
             .or((row.recipients_limited > 0).then_some(SOME_LIMITED)),
         held_by: stored.last_wait,
-        second_copy: second_copy(&row),
         until: explanation.until.map(Time),
         stop: explanation.stop.map(Cause::as_str),
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),

@@ -8,9 +8,8 @@
 //! and saved for the next search. A crash is harmless: it leaves only the log line and some of those texts.
 
 use super::causes::refused::RefusedMail;
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, time};
 use super::search::{FoundMail, Matches, SearchArguments, exact_matches, search_result};
-use super::mail_record::time;
 use crate::db::monitoring::refusals;
 use crate::db::operate::find::{candidates, log_and_bound_scan, read_found, store_search_texts};
 use crate::db::operate::search::Filter;
@@ -185,7 +184,6 @@ async fn scan<W: World>(
 
 responses! {
     /// One page of a search, the newest mail first. Parts of a text find only mails within their retention.
-    #[derive(Default)]
     struct FoundByParts {
         items: Vec<FoundMail>,
         /// On the first page, if `q` names a recipient: their refused mails, whatever the filters.

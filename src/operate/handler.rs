@@ -1,14 +1,13 @@
-//! The argument and result types shared by all handlers of the operators' API.
+//! The types and helpers shared by all handlers of the operators' API.
 
 use super::failure::database_failed;
-use super::mail_record::no_such_intent;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Reservation;
 use crate::http::auth::Operator;
 use crate::http::lists;
 use crate::http::message::{Request, Response};
-use crate::http::responses::ProblemDocument;
+use crate::http::responses::{ProblemDocument, Time};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
@@ -162,4 +161,14 @@ impl From<DatabaseError> for Failure {
     fn from(error: DatabaseError) -> Self {
         Self::Database(error)
     }
+}
+
+/// The error response for an unknown mail id.
+pub(crate) fn no_such_intent() -> Response {
+    Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
+}
+
+/// Wraps a timestamp so that it is serialised as RFC 3339.
+pub(crate) fn time(unix_ms: i64) -> Time {
+    Time(Millis::new(unix_ms))
 }

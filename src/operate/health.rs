@@ -3,8 +3,8 @@
 
 use core::time::Duration;
 
+use super::handler::time;
 use super::pauses::{ShownPause, listed};
-use super::mail_record::time;
 use crate::config::Config;
 use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;

@@ -1,20 +1,12 @@
 //! `GET /v1/intents/{id}`: one mail's state and history, without personal data. (The API calls a recorded mail an
-//! *intent*.) The module also has a few helpers that other handlers share.
+//! *intent*.)
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, no_such_intent, time};
 use crate::db::operate::inspect;
-use crate::http::message::Response;
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
-use crate::mail::codes::RefusalCode;
 use crate::mail::status::{Phase, Status};
-use crate::mail::time::Millis;
 use crate::ports::World;
-
-/// The error response for an unknown mail id.
-pub(crate) fn no_such_intent() -> Response {
-    Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
-}
 
 /// The handler for operators. Requests from apps go through `run.rs`.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailRecord, Failure> {
@@ -23,7 +15,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailRec
 
 /// Responds with a mail's state, attempts, state changes and provider events.
 pub(crate) async fn mail_record<W: World>(world: &W, id: &str) -> Result<MailRecord, Failure> {
-    let history = inspect::mail_history(world.database(), id).await?.ok_or_else(no_such_intent)?;
+    let history = inspect::mail_history(world.database(), id)
+        .await?
+        .ok_or_else(no_such_intent)?;
     let attempts = history
         .attempts
         .into_iter()
@@ -124,11 +118,6 @@ pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
         first_provider: first,
         provider: row.second_copy_provider.clone(),
     })
-}
-
-/// Wraps a timestamp so that it is serialised as RFC 3339.
-pub(crate) fn time(unix_ms: i64) -> Time {
-    Time(Millis::new(unix_ms))
 }
 
 responses! {

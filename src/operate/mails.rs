@@ -1,7 +1,6 @@
 //! `GET /v1/mails`: lists for operators the mails that are waiting, were sent, or did not reach their recipient.
 
-use super::handler::{Context, Failure, optional_time};
-use super::mail_record::time;
+use super::handler::{Context, Failure, optional_time, time};
 use crate::db::operate::mails::{ListedMail, MailFilter, MailList, beginning, mails};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Paged, Time, responses};

@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, no_such_intent, time};
 use super::send_again::CanSendAgain;
-use super::mail_record::{no_such_intent, time};
 use super::timeline::{Timeline, timeline};
 use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;

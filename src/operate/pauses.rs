@@ -6,8 +6,7 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::handler::{Context, Done, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Done, Failure, time};
 use super::suppressions::known_family;
 use crate::db::operate::pauses::{self, Pause};
 use crate::http::lists::{note, selection};
@@ -66,10 +65,9 @@ struct PauseArguments {
 }
 
 pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, Failure> {
-    let Context { world, config, .. } = context;
-    let now = world.clock().now();
+    let now = context.world.clock().now();
     let arguments: PauseArguments = context.request.json_body()?;
-    known_family(config, Some(&arguments.scope))?;
+    known_family(context.config, Some(&arguments.scope))?;
     let latest = now.get().saturating_add(UNTIL_MS_MAX);
     let until = match Millis::parse_rfc3339(&arguments.until) {
         Ok(until) if until > now && until.get() <= latest => until,
@@ -89,7 +87,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
         .with_selection(&selection);
     // `under_way` counts the mails that are already being sent, and may still go out.
     let (pause, under_way) = pauses::set(
-        world.database(),
+        context.world.database(),
         &arguments.scope,
         arguments.reason.as_str(),
         until,
@@ -105,13 +103,10 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
 
 /// Lifts the pause whose scope is the URL's path parameter.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
-    let Context {
-        world, path_parameter, ..
-    } = context;
-    let now = world.clock().now();
+    let now = context.world.clock().now();
     let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode `*` and `:`.
-    let scope = &*percent_encoding::percent_decode_str(path_parameter).decode_utf8_lossy();
+    let scope = &*percent_encoding::percent_decode_str(context.path_parameter).decode_utf8_lossy();
     let no_such_pause = || {
         Failure::refused(
             RefusalCode::NoSuchPause,
@@ -123,7 +118,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
         return Err(no_such_pause());
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let lifted = pauses::lift(world.database(), scope, &attribution).await?;
+    let lifted = pauses::lift(context.world.database(), scope, &attribution).await?;
     // `woken` counts the mails that waited for the pause and are due again. There can be some even if the pause is
     // gone.
     if lifted.pause.is_none() && lifted.woken == 0 {

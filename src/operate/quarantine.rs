@@ -9,16 +9,14 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::dead_letters::retry;
-use super::handler::{Context, Done, Failure};
+use super::handler::{Context, Done, Failure, time};
 use super::quarantined_body::without_secrets;
 use super::retry_dead;
-use super::mail_record::time;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
 use crate::http::lists::{Page, is_sha256, mark, query_invalid, required_note, selection};
-use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
@@ -40,7 +38,7 @@ const LETTERBOX_PREFIX: &str = "box-";
 ///
 /// # Errors
 /// The "not found" response if it does not.
-fn entry_hash(text: &str) -> Result<&str, Response> {
+fn entry_hash(text: &str) -> Result<&str, Failure> {
     let row = text.strip_prefix(ROW_PREFIX);
     let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
         Some(id) => is_outbox_id(id),
@@ -77,15 +75,14 @@ pub(crate) async fn list<W: World>(
 }
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
-    let Context { world, config, .. } = context;
     let hash = entry_hash(context.path_parameter)?;
     let attribution = context.attribution(None)?;
-    let EntryWithBody { entry, body } = quarantine::show(world.database(), hash, &attribution)
+    let EntryWithBody { entry, body } = quarantine::show(context.world.database(), hash, &attribution)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(QuarantinedWithBody {
         entry: describe_entry(&entry),
-        body: without_secrets(world.database(), config, &entry.source, &body).await?,
+        body: without_secrets(context.world.database(), context.config, &entry.source, &body).await?,
     })
 }
 
@@ -94,9 +91,9 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
     match discard::discard(context.world.database(), hash, &attribution).await? {
-        None => Err(no_such_entry().into()),
+        None => Err(no_such_entry()),
         // An entry is *closed* once it has been replayed or discarded.
-        Some(discard::Closed::Earlier) => Err(entry_closed().into()),
+        Some(discard::Closed::Earlier) => Err(entry_closed()),
         Some(discard::Closed::Now(entry)) => Ok(describe_entry(&entry)),
     }
 }
@@ -152,7 +149,7 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
         .await?
         .ok_or_else(no_such_entry)?;
     if stored.entry.state != State::Quarantined {
-        return Err(entry_closed().into());
+        return Err(entry_closed());
     }
     if stored.entry.body_gone {
         return Err(Failure::refused(
@@ -173,7 +170,7 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
         "outbox" => replay_row(world, config, &stored.entry, &attribution).await?.into(),
         "receipts" => replay_event(world, config, &stored, &attribution).await?.into(),
         "letterbox" => replay_letterbox_row(world, config, &stored.entry, &attribution).await?,
-        _ => return Err(still_unreadable().into()),
+        _ => return Err(still_unreadable()),
     })
 }
 
@@ -204,7 +201,7 @@ async fn replay_event<W: World>(
     let provider = author_of(body, &config.sender.environment);
     let outcome = record_event(world, config, provider, event_id, body).await?;
     match outcome {
-        EventOutcome::Unreadable(_) => return Err(still_unreadable().into()),
+        EventOutcome::Unreadable(_) => return Err(still_unreadable()),
         EventOutcome::TooEarly => {
             return Err(Failure::refused(
                 RefusalCode::BeingSent,
@@ -270,19 +267,19 @@ async fn replay_letterbox_row<W: World>(
     })
 }
 
-fn no_such_entry() -> Response {
-    Response::problem(RefusalCode::NoSuchEntry, "No unreadable input has this hash.")
+fn no_such_entry() -> Failure {
+    Failure::refused(RefusalCode::NoSuchEntry, "No unreadable input has this hash.")
 }
 
-fn entry_closed() -> Response {
-    Response::problem(
+fn entry_closed() -> Failure {
+    Failure::refused(
         RefusalCode::EntryClosed,
         "It was replayed or discarded before. If the same input arrives again, it is kept again.",
     )
 }
 
-fn still_unreadable() -> Response {
-    Response::problem(
+fn still_unreadable() -> Failure {
+    Failure::refused(
         RefusalCode::StillNotUnderstood,
         "This version does not understand it either, or the row that it names is not there. It stays.",
     )

@@ -5,8 +5,7 @@ use core::time::Duration;
 
 use az::SaturatingAs;
 
-use super::handler::{Context, Failure, MAIN_QUEUE};
-use super::mail_record::time;
+use super::handler::{Context, Failure, MAIN_QUEUE, time};
 use crate::db::monitoring::figures::{self, COUNT_MAX, Counted};
 use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter, Filter};
 use crate::http::lists::{self, Page, query_invalid};

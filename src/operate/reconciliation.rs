@@ -5,9 +5,8 @@ use core::time::Duration;
 
 use az::SaturatingAs;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Failure, time};
 use super::mails;
-use super::mail_record::time;
 use crate::db::provider_events::differences::{self, Gap, UnmatchedEvent};
 use crate::db::provider_events::reconciliations::{self, days};
 use crate::http::lists::{Page, query_invalid, required_note};
@@ -48,14 +47,10 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reco
 
 /// Lists each difference that a day's reconciliation found.
 pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Differences, Failure> {
-    let Context {
-        world,
-        path_parameter: day,
-        ..
-    } = context;
+    let day = context.path_parameter;
     let page = Page::of(context.request)?;
     let found = match midnight(day) {
-        Some(beginning) => differences::differences(world.database(), beginning, page.rows_max()).await?,
+        Some(beginning) => differences::differences(context.world.database(), beginning, page.rows_max()).await?,
         None => None,
     };
     let Some(found) = found else {
@@ -105,15 +100,11 @@ fn midnight(day: &str) -> Option<Millis> {
 
 /// Accepts a day's missing rows after an operator has looked into them. It ends the alarm and restores nothing.
 pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingAccepted, Failure> {
-    let Context {
-        world,
-        path_parameter: day,
-        ..
-    } = context;
+    let day = context.path_parameter;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
     let accepted = match midnight(day) {
-        Some(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
+        Some(beginning) => reconciliations::accept(context.world.database(), (beginning, day), &attribution).await?,
         None => None,
     };
     let detail = "That day is not reconciled, or has no missing rows that nobody has accepted yet.";

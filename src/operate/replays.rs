@@ -4,8 +4,7 @@
 //! already has. The totals count the mails that were new, already known, or known with different content. They are kept
 //! for each *mode*: `send` sends the new mails, and `backfill` only records them.
 
-use super::handler::{Context, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Failure, time};
 use crate::db::replays::{Totals, latest, totals};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;

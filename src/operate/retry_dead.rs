@@ -101,7 +101,6 @@ async fn retry_dead_letters<W: World>(
     arguments: &RetryArguments,
     attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
-    let Context { world, config, .. } = *context;
     if !arguments.is_valid_selection() {
         return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
@@ -115,8 +114,8 @@ async fn retry_dead_letters<W: World>(
     };
     let ids = Vec::from_iter(selection.ids.iter().map(String::as_str));
     let retried = retry(
-        world,
-        config,
+        context.world,
+        context.config,
         &ids,
         Status::DeadLetter,
         &selection.unsendable,

@@ -41,15 +41,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
 
 /// Logs the access once, and responds with the recipients and the subject of each mail.
 pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RevealedMail>, Failure> {
-    let Context { world, config, .. } = context;
     let ListArguments { ids, note } = context.request.json_body()?;
     if !are_mail_ids(&ids) {
         return Err(Failure::refused(RefusalCode::IdsInvalid, "Send 1 to 100 ids of mails."));
     }
     let attribution = context.attribution(note.as_deref())?;
-    let rows = reveal_mails(world.database(), &ids, &attribution).await?;
+    let rows = reveal_mails(context.world.database(), &ids, &attribution).await?;
     let items = rows.iter().map(|row| {
-        let view = MailView::of(&row.mail, config);
+        let view = MailView::of(&row.mail, context.config);
         let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
         // Large template data is not loaded (`is_cut`), so the template cannot be rendered. Only a subject that the app
         // supplied itself (`app_subject`) can be shown then.

@@ -11,11 +11,11 @@ use serde_json::{Map, Value};
 
 use super::cancel;
 use super::catalogue::{Call, DRY_RUN, Effect, Method, Operation, OperationResponse, handle};
-use super::download::{BYTES, download};
 use super::dry_run::{OperationWorld, options};
 use super::failure::{database_failed, operation_failed};
-use super::handler::{Context, Done, Failure};
-use super::mail_record::{no_such_intent, mail_record};
+use super::file::{BYTES, download};
+use super::handler::{Context, Done, Failure, no_such_intent};
+use super::mail_record::mail_record;
 use crate::config::Config;
 use crate::db::intake::origin::origin;
 use crate::http::auth::Operator;

@@ -3,13 +3,11 @@
 
 use serde::Deserialize;
 
-use super::handler::{Context, Failure, optional_time};
+use super::handler::{Context, Failure, optional_time, time};
 use super::search_keys::key_hashes;
-use super::mail_record::time;
 use crate::config::Config;
 use crate::db::operate::search::{Filter, FoundRow, SearchTerms, find, newest};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
-use crate::http::message::Response;
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
@@ -86,7 +84,7 @@ impl SearchArguments {
     ///
     /// A removed app may still have old mails, so an app is refused only if this one page covered all mails. `is_last`
     /// means that no page follows.
-    pub(super) fn refuse_unknown(&self, config: &Config, rows_found: usize, is_last: bool) -> Result<(), Response> {
+    pub(super) fn refuse_unknown(&self, config: &Config, rows_found: usize, is_last: bool) -> Result<(), Failure> {
         let covers_all_mails = is_last && self.after.is_none();
         if rows_found == 0
             && covers_all_mails
@@ -94,9 +92,9 @@ impl SearchArguments {
             && config.producers.names().all(|name| name != app)
         {
             let detail = "Nothing of this app was found, and no app's token has that name.";
-            return Err(Response::problem(RefusalCode::QueryInvalid, detail));
+            return Err(Failure::refused(RefusalCode::QueryInvalid, detail));
         }
-        refuse_unknown_family(config, self.family.as_deref(), rows_found)
+        Ok(refuse_unknown_family(config, self.family.as_deref(), rows_found)?)
     }
 }
 

@@ -10,8 +10,7 @@
 
 use serde::Deserialize;
 
-use super::handler::{Context, Done, Failure};
-use super::mail_record::no_such_intent;
+use super::handler::{Context, Done, Failure, no_such_intent};
 use crate::config::Config;
 use crate::db::facts::about;
 use crate::db::intake::record::NewIntent;
@@ -20,7 +19,6 @@ use crate::db::operate::send_again::{
     CONTENT_EXISTS, NOT_SUPPRESSED, ONE_COPY_EACH, ORIGINAL_UNCHANGED, original, record_copy,
 };
 use crate::http::lists::note;
-use crate::http::message::Response;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
@@ -114,7 +112,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     let arguments: SendAgainArguments = context.request.json_body()?;
     let note = note(arguments.note)?;
     let to = arguments.to.as_deref().map(address::parse).transpose().map_err(|_| {
-        Response::problem(
+        Failure::refused(
             RefusalCode::AddressInvalid,
             "Send one address as to, or leave it out for the same recipients.",
         )

@@ -3,10 +3,10 @@
 //! The API calls a requested mail an *intent*. Its *retention* is the time for which its content and history are kept.
 //! A `MailHistory` has the mail's database row (`intent`), attempts, state changes (`events`) and provider events.
 
-use super::handler::{Context, Failure};
-use super::mail_record::{no_such_intent, second_copy, time};
+use super::handler::{Context, Failure, no_such_intent, time};
+use super::mail_record::second_copy;
 use crate::config::{AppEndpoint, Config};
-use crate::db::operate::inspect::{AttemptRow, IntentRow, ProviderEventRow, MailHistory};
+use crate::db::operate::inspect::{AttemptRow, IntentRow, MailHistory, ProviderEventRow};
 use crate::db::operate::message::{AppEventRow, TimelineData, timeline_data};
 use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
@@ -87,7 +87,10 @@ fn creation_steps(row: &IntentRow) -> Vec<TimelineStep> {
 /// A mail can be configured to go out through a second provider if its first attempt got no clear response.
 fn second_copy_step(history: &MailHistory) -> Option<TimelineStep> {
     let copy = second_copy(&history.intent)?;
-    let last_attempt = history.attempts.iter().rfind(|attempt| attempt.provider == copy.provider);
+    let last_attempt = history
+        .attempts
+        .iter()
+        .rfind(|attempt| attempt.provider == copy.provider);
     let at = last_attempt.map_or(sending_ended_at(&history.intent), |attempt| attempt.opened_at);
     Some(step(at, "second_copy", &copy.text, None))
 }

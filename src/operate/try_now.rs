@@ -20,7 +20,6 @@ struct TryNowArguments {
 
 /// Ends the backoff of the selected mails.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
-    let Context { world, config, .. } = context;
     context.require_main_queue()?;
     let TryNowArguments { family, ids, note } = context.request.json_body()?;
     if !ids.as_deref().is_none_or(are_mail_ids) {
@@ -32,9 +31,15 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
     // The operator log records the filter, with only the number of ids.
     let logged_filter = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
     let attribution = context.attribution(note.as_deref())?.with_selection(&logged_filter);
-    let response = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
+    let response = try_now(
+        context.world.database(),
+        family.as_deref(),
+        ids.as_deref(),
+        &attribution,
+    )
+    .await?;
     // If no mail matched and the family (kind of mail) is not configured, report a probable typo.
-    refuse_unknown_family(config, family.as_deref(), response.woken)?;
+    refuse_unknown_family(context.config, family.as_deref(), response.woken)?;
     // Queue all due mails after the response.
     Ok(Done::from(response).then_sweep())
 }

@@ -8,13 +8,12 @@ use core::time::Duration;
 
 use serde::Deserialize;
 
-use super::handler::{Context, Done, Failure};
+use super::handler::{Context, Done, Failure, no_such_intent, time};
 use super::run::NoArguments;
-use super::mail_record::{no_such_intent, time};
 use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
 use crate::db::publish::{InlineSend, Reservation};
 use crate::http::lists::{Page, note, query_invalid};
-use crate::http::message::{Request, Response};
+use crate::http::message::Request;
 use crate::http::responses::{Paged, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::{UUID, is_message_id, outbox_id, parse_message_id, stored_message_id};
@@ -73,7 +72,7 @@ enum VerdictWord {
 
 impl Verdict {
     /// Parses and checks the request.
-    fn parse(request: &Request<'_>) -> Result<Self, Response> {
+    fn parse(request: &Request<'_>) -> Result<Self, Failure> {
         let mut verdict: Self = request.json_body()?;
         // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
         // form. `parse_message_id` recognises a `Message-ID` that Sealpost generated. That is not a provider's id, so
@@ -86,7 +85,7 @@ impl Verdict {
             *id = stored_message_id(id).unwrap_or_default();
         }
         if note(Some(verdict.note.clone()))?.is_none() {
-            return Err(Response::problem(
+            return Err(Failure::refused(
                 RefusalCode::NoteRequired,
                 "Say in note why you think so, without personal data.",
             ));
@@ -99,7 +98,7 @@ impl Verdict {
         if is_id_valid {
             Ok(verdict)
         } else {
-            Err(Response::problem(
+            Err(Failure::refused(
                 RefusalCode::MessageIdInvalid,
                 "The verdict `sent` needs the provider's id of the mail as `messageId`, Cloudflare's as '<id@domain>'; the others take none.",
             ))

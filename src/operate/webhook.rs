@@ -3,11 +3,9 @@
 
 use serde::Deserialize;
 
-use super::handler::{Context, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Failure, time};
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
 use crate::http::lists::{Page, query_invalid};
-use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
 use crate::mail::codes::RefusalCode;
@@ -47,7 +45,7 @@ struct RetryArguments {
 pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEvents, Failure> {
     let arguments: RetryArguments = context.request.json_body()?;
     let invalid_id = || {
-        Response::problem(
+        Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send the id of an event, which begins with evt_, or none for all events.",
         )

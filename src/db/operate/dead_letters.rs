@@ -11,36 +11,20 @@ use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::codes::Cause;
 use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::status::Status;
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The kind of fault that made a mail a dead letter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case")]
-pub enum DeadClass {
-    /// The fault is in the pipeline, and the operator has to fix it.
-    Pipeline,
-    /// The provider declined this mail until its attempts were used up.
-    Recipient,
-}
-
-impl DeadClass {
-    /// The class of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        match text {
-            "pipeline" => Some(Self::Pipeline),
-            "recipient" => Some(Self::Recipient),
-            _ => None,
-        }
-    }
-
-    /// The word in the database.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pipeline => "pipeline",
-            Self::Recipient => "recipient",
-        }
+string_enum! {
+    /// The kind of fault that made a mail a dead letter.
+    #[derive(Serialize, Deserialize)]
+    #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+    #[serde(rename_all = "snake_case")]
+    pub enum DeadClass {
+        /// The fault is in the pipeline, and the operator has to fix it.
+        Pipeline = "pipeline",
+        /// The provider declined this mail until its attempts were used up.
+        Recipient = "recipient",
     }
 }
 

@@ -80,10 +80,8 @@ pub async fn mails(
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
-    let (from, until) = (
-        filter.from.map_or(0, Millis::get),
-        filter.until.map_or(i64::MAX, Millis::get),
-    );
+    let from = filter.from.map_or(0, Millis::get);
+    let until = filter.until.map_or(i64::MAX, Millis::get);
     let list = match which {
         MailList::Waiting => {
             query!(

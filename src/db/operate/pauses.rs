@@ -165,7 +165,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     transaction.add(query!("operate/end_pause", scope = scope, now = now));
     transaction.add(query!(
         "operate/lift_line",
-        now = by.now,
+        now = now,
         operator = by.operator,
         action = "pause_lifted",
         scope = scope,
@@ -174,13 +174,13 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     ));
     // Activate a pause that was stored behind this one, if there is any.
     transaction.add(query!("operate/next_pause", scope = scope, now = now));
-    transaction.add(delete_obsolete_behind(scope, by.now));
+    transaction.add(delete_obsolete_behind(scope, now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     // If there was no pause to end, `lift_line` logged nothing. This logs the lift if it has woken mails anyway.
     transaction.add(query!(
         "operate/wake_line",
-        now = by.now,
+        now = now,
         operator = by.operator,
         action = "pause_lifted",
         scope = scope,

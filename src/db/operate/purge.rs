@@ -113,7 +113,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let results = transaction.run(database).await?;
     let found = results.all(&found)?;
     let passed_over = results.first(&passed_over)?.unwrap_or(0);
-    let matching = found.first().map_or(0, |found| found.matching);
+    let (matching, scheduled) = found.first().map_or((0, 0), |found| (found.matching, found.scheduled));
     let ids: Vec<&str> = found.iter().map(|found| found.id.as_str()).collect();
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::write();
@@ -144,8 +144,8 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let results = transaction.run(database).await?;
     let ids = results.all(&canceled_ids)?;
     Ok(Purged {
-        scheduled: found.first().map_or(0, |found| found.scheduled),
-        remaining: matching.saturating_sub(ids.len().saturating_as::<i64>()),
+        scheduled,
+        remaining: matching.saturating_sub(ids.len().saturating_as()),
         ids,
         kinds: results.all(&kinds)?,
         passed_over,

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::operator_log::Attribution;
 use crate::db::row::{FromRow, Row, derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -45,38 +46,19 @@ pub async fn quarantine(
         .await
 }
 
-/// The state of a quarantined input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "ParkingState"))]
-#[serde(rename_all = "snake_case")]
-pub enum State {
-    /// It waits for an operator.
-    #[serde(rename = "parked")]
-    Quarantined,
-    /// It was processed again, successfully.
-    Replayed,
-    /// A person has decided that it is not needed.
-    Discarded,
-}
-
-impl State {
-    /// The state of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        match text {
-            "parked" => Some(Self::Quarantined),
-            "replayed" => Some(Self::Replayed),
-            "discarded" => Some(Self::Discarded),
-            _ => None,
-        }
-    }
-
-    /// The word in the database.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Quarantined => "parked",
-            Self::Replayed => "replayed",
-            Self::Discarded => "discarded",
-        }
+string_enum! {
+    /// The state of a quarantined input.
+    #[derive(Serialize)]
+    #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "ParkingState"))]
+    #[serde(rename_all = "snake_case")]
+    pub enum State {
+        /// It waits for an operator.
+        #[serde(rename = "parked")]
+        Quarantined = "parked",
+        /// It was processed again, successfully.
+        Replayed = "replayed",
+        /// A person has decided that it is not needed.
+        Discarded = "discarded",
     }
 }
 

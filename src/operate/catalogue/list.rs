@@ -32,8 +32,8 @@ use crate::http::message::Response;
 use crate::http::responses::{Items, Paged};
 use crate::operate::handler::{Context, Done, Failure};
 use crate::operate::{
-    alarms, audit, cancel, causes, explain, file, find, forget, mails, message, pauses, purge, quarantine, queues,
-    rates, reconciliation, replays, retry_dead, reveal, search, send_again, mail_record, suppressions, timeline, tokens,
+    alarms, audit, cancel, causes, explain, file, find, forget, mail_record, mails, message, pauses, purge, quarantine,
+    queues, rates, reconciliation, replays, retry_dead, reveal, search, send_again, suppressions, timeline, tokens,
     try_now, unknown, webhook,
 };
 use crate::ports::World;

@@ -300,7 +300,6 @@ fn explain_lateness(cause: &str) -> Explanation {
 
 /// Explains dead letters (mails that were given up) whose fault is on our side, which is the class `pipeline`.
 fn explain_dead_letters(cause: &str) -> Explanation {
-    const TITLE: &str = "Mails cannot be sent as they are";
     let (text, may): (_, &[May]) = match cause {
         // `outbox_id_unclaimed` means that this version does not define the mail's family.
         "template_missing" | "template_failed" | "outbox_id_unclaimed" => (
@@ -328,5 +327,5 @@ fn explain_dead_letters(cause: &str) -> Explanation {
             &[May::RetryDead],
         ),
     };
-    explained_as(Class::Ours, TITLE, text, may)
+    explained_as(Class::Ours, "Mails cannot be sent as they are", text, may)
 }

@@ -8,8 +8,7 @@ use futures_util::future::try_join;
 use serde::Serialize;
 
 use self::explanation::{EVERYTHING, Explanation, explained_as, explanation};
-use super::handler::{Context, Failure};
-use super::mail_record::time;
+use super::handler::{Context, Failure, time};
 use crate::config::Config;
 use crate::db::monitoring::alarms;
 use crate::db::monitoring::causes::{HeldGroup, causes};

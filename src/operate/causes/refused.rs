@@ -4,7 +4,7 @@
 use crate::db::monitoring::refusals::RefusedFor;
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::{Codes as _, FieldCode, RefusalCode};
-use crate::operate::mail_record::time;
+use crate::operate::handler::time;
 
 /// Explanations of field errors, as (space-separated code prefixes, text). The first matching row applies.
 #[rustfmt::skip]

@@ -10,14 +10,12 @@ use serde::Deserialize;
 
 pub(crate) use self::import::{ADDRESSES_MAX, ImportedSuppressions, import};
 use super::causes::refused::RefusedMail;
-use super::handler::{Context, Failure, optional_time};
-use super::mail_record::time;
+use super::handler::{Context, Failure, optional_time, time};
 use crate::config::Config;
 use crate::db::monitoring::refusals;
 use crate::db::operate::mails::RecentMail;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
-use crate::http::message::Response;
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
@@ -116,9 +114,9 @@ impl Reason {
 }
 
 /// Parses the argument `address`.
-pub(super) fn parse_address(text: &str) -> Result<Address, Response> {
+pub(super) fn parse_address(text: &str) -> Result<Address, Failure> {
     address::parse(text).map_err(|_| {
-        Response::problem(
+        Failure::refused(
             RefusalCode::AddressInvalid,
             "Send one address, in the format of a mail's to field.",
         )
@@ -126,11 +124,11 @@ pub(super) fn parse_address(text: &str) -> Result<Address, Response> {
 }
 
 /// Returns the recipient's hash from the address or the hash in the request.
-fn recipient_hash_of(config: &Config, address: Option<String>, hash: Option<String>) -> Result<String, Response> {
+fn recipient_hash_of(config: &Config, address: Option<String>, hash: Option<String>) -> Result<String, Failure> {
     match (address, hash) {
         (Some(text), None) => Ok(recipient_hash(&config.recipient_secret, &parse_address(&text)?)),
         (None, Some(hash)) if is_sha256(&hash) => Ok(hash.to_ascii_lowercase()),
-        _ => Err(Response::problem(
+        _ => Err(Failure::refused(
             RefusalCode::RecipientRequired,
             "Send exactly one of address and recipientHash; a hash has 64 hexadecimal digits.",
         )),
@@ -138,10 +136,10 @@ fn recipient_hash_of(config: &Config, address: Option<String>, hash: Option<Stri
 }
 
 /// Checks that an argument names a configured family or `*`, which is also the default.
-pub(super) fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Response> {
+pub(super) fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Result<&'a str, Failure> {
     let family = family.unwrap_or(ALL_FAMILIES);
     if family != ALL_FAMILIES && config.policy.family(family).is_none() {
-        return Err(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
@@ -184,10 +182,9 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
 
 /// Ends a suppression. With `createdAt`, it fails if a newer suppression has replaced the one that the operator saw.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
-    let Context { world, config, .. } = context;
-    let now = world.clock().now();
+    let now = context.world.clock().now();
     let arguments: LiftArguments = context.request.json_body()?;
-    let recipient_hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
+    let recipient_hash = recipient_hash_of(context.config, arguments.address, arguments.recipient_hash)?;
     let created_at = optional_time(arguments.created_at.as_deref(), || {
         Failure::refused(
             RefusalCode::CreatedAtInvalid,
@@ -201,7 +198,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         family: arguments.family.as_deref().unwrap_or(ALL_FAMILIES),
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    match suppressions::lift(world.database(), subject, created_at, &attribution).await? {
+    match suppressions::lift(context.world.database(), subject, created_at, &attribution).await? {
         Lifted::Done(entry) => Ok(describe_suppression(&entry, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,
@@ -216,22 +213,21 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
 
 /// Responds with one recipient's suppressions and their history, latest mails, and refused requests.
 pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipient, Failure> {
-    let Context { world, config, .. } = context;
     let arguments: RecipientArguments = context.request.json_body()?;
-    let hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
-    let now = world.clock().now();
-    let database = world.database();
+    let hash = recipient_hash_of(context.config, arguments.address, arguments.recipient_hash)?;
+    let now = context.world.clock().now();
+    let database = context.world.database();
     let ((entries, history, mails), refused) = try_join(
         suppressions::look_up(database, &hash),
         refusals::of_recipient(database, &hash),
     )
     .await?;
     Ok(Recipient {
-        recipient_hash: hash.clone(),
         entries: entries.iter().map(|entry| describe_suppression(entry, now)).collect(),
         history: history.into_iter().map(describe_change).collect(),
         mails: mails.into_iter().map(|row| describe_mail(row, &hash)).collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
+        recipient_hash: hash,
     })
 }
 
