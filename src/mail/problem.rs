@@ -58,7 +58,8 @@ pub struct FieldError {
 }
 
 /// Why one value was refused, without its path.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{code}")]
 pub struct Fault {
     /// The stable code.
     pub(crate) code: FieldCode,

@@ -2,13 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Member};
-use crate::mail::message::tags::{self, Spelling, TAG_CHARS_MAX, TagError, USER_TAGS_MAX};
-use crate::mail::problem::{Fault, Problems};
-
-const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
-const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
+use crate::mail::message::tags::{self, Spelling, TAG_CHARS_MAX, TAG_INVALID, TAGS_TOO_MANY, USER_TAGS_MAX};
+use crate::mail::problem::Problems;
 
 /// Returns the valid tags, and adds an error with its JSON path to `problems` for each invalid one. `spelling` selects
 /// how tags are escaped for the provider, which affects their length.
@@ -30,20 +26,6 @@ pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Proble
     }
     // Escape the tags as a trial and discard the result, so that a reserved or overlong tag fails here and not when the
     // mail is sent.
-    if let Err(error) = tags::clean_user(&tags, spelling) {
-        problems.refuse(&sent.place, tag_fault(error));
-    }
+    problems.keep(&sent.place, tags::clean_user(&tags, spelling));
     tags
-}
-
-const fn tag_fault(error: TagError) -> Fault {
-    match error {
-        TagError::Reserved => Fault::new(FieldCode::TagReserved, "Choose another tag name; it is reserved."),
-        TagError::TooMany => TAGS_TOO_MANY,
-        TagError::Empty => TAG_INVALID,
-        TagError::TooLong => Fault::new(
-            FieldCode::TagTooLong,
-            "Send a shorter tag: each byte other than a letter, digit, hyphen or underscore counts as four.",
-        ),
-    }
 }

@@ -8,7 +8,11 @@
 
 use std::collections::BTreeMap;
 
+use serde::Serialize;
+
+use crate::mail::codes::FieldCode;
 use crate::mail::id::is_ascii_word;
+use crate::mail::problem::Fault;
 use crate::mail::sorting::StableSort;
 
 /// Longest tag name or value, in characters (Resend's limit).
@@ -22,22 +26,13 @@ pub const OUTBOX_ID_TAG: &str = "sealpost_id";
 /// Most tags that a caller may bring: the two above are always there.
 pub const USER_TAGS_MAX: usize = TAGS_MAX - 2;
 
-/// Why tags were refused. The text is a stable code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum TagError {
-    /// A name or value without a character; the provider refuses it.
-    #[error("tag_empty")]
-    Empty,
-    /// Longer than [`TAG_CHARS_MAX`] once cleaned.
-    #[error("tag_too_long")]
-    TooLong,
-    /// A caller's tag has the name of one of ours.
-    #[error("tag_name_reserved")]
-    Reserved,
-    /// More than [`USER_TAGS_MAX`] tags from a caller.
-    #[error("tags_too_many")]
-    TooMany,
-}
+pub(crate) const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
+pub(crate) const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
+const TAG_RESERVED: Fault = Fault::new(FieldCode::TagReserved, "Choose another tag name; it is reserved.");
+const TAG_TOO_LONG: Fault = Fault::new(
+    FieldCode::TagTooLong,
+    "Send a shorter tag: each byte other than a letter, digit, hyphen or underscore counts as four.",
+);
 
 /// How to treat a tag that already fits the provider's character set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +44,7 @@ pub enum Spelling {
 }
 
 /// One tag as it goes out, name and value cleaned.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Tag {
     /// The cleaned name.
     pub name: String,
@@ -60,15 +55,15 @@ pub struct Tag {
 /// Escapes a text into the provider's character set; [`restore`] is the inverse.
 ///
 /// # Errors
-/// [`TagError::Empty`] and [`TagError::TooLong`]. Request validation checks both, so that no mail fails later for its
+/// If the text is empty, or too long once escaped. Request validation checks both, so that no mail fails later for its
 /// tags.
-pub fn clean(text: &str) -> Result<String, TagError> {
+pub fn clean(text: &str) -> Result<String, Fault> {
     if text.is_empty() {
-        return Err(TagError::Empty);
+        return Err(TAG_INVALID);
     }
     // Cleaning never shortens: a text that is too long already need not be walked.
     if text.len() > TAG_CHARS_MAX {
-        return Err(TagError::TooLong);
+        return Err(TAG_TOO_LONG);
     }
     let mut cleaned = String::with_capacity(text.len());
     let mut bytes = text.bytes().peekable();
@@ -86,7 +81,7 @@ pub fn clean(text: &str) -> Result<String, TagError> {
         }
     }
     if cleaned.len() > TAG_CHARS_MAX {
-        return Err(TagError::TooLong);
+        return Err(TAG_TOO_LONG);
     }
     Ok(cleaned)
 }
@@ -108,7 +103,7 @@ pub fn restore(cleaned: &str) -> Option<String> {
 }
 
 /// Checks and cleans a caller's tags, ordered by cleaned name.
-pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, TagError> {
+pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, Fault> {
     let clean = |text: &str| {
         let is_legal = text.len() <= TAG_CHARS_MAX && is_ascii_word(text, b"_-");
         if spelling == Spelling::Plain && is_legal {
@@ -118,7 +113,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result
         }
     };
     if tags.len() > USER_TAGS_MAX {
-        return Err(TagError::TooMany);
+        return Err(TAGS_TOO_MANY);
     }
     let mut cleaned = Vec::with_capacity(tags.len());
     for (name, value) in tags {
@@ -127,7 +122,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result
             .iter()
             .any(|reserved_name| reserved_name.eq_ignore_ascii_case(name))
         {
-            return Err(TagError::Reserved);
+            return Err(TAG_RESERVED);
         }
         cleaned.push(Tag {
             name: clean(name)?,
@@ -141,13 +136,13 @@ pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result
 /// All tags of one mail: ours first, then the caller's by name.
 ///
 /// # Errors
-/// Any [`TagError`]. One for the environment or the id means that the configuration is invalid.
+/// If a tag is refused. For the environment or the id, this means that the configuration is invalid.
 pub fn assemble(
     environment: &str,
     outbox_id: &str,
     user: &BTreeMap<String, String>,
     spelling: Spelling,
-) -> Result<Vec<Tag>, TagError> {
+) -> Result<Vec<Tag>, Fault> {
     let mut tags = vec![
         Tag {
             name: ENVIRONMENT_TAG.to_owned(),
@@ -158,7 +153,7 @@ pub fn assemble(
             value: clean(outbox_id)?,
         },
     ];
-    tags.append(&mut clean_user(user, spelling)?);
+    tags.extend(clean_user(user, spelling)?);
     Ok(tags)
 }
 
@@ -222,13 +217,13 @@ mod tests {
 
     #[test]
     fn empty_and_overlong_texts_are_refused() {
-        assert_eq!(clean(""), Err(TagError::Empty));
+        assert_eq!(clean(""), Err(TAG_INVALID));
         assert_eq!(clean(&"a".repeat(256)).unwrap().len(), 256);
-        assert_eq!(clean(&"a".repeat(257)), Err(TagError::TooLong));
+        assert_eq!(clean(&"a".repeat(257)), Err(TAG_TOO_LONG));
         assert_eq!(clean(&"a".repeat(252)).unwrap().len(), 252);
         // The dot becomes the four characters `--2e`.
         assert_eq!(clean(&format!("{}.", "a".repeat(252))).unwrap().len(), 256);
-        assert_eq!(clean(&format!("{}.", "a".repeat(253))), Err(TagError::TooLong));
+        assert_eq!(clean(&format!("{}.", "a".repeat(253))), Err(TAG_TOO_LONG));
     }
 
     #[test]
@@ -241,10 +236,7 @@ mod tests {
     #[test]
     fn reserved_empty_and_excess_tags_are_refused() {
         for name in ["sealpost_env", "sealpost_id", "Sealpost_ID"] {
-            assert_eq!(
-                clean_user(&map(&[(name, "x")]), Spelling::Escaped),
-                Err(TagError::Reserved)
-            );
+            assert_eq!(clean_user(&map(&[(name, "x")]), Spelling::Escaped), Err(TAG_RESERVED));
         }
         let tags = |count: usize| -> BTreeMap<String, String> {
             (0..count).map(|n| (format!("t{n}"), "v".to_owned())).collect()
@@ -255,9 +247,9 @@ mod tests {
                 .len(),
             TAGS_MAX
         );
-        assert_eq!(clean_user(&tags(74), Spelling::Escaped), Err(TagError::TooMany));
-        assert_eq!(clean_user(&map(&[("a", "")]), Spelling::Plain), Err(TagError::Empty));
-        assert_eq!(clean_user(&map(&[("", "a")]), Spelling::Escaped), Err(TagError::Empty));
+        assert_eq!(clean_user(&tags(74), Spelling::Escaped), Err(TAGS_TOO_MANY));
+        assert_eq!(clean_user(&map(&[("a", "")]), Spelling::Plain), Err(TAG_INVALID));
+        assert_eq!(clean_user(&map(&[("", "a")]), Spelling::Escaped), Err(TAG_INVALID));
     }
 
     #[test]

@@ -28,6 +28,7 @@ use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
+use crate::mail::message::tags::Tag;
 use crate::mail::rates::Tolerance;
 use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
@@ -60,7 +61,7 @@ struct SendBody<'a> {
     text: Option<&'a str>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     headers: BTreeMap<&'a str, &'a str>,
-    tags: Vec<Tag<'a>>,
+    tags: &'a [Tag],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     attachments: Vec<AttachmentJson<'a>>,
 }
@@ -94,12 +95,6 @@ impl<'a> AttachmentJson<'a> {
             path: content.url(),
         }
     }
-}
-
-#[derive(Serialize)]
-struct Tag<'a> {
-    name: &'a str,
-    value: &'a str,
 }
 
 impl Provider for Resend {
@@ -184,10 +179,6 @@ impl Provider for Resend {
         let mut headers: BTreeMap<&str, &str> = headers.iter().map(|(name, value)| (*name, value.as_ref())).gather();
         // Resend may replace the Message-ID in the mail itself, but its events still carry ours.
         headers.extend(message_id.as_deref().map(|id| ("Message-ID", id)));
-        let tags = tags.iter().map(|tag| Tag {
-            name: &tag.name,
-            value: &tag.value,
-        });
         let mailboxes = |role| recipients.of(role).map(Address::mailbox).collect();
         serde_json::to_string(&SendBody {
             from,
@@ -199,7 +190,7 @@ impl Provider for Resend {
             html: html.as_deref(),
             text: text.as_deref(),
             headers,
-            tags: tags.collect(),
+            tags,
             attachments: attachments.iter().map(AttachmentJson::new).collect(),
         })
     }
