@@ -5,10 +5,9 @@
 use core::time::Duration;
 use std::sync::OnceLock;
 
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 
 use crate::mail::message::{address, locale};
-use crate::mail::static_strings;
 use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 
@@ -39,17 +38,17 @@ pub struct RecipientLimit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Family {
     /// The name callers use, in snake_case.
-    #[serde(deserialize_with = "static_strings::text")]
+    #[serde(deserialize_with = "static_text")]
     pub name: &'static str,
     /// The start of its mails' ids (outbox ids), before `_` and random characters. A project's prefixes have 3 to 8
     /// lower-case letters.
-    #[serde(deserialize_with = "static_strings::text")]
+    #[serde(deserialize_with = "static_text")]
     pub prefix: &'static str,
     /// The template's folder; `None` if apps supply the finished text or HTML.
-    #[serde(deserialize_with = "static_strings::maybe_text")]
+    #[serde(deserialize_with = "static_optional_text")]
     pub template: Option<&'static str>,
     /// The fields, such as `orderId`, by which a repeated request is recognised, in the order in which they are hashed.
-    #[serde(deserialize_with = "static_strings::texts")]
+    #[serde(deserialize_with = "static_texts")]
     pub key_fields: &'static [&'static str],
     /// How many attempts a mail gets before it becomes a dead letter, 1 to 100.
     pub retry_limit: u32,
@@ -65,7 +64,7 @@ pub struct Family {
     /// recipient's time zone. A start after the end spans midnight. The two are never equal.
     pub quiet_hours: Option<(u16, u16)>,
     /// The IANA name of the zone for recipients whose own is unknown.
-    #[serde(deserialize_with = "static_strings::text")]
+    #[serde(deserialize_with = "static_text")]
     pub time_zone: &'static str,
     /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`
     /// (the time of the event that the mail is about).
@@ -76,7 +75,6 @@ pub struct Family {
     #[serde(rename = "pace_per_minute")]
     pub rate_per_minute: u32,
     /// The limit on mails to one person within a period.
-    #[serde(default)]
     pub max_per_recipient: Option<RecipientLimit>,
     /// Whether it is paused when too many of its mails bounce or are complained about.
     #[serde(default)]
@@ -86,10 +84,10 @@ pub struct Family {
     /// Whether mails may carry attachments.
     pub attachments: bool,
     /// The sender of mails that name none, in place of `MAIL_FROM`.
-    #[serde(default, deserialize_with = "static_strings::maybe_text")]
+    #[serde(default, deserialize_with = "static_optional_text")]
     pub from: Option<&'static str>,
     /// The reply addresses of mails that name none, in place of `MAIL_REPLY_TO`.
-    #[serde(default, deserialize_with = "static_strings::texts")]
+    #[serde(default, deserialize_with = "static_texts")]
     pub reply_to: &'static [&'static str],
     /// Whether people ask for its mails, as for a password reset. A complaint about another family does not stop them.
     #[serde(default)]
@@ -106,13 +104,13 @@ pub struct Family {
     #[serde(default)]
     pub sensitive: bool,
     /// The language to use if a request names none, or one that the template lacks.
-    #[serde(default, deserialize_with = "static_strings::maybe_text")]
+    #[serde(default, deserialize_with = "static_optional_text")]
     pub locale: Option<&'static str>,
     /// The name of these mails on the unsubscribe page.
-    #[serde(default, deserialize_with = "static_strings::maybe_text")]
+    #[serde(default, deserialize_with = "static_optional_text")]
     pub title: Option<&'static str>,
     /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
-    #[serde(default, deserialize_with = "static_strings::texts")]
+    #[serde(default, deserialize_with = "static_texts")]
     pub link_schemes: &'static [&'static str],
 }
 
@@ -121,6 +119,20 @@ impl Family {
     pub fn default_deadline(&self, due: Millis) -> Option<Millis> {
         Some(due.plus(Duration::from_secs(self.expires_after_s?.into())))
     }
+}
+
+/// Deserializes a string and leaks it, because the families are read once at start-up and then used like constants.
+fn static_text<'de, D: Deserializer<'de>>(from: D) -> Result<&'static str, D::Error> {
+    Ok(String::deserialize(from)?.leak())
+}
+
+fn static_optional_text<'de, D: Deserializer<'de>>(from: D) -> Result<Option<&'static str>, D::Error> {
+    Ok(Option::<String>::deserialize(from)?.map(|text| &*text.leak()))
+}
+
+fn static_texts<'de, D: Deserializer<'de>>(from: D) -> Result<&'static [&'static str], D::Error> {
+    let texts = Vec::<String>::deserialize(from)?;
+    Ok(Vec::from_iter(texts.into_iter().map(|text| &*text.leak())).leak())
 }
 
 /// The default family for mails from the Resend-compatible API. A project may override it by declaring one with this

@@ -40,10 +40,9 @@ const NUMBER_INEXACT: Fault = Fault::new(
 );
 
 /// Why a document was not read.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReadError {
     /// The bytes are not one JSON document in UTF-8; with the position of the error.
-    #[error("json_invalid")]
     Syntax {
         /// Counted from 1.
         line: usize,
@@ -51,7 +50,6 @@ pub enum ReadError {
         column: usize,
     },
     /// Valid JSON that breaks one of our limits. Only the first such place is named.
-    #[error("{}", .0.code)]
     Refused(FieldError),
 }
 

@@ -25,7 +25,6 @@ pub mod recipient_results;
 pub mod route;
 pub mod search;
 pub(crate) mod sorting;
-pub(crate) mod static_strings;
 pub mod status;
 pub(crate) mod string_enum;
 pub(crate) mod suggest;

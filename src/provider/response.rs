@@ -16,8 +16,6 @@ use crate::mail::message::address::Address;
 /// The reset time is unknown: the quota may be rolling or be raised, and a `Retry-After` header may refer to the rate
 /// limit instead. With five minutes, a one-time code that is valid for ten still gets another attempt.
 pub const QUOTA_WAIT: Duration = Duration::from_secs(5 * 60);
-/// The cap on a wait that a provider requests, so that an absurd value cannot delay a mail forever.
-pub const WAIT_CAP: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Which limit throttled us: it decides how much is paused, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

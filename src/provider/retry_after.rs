@@ -4,14 +4,13 @@ use core::time::Duration;
 use std::time::UNIX_EPOCH;
 
 use crate::mail::time::Millis;
-use crate::provider::response::WAIT_CAP;
 
 /// The name of the header.
 pub const HEADER: &str = "retry-after";
 /// The shortest wait: "0" and dates that have passed must not make a tight loop.
 pub const RETRY_AFTER_FLOOR: Duration = Duration::from_secs(1);
 /// The longest wait, so that an absurd value cannot delay a mail forever.
-pub const RETRY_AFTER_CAP: Duration = WAIT_CAP;
+pub const RETRY_AFTER_CAP: Duration = Duration::from_secs(24 * 60 * 60);
 /// Longest header that is looked at, in bytes: dates have 29, no sane number of seconds has more.
 const HEADER_BYTES_MAX: usize = 64;
 

@@ -3,6 +3,7 @@
 //!
 //! The doc comment of each row is printed in `docs/states.md`. In those texts, "it" is the mail.
 
+use self::CauseGroup::{Attempt, General, Unreadable};
 use super::codes;
 
 /// The table of `docs/states.md` that lists a cause.
@@ -20,94 +21,94 @@ codes! {
     /// A value of a mail's `cause`. The column can also hold a `ProviderCode`.
     pub enum Cause, fn group() -> CauseGroup {
         /// These are the normal steps of a mail. The cause is also `accepted` if the provider's event arrives before its response.
-        CauseGroup::General =>
+        General =>
             Recorded = "recorded",
             Published = "published",
             Claimed = "claimed",
             Accepted = "accepted";
         /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
-        CauseGroup::General => Paused = "paused";
+        General => Paused = "paused";
         /// It is due again, because its pause ended or an operator ran `try-now`. `released` means that its app is below its limit, its family is live, or its provider account is configured again.
-        CauseGroup::General =>
+        General =>
             PauseLifted = "pause_lifted",
             PauseRanOut = "pause_ran_out",
             TriedNow = "tried_now",
             Released = "released";
         /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next attempt, or waits if that is paused too or cannot carry it.
-        CauseGroup::General => ProviderDown = "provider_down";
+        General => ProviderDown = "provider_down";
         /// The provider has [refused several mails in a row](reference-operator.md#a-partial-pause), so bulk mails and retries take turns at trying again.
-        CauseGroup::General => ProviderRefuses = "provider_refuses";
+        General => ProviderRefuses = "provider_refuses";
         /// The fallback has refused it, so it waits for its own provider.
-        CauseGroup::General => FallbackRefused = "fallback_refused";
+        General => FallbackRefused = "fallback_refused";
         /// Its provider may have accepted it, and its family has [`at_least_once`](providers.md#a-second-copy). It goes out once more.
-        CauseGroup::General => SecondCopy = "second_copy";
+        General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
-        CauseGroup::General => Held = "held";
+        General => Held = "held";
         /// It waits because its app has reached its [`per_day`](team.md#a-daily-limit-for-an-app). This uses up no retry.
-        CauseGroup::General => AppLimit = "app_limit";
+        General => AppLimit = "app_limit";
         /// It waits for the [rate limit](families.md#rate-limits-and-bulk-mails).
-        CauseGroup::General => RateLimited = "paced";
+        General => RateLimited = "paced";
         /// It waits because a recipient is in the family's quiet hours. This uses up no retry.
-        CauseGroup::General => OutsideHours = "outside_hours";
+        General => OutsideHours = "outside_hours";
         /// Its queue message has used up its retries. The relay will queue the mail again.
-        CauseGroup::General => QueueExhausted = "queue_exhausted";
+        General => QueueExhausted = "queue_exhausted";
         /// Its stored request no longer fits, so it gets a [new one](#frozen-requests).
-        CauseGroup::General => FrozenAnew = "frozen_anew";
+        General => FrozenAnew = "frozen_anew";
         /// `PROVIDER_SCOPE` has changed, and the previous account may have accepted the mail. It waits until that account is configured again.
-        CauseGroup::General => ProviderScopeChanged = "provider_scope_changed";
+        General => ProviderScopeChanged = "provider_scope_changed";
         /// Its deadline passed before it could be sent.
-        CauseGroup::General => WindowMissed = "window_missed";
+        General => WindowMissed = "window_missed";
         /// The recipient is [suppressed](support.md#recipients), or has unsubscribed from this family.
-        CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
+        General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
         /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
-        CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
+        General => RecipientNotAllowed = "recipient_not_allowed";
         /// Only in a search for a person: the mail went out without them, for one of the two reasons above, or because the mail server refused them.
-        CauseGroup::General => RecipientLeftOut = "recipient_left_out";
+        General => RecipientLeftOut = "recipient_left_out";
         /// The recipient had reached the family's [`max_per_recipient`](families.md#a-limit-for-each-recipient).
-        CauseGroup::General => RecipientLimit = "recipient_limit";
+        General => RecipientLimit = "recipient_limit";
         /// Its attachments could not be read from R2, or the binding `FILES` is missing. It waits, and uses up no retry.
-        CauseGroup::General => FilesUnavailable = "files_unavailable";
+        General => FilesUnavailable = "files_unavailable";
         /// Other large attachments hold the Worker's memory. It waits a second, keeps its turn, and uses up no retry.
-        CauseGroup::General => WorkerBusy = "worker_busy";
+        General => WorkerBusy = "worker_busy";
         /// The database is [too full](runbook.md#a-full-database) to store an outcome. It waits, and uses up no retry.
-        CauseGroup::General => DatabaseFull = "database_full";
+        General => DatabaseFull = "database_full";
         /// The app canceled it, or an operator canceled, purged or discarded it.
-        CauseGroup::General =>
+        General =>
             CanceledByProducer = "canceled_by_producer",
             CanceledByOperator = "canceled_by_operator",
             Purged = "purged",
             Discarded = "discarded";
         /// It was made to replace an unknown mail, and that mail turned out to have been sent.
-        CauseGroup::General => FirstWasSent = "first_was_sent";
+        General => FirstWasSent = "first_was_sent";
         /// It was a dead letter, and an operator [sent it again](support.md#can-you-send-it-again) as a new mail, which takes its place.
-        CauseGroup::General => ReplacedByCopy = "replaced_by_copy";
+        General => ReplacedByCopy = "replaced_by_copy";
         /// This dead letter was sent again to only some of its recipients, so a retry would mail those twice. [Send it again](support.md#can-you-send-it-again) to each of the others.
-        CauseGroup::General => PartlySentAgain = "partly_sent_again";
+        General => PartlySentAgain = "partly_sent_again";
         /// Another system sends it, or has sent it.
-        CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
+        General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
         /// The provider may have accepted it, and may have forgotten its idempotency key by now. Another call could send it twice.
-        CauseGroup::General => ProviderWindowClosed = "provider_window_closed";
+        General => ProviderWindowClosed = "provider_window_closed";
         /// The Worker crashed too often while it ran this mail (`LONE_DEATHS_MAX`). Look at the Worker's log, and then retry the mail.
-        CauseGroup::General => ClaimsExhausted = "claims_exhausted";
+        General => ClaimsExhausted = "claims_exhausted";
         /// The deployed version does not have its family or template.
-        CauseGroup::General => OutboxIdUnclaimed = "outbox_id_unclaimed";
+        General => OutboxIdUnclaimed = "outbox_id_unclaimed";
         /// It was a dead letter, and is retried after a deployment or by an operator. An operator also gives it all its retries back.
-        CauseGroup::General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
+        General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
         /// Its outcome was in doubt, until an event from the provider or a look-up there proved that it went out.
-        CauseGroup::General => ProvedByProviderEvent = "proved_by_receipt", LookUpFound = "look_up_found";
+        General => ProvedByProviderEvent = "proved_by_receipt", LookUpFound = "look_up_found";
         /// The provider returned a message id that belongs to another mail.
-        CauseGroup::General => MessageIdConflict = "message_id_conflict";
+        General => MessageIdConflict = "message_id_conflict";
         /// An operator decided that this unknown mail was sent, or was not. `verdict_disproved` means that a later event showed the operator's message id to belong to another mail.
-        CauseGroup::General =>
+        General =>
             VerdictSent = "verdict_sent",
             VerdictNotSent = "verdict_not_sent",
             VerdictDisproved = "verdict_disproved";
         /// It was still to be sent when a backup was taken, and that backup was [restored](backups.md#restore). It may have gone out in between.
-        CauseGroup::General => Restored = "restored";
+        General => Restored = "restored";
         /// An operator had an unknown mail sent again. The recipient may get it twice.
-        CauseGroup::General => SentAgain = "sent_again";
+        General => SentAgain = "sent_again";
         /// The mail's stored content, attachments or request are missing or damaged. Restore them from a backup, or cancel the mail.
-        CauseGroup::Unreadable =>
+        Unreadable =>
             ContentMissing = "letter_missing",
             ContentUnreadable = "letter_unreadable",
             AttachmentsMissing = "attachments_missing",
@@ -115,12 +116,12 @@ codes! {
             SealMissing = "seal_missing",
             SealCorrupt = "seal_corrupt";
         /// Deploy a version that has the provider and a working template. The mails then continue by themselves.
-        CauseGroup::Unreadable =>
+        Unreadable =>
             TemplateMissing = "template_missing",
             TemplateFailed = "template_failed",
             ProviderMissing = "provider_missing";
         /// The mail's data does not fit its template. Have the app send it again with a higher `revision`, and cancel this one.
-        CauseGroup::Unreadable =>
+        Unreadable =>
             TemplateDataIncomplete = "template_data_incomplete",
             TemplateDataInvalid = "template_data_invalid",
             SubjectInvalid = "subject_invalid",
@@ -129,30 +130,30 @@ codes! {
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
         /// After the mail was recorded, its family got a provider that [cannot carry it](reference-app.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
-        CauseGroup::Unreadable => NotCarried = "not_carried";
+        Unreadable => NotCarried = "not_carried";
         /// Correct the mail's `timeZone` in the table `letters`, and retry it.
-        CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";
+        Unreadable => TimeZoneUnknown = "time_zone_unknown";
         /// The mail needs an unsubscribe link. Set `PUBLIC_URL`.
-        CauseGroup::Unreadable => PublicUrlMissing = "public_url_missing";
+        Unreadable => PublicUrlMissing = "public_url_missing";
         /// No call was made, because another mail stopped its batch, the consumer ran out of time or subrequests, the provider had just asked to stop, or `MAIL_FROM` has changed. The mail continues soon, and no retry is used up. If the provider may have accepted a stopped batch before, the mail becomes `unknown`.
-        CauseGroup::Attempt =>
+        Attempt =>
             BatchStopped = "batch_stopped",
             LeaseTooShort = "lease_too_short",
             ProviderCooldown = "provider_braked",
             InvocationFull = "invocation_full",
             SenderChanged = "sender_changed";
         /// After a rate limit, the mail waits as long as the provider says. A used-up quota pauses all mails of that provider, for five minutes at a time.
-        CauseGroup::Attempt =>
+        Attempt =>
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",
             ProviderMonthQuota = "provider_month_quota";
         /// One of the mail's recipients is on [the provider's own suppression list](runbook.md#cloudflares-suppression-list), so nothing went out. The mail is retried without `cc` and `bcc`.
-        CauseGroup::Attempt => CopiesLeftOut = "copies_left_out";
+        Attempt => CopiesLeftOut = "copies_left_out";
         /// One of several recipients in `to` is on that list, and the provider does not say which. The mail is a dead letter. Find the address in the list, remove it there or suppress it in Sealpost, and retry the mail.
-        CauseGroup::Attempt => SuppressedRecipientUnclear = "suppressed_recipient_unclear";
+        Attempt => SuppressedRecipientUnclear = "suppressed_recipient_unclear";
         /// The provider is still handling an earlier call with the same idempotency key. The mail is retried.
-        CauseGroup::Attempt => ProviderInProgress = "provider_in_progress";
+        Attempt => ProviderInProgress = "provider_in_progress";
         /// The provider has seen the same idempotency key with different content. The mail becomes `unknown`.
-        CauseGroup::Attempt => PayloadConflict = "payload_conflict";
+        Attempt => PayloadConflict = "payload_conflict";
     }
 }

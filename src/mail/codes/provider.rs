@@ -115,18 +115,18 @@ codes! {
 }
 
 /// The codes that mean an outage of the provider.
-pub const OUTAGE_CODES: [&str; 11] = [
-    ProviderCode::Unreachable.as_str(),
-    ProviderCode::ResponseUnreadable.as_str(),
-    ProviderCode::StatusUnexpected.as_str(),
-    ProviderCode::RequestInterrupted.as_str(),
-    ProviderCode::ApplicationError.as_str(),
-    ProviderCode::InternalServerError.as_str(),
-    ProviderCode::ServiceUnavailable.as_str(),
-    ProviderCode::GatewayError.as_str(),
-    ProviderCode::ServerError.as_str(),
-    ProviderCode::TimedOut.as_str(),
-    ProviderCode::Disconnected.as_str(),
+pub const OUTAGE_CODES: [ProviderCode; 11] = [
+    ProviderCode::Unreachable,
+    ProviderCode::ResponseUnreadable,
+    ProviderCode::StatusUnexpected,
+    ProviderCode::RequestInterrupted,
+    ProviderCode::ApplicationError,
+    ProviderCode::InternalServerError,
+    ProviderCode::ServiceUnavailable,
+    ProviderCode::GatewayError,
+    ProviderCode::ServerError,
+    ProviderCode::TimedOut,
+    ProviderCode::Disconnected,
 ];
 
 /// The codes that mean a fault of the provider account or its set-up, which a person must fix.
@@ -165,9 +165,12 @@ pub fn ends_by_itself(reason: &str) -> bool {
         ProviderCode::ResponseWithoutId,
         ProviderCode::ConflictUnknown,
         ProviderCode::UnclearDelivery,
-    ]
-    .map(ProviderCode::as_str);
-    Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || unclear_responses.contains(&reason)
+    ];
+    Cause::ProviderRateLimited == reason
+        || OUTAGE_CODES
+            .iter()
+            .chain(&unclear_responses)
+            .any(|code| *code == reason)
 }
 
 /// Whether a pause for this reason raises its alarm at once, rather than after it has lasted a while.

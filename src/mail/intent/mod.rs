@@ -170,9 +170,7 @@ pub fn joined<'a>(refusals: impl Iterator<Item = &'a Problem>) -> Option<Problem
     if field_problems.is_empty() {
         return size_problems.into_iter().next().cloned();
     }
-    let errors = field_problems
-        .into_iter()
-        .flat_map(|problem| problem.errors.iter().cloned());
+    let errors = field_problems.into_iter().flat_map(|problem| problem.errors.clone());
     Some(invalid(errors.take(FIELD_ERRORS_MAX).collect()))
 }
 

@@ -118,9 +118,7 @@ pub(super) fn check(
         },
         (None, _) | (_, None) => Window::default(),
     };
-    let is_empty = |opens: Option<Millis>, closes: Option<Millis>| {
-        opens.zip(closes).is_some_and(|(opens, closes)| closes <= opens)
-    };
+    let is_empty = |opens, closes| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
     if is_empty(requested.opens, requested.closes) || is_empty(family_window.opens, requested.closes) {
         problems.refuse(&times.not_after.place, WINDOW_EMPTY);
     } else if is_empty(requested.opens, family_window.closes) {

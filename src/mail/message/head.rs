@@ -62,14 +62,14 @@ impl Head {
             headers,
         } = self;
         let reply_to = match reply_to.as_slice() {
-            [] => None,
-            [one] => Some(stored::address(one)),
-            several => Some(several.iter().map(stored::address).collect()),
+            [] => Value::Null,
+            [one] => stored::address(one),
+            several => several.iter().map(stored::address).collect(),
         };
         stored::object([
-            ("from", from.as_ref().map(stored::address)),
+            ("from", from.as_ref().map(stored::address).into()),
             ("replyTo", reply_to),
-            ("headers", stored::texts(headers)),
+            ("headers", stored::texts(headers).into()),
         ])
     }
 

@@ -45,10 +45,10 @@ pub fn parse(text: &str) -> Option<String> {
 pub fn direction(tag: &str) -> &'static str {
     let mut parts = tag.split('-');
     let language = parts.next().unwrap_or_default();
-    let script = parts.next().filter(|part| part.len() == 4);
-    let is_right_to_left = script.map_or(RIGHT_TO_LEFT_LANGUAGES.contains(&language), |script| {
-        RIGHT_TO_LEFT_SCRIPTS.contains(&script)
-    });
+    let is_right_to_left = match parts.next() {
+        Some(script) if script.len() == 4 => RIGHT_TO_LEFT_SCRIPTS.contains(&script),
+        _ => RIGHT_TO_LEFT_LANGUAGES.contains(&language),
+    };
     if is_right_to_left { "rtl" } else { "ltr" }
 }
 

@@ -1,6 +1,6 @@
 //! Validates and stores *ready content*: the subject, HTML and text that an app supplies instead of using a template.
 
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::fields::{self, request};
 use super::head::HeadRequest;
@@ -46,9 +46,9 @@ impl ReadyContent {
     pub(crate) fn to_members(&self) -> Map<String, Value> {
         let Self { subject, html, text } = self;
         stored::object([
-            ("subject", Some(subject.as_str().into())),
-            ("html", html.as_deref().map(Value::from)),
-            ("text", text.as_deref().map(Value::from)),
+            ("subject", json!(subject)),
+            ("html", json!(html)),
+            ("text", json!(text)),
         ])
     }
 

@@ -1,7 +1,7 @@
 //! Validates a mail's `to`, `cc` and `bcc`. Before sending, it also removes recipients who are *suppressed* (blocked,
 //! for example after a bounce), or who are not on a test environment's allow list.
 
-use super::address::{ADDRESS_EXPECTED, Address};
+use super::address::{self, ADDRESS_EXPECTED, Address};
 use super::fields::request;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
@@ -148,16 +148,16 @@ impl AllowList {
     /// Whether a header is safe to send: it cannot add a recipient, or its value is a single allowed address.
     pub fn admits_header(&self, name: &str, value: &str) -> bool {
         !super::headers::may_name_recipients(name, value)
-            || super::address::from_parts(value, None).is_ok_and(|address| self.admits(&address.email))
+            || address::from_parts(value, None).is_ok_and(|address| self.admits(&address.email))
     }
 }
 
 // Declares the OpenAPI schema, and a struct of unvalidated fields. Each is one address or a list.
 request! {
     struct RecipientsRequest<'a> {
-        to: super::address::Addresses<RECIPIENTS_MAX>,
-        cc: Option<super::address::Addresses<RECIPIENTS_MAX>>,
-        bcc: Option<super::address::Addresses<RECIPIENTS_MAX>>,
+        to: address::Addresses<RECIPIENTS_MAX>,
+        cc: Option<address::Addresses<RECIPIENTS_MAX>>,
+        bcc: Option<address::Addresses<RECIPIENTS_MAX>>,
     }
 }
 

@@ -3,32 +3,24 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::address::Address;
+use crate::mail::sorting::Gather;
 
-/// Builds a JSON object, omitting the members that are `None`.
-pub(super) fn object<const N: usize>(members: [(&str, Option<Value>); N]) -> Map<String, Value> {
-    let mut object = Map::new();
-    for (name, value) in members {
-        object.extend(value.map(|value| (name.to_owned(), value)));
-    }
-    object
+/// Builds a JSON object, omitting the members that are null.
+pub(super) fn object<const N: usize>(members: [(&str, Value); N]) -> Map<String, Value> {
+    let present = members.into_iter().filter(|(_, value)| !value.is_null());
+    present.map(|(name, value)| (name.to_owned(), value)).gather()
 }
 
 /// Converts a map of strings to a JSON object; `None` if it is empty.
 pub(super) fn texts(texts: &BTreeMap<String, String>) -> Option<Value> {
-    let mut members = Map::new();
-    members.extend(texts.iter().map(|(name, text)| (name.clone(), text.as_str().into())));
-    (!members.is_empty()).then(|| members.into())
+    (!texts.is_empty()).then(|| json!(texts))
 }
 
 pub(super) fn address(Address { email, name }: &Address) -> Value {
-    object([
-        ("email", Some(email.as_str().into())),
-        ("name", name.as_deref().map(Value::from)),
-    ])
-    .into()
+    object([("email", json!(email)), ("name", json!(name))]).into()
 }
 
 pub(super) fn read_text(value: Option<&Value>) -> Option<String> {

@@ -6,6 +6,7 @@
 //! Large attachments stay in the file store (R2), and the frozen body has only a reference with the file's SHA-256. For
 //! each attempt, [`Assembled`] replaces the references with the files' base64.
 
+use core::fmt;
 use std::borrow::Cow;
 
 use sha2::{Digest, Sha256};
@@ -106,8 +107,8 @@ impl<'a> Assembled<'a> {
     }
 }
 
-impl core::fmt::Debug for Assembled<'_> {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+impl fmt::Debug for Assembled<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "Assembled({} bytes)", self.size())
     }
 }
@@ -143,8 +144,8 @@ impl FrozenBody {
     }
 }
 
-impl core::fmt::Debug for FrozenBody {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+impl fmt::Debug for FrozenBody {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.debug_struct("FrozenBody")
             .field("bytes", &self.body.len())
             .field("sha256_hex", &self.sha256_hex)

@@ -24,16 +24,13 @@ pub const DAY_MS: i64 = 86_400_000;
 pub struct Millis(i64);
 
 /// Why a time from outside was refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeError {
     /// Not RFC 3339, or a date that does not exist.
-    #[error("time_invalid")]
     Invalid,
     /// A local time without an offset: nobody can say which instant it means.
-    #[error("time_without_offset")]
     WithoutOffset,
     /// Before 1970, or too near to the end of the year 9999 for every offset to write it.
-    #[error("time_out_of_range")]
     OutOfRange,
 }
 
@@ -60,7 +57,7 @@ impl Millis {
 
     /// How long it is from `earlier` to this instant; zero where `earlier` is not earlier.
     pub fn since(self, earlier: Self) -> Duration {
-        Duration::from_millis(self.0.saturating_sub(earlier.0).saturating_as::<u64>())
+        Duration::from_millis(self.0.saturating_sub(earlier.0).saturating_as())
     }
 
     /// Moves this instant by so many milliseconds; `None` if the result is outside the range of accepted times.
@@ -141,7 +138,7 @@ fn parse_offset(text: &str) -> Option<i64> {
 
 /// A duration in whole milliseconds, capped instead of wrapped.
 pub fn whole_ms(duration: Duration) -> i64 {
-    duration.as_millis().saturating_as::<i64>()
+    duration.as_millis().saturating_as()
 }
 
 impl fmt::Display for Millis {

@@ -60,7 +60,7 @@ impl Member<'_> {
             }
         };
         // Return the address, or record its error at this field's path.
-        problems.keep(&self.place, address.map_err(|error| error.fault()))
+        problems.keep(&self.place, address.map_err(AddressError::fault))
     }
 
     /// Validates one address or a list of at most `count_max`. An absent field gives an empty list.

@@ -151,10 +151,10 @@ impl Attachment {
             FileContent::Url(url) => ("path", json!(url)),
         };
         canonical(&Value::Object(super::stored::object([
-            ("filename", Some(self.file_name.as_str().into())),
-            ("contentType", self.content_type.as_deref().map(Value::from)),
-            ("contentId", self.content_id.as_deref().map(Value::from)),
-            (name, Some(content)),
+            ("filename", json!(self.file_name)),
+            ("contentType", json!(self.content_type)),
+            ("contentId", json!(self.content_id)),
+            (name, content),
         ])))
     }
 
@@ -189,7 +189,7 @@ impl Attachment {
             content_type: text("contentType"),
             content_id: text("contentId"),
             content: match (text("content"), stored, text("path")) {
-                (Some(text), None, None) => FileContent::Bytes(bytes::from_base64(&text)?),
+                (Some(text), None, None) => FileContent::Bytes(from_base64(&text)?),
                 (None, Some(file), None) => FileContent::Stored(serde_json::from_value(file).ok()?),
                 (None, None, Some(url)) => FileContent::Url(url),
                 _ => return None,

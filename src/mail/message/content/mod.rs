@@ -16,7 +16,7 @@
 use core::fmt;
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::head::Head;
 use super::ready_content::ReadyContent;
@@ -104,15 +104,15 @@ impl MailContent {
         } = self;
         let mut members = self.optional_members();
         members.extend(stored::object([
-            ("v", Some(CONTENT_VERSION.into())),
-            ("to", Some(stored::address(recipients.first()))),
-            (body.kind(), Some(body.to_value(head))),
-            ("tags", stored::texts(tags)),
-            ("plainTags", (*tag_spelling == Spelling::Plain).then_some(true.into())),
-            ("timeZone", time_zone.as_deref().map(Value::from)),
-            ("locale", locale.as_deref().map(Value::from)),
-            (SECRET, stored::texts(secret)),
-            ("attachments", (*attachments > 0).then(|| (*attachments).into())),
+            ("v", json!(CONTENT_VERSION)),
+            ("to", stored::address(recipients.first())),
+            (body.kind(), body.to_value(head)),
+            ("tags", stored::texts(tags).into()),
+            ("plainTags", (*tag_spelling == Spelling::Plain).then_some(true).into()),
+            ("timeZone", json!(time_zone)),
+            ("locale", json!(locale)),
+            (SECRET, stored::texts(secret).into()),
+            ("attachments", (*attachments > 0).then_some(*attachments).into()),
         ]));
         canonical(&Value::Object(members))
     }

@@ -48,7 +48,7 @@ const HEADER_NAMES: [[&str; 3]; 2] = [
 
 /// Why verification failed. `Display` prints the error code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.refusal().code.as_str())]
+#[error("{}", self.refusal().code)]
 pub enum SignatureError {
     /// Our configuration has no secret.
     EndpointClosed,
