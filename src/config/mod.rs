@@ -65,7 +65,7 @@ pub struct Config {
     pub awaited_backup: Option<String>,
     /// Set if `sealpost deploy --leave-mails` switched to this database without moving the mails, after which no
     /// earlier backup counts as complete. It is the marker `none_…` that the command wrote into `AWAITED_BACKUP`.
-    pub left_behind: Option<String>,
+    pub leave_mails_marker: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
     /// `DATABASE_EPOCH`: increases with each move to another database, so that a Worker that is rolled back cannot
@@ -159,7 +159,7 @@ const QUARANTINED_ALARM_AT_MAX: u64 = 1_000;
 /// The highest `DATABASE_EPOCH`, which JavaScript still reads exactly.
 const EPOCH_MS_MAX: u64 = 1 << 52;
 /// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
-const LEFT_BEHIND: &str = "none_";
+const LEAVE_MAILS_PREFIX: &str = "none_";
 
 impl Config {
     /// Reads and checks everything.
@@ -176,8 +176,8 @@ impl Config {
         let producers = apps::producers(lookup)?;
         let apps = apps::read(lookup, &producers)?;
         apps::check_families(&apps, policy)?;
-        let (awaited_backup, left_behind) = match read::optional(lookup, "AWAITED_BACKUP") {
-            Some(marker) if marker.starts_with(LEFT_BEHIND) => (None, Some(marker)),
+        let (awaited_backup, leave_mails_marker) = match read::optional(lookup, "AWAITED_BACKUP") {
+            Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
             backup => (backup, None),
         };
         let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
@@ -190,7 +190,7 @@ impl Config {
             database_limit_mb,
             database_alarm_mb,
             awaited_backup,
-            left_behind,
+            leave_mails_marker,
             deployment: read::optional(lookup, "DEPLOYMENT_ID"),
             database_epoch: read::number(lookup, "DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
             app_webhook_sha256: read::optional(lookup, "APP_WEBHOOK_SECRETS")

@@ -16,7 +16,7 @@
 //! - `any_…`, after the old database was lost: some backup must be restored first.
 //! - `none_…`, after `deploy --leave-mails`: nothing is restored. Such an id is called a *marker*.
 //!
-//! The variable stays set afterwards, so the database lists the ids that it has dealt with in `State::restored`.
+//! The variable stays set afterwards, so the database lists the ids that it has dealt with in `State::outdated_backups`.
 
 use serde::Serialize;
 
@@ -89,16 +89,16 @@ impl DatabaseView<'_> {
     }
 
     pub(super) fn is_restoring(&self) -> bool {
-        self.state.loading.is_some()
+        self.state.restoring_from.is_some()
     }
 
     pub(super) fn is_restoring_from(&self, backup_id: &String) -> bool {
-        self.state.loading.as_ref() == Some(backup_id)
+        self.state.restoring_from.as_ref() == Some(backup_id)
     }
 
     /// Whether the database is open, and was last opened with this backup.
     pub(super) fn has_finished_restore_of(&self, backup_id: &String) -> bool {
-        !self.is_restoring() && !self.state.is_closed && self.state.restored.last() == Some(backup_id)
+        !self.is_restoring() && !self.state.is_closed && self.state.outdated_backups.last() == Some(backup_id)
     }
 
     /// Whether the database has no data, and no restore is running or awaited.
@@ -116,7 +116,7 @@ impl DatabaseView<'_> {
 
     /// Whether the database has been open since this backup or marker, which is then outdated.
     pub(super) fn was_open_since(&self, id: &String) -> bool {
-        self.state.restored.contains(id)
+        self.state.outdated_backups.contains(id)
     }
 
     /// The backup that must still be restored before this version accepts mail.
@@ -169,7 +169,7 @@ impl DatabaseView<'_> {
     /// `deploy --leave-mails`, and must not reopen: another may have sent its mails meanwhile.
     pub(super) fn unstored_marker(&self) -> Option<&String> {
         self.config
-            .left_behind
+            .leave_mails_marker
             .as_ref()
             .filter(|marker| !self.was_open_since(marker))
     }

@@ -124,7 +124,7 @@ impl<D: Database> Step<'_, D> {
     /// Opens the database, and writes `result` to the operator log.
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
         // Once mail is accepted again, every backup known so far is outdated. The database stores their ids.
-        let mut outdated_ids = view.state.restored.clone();
+        let mut outdated_ids = view.state.outdated_backups.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
         outdated_ids.extend(view.unstored_marker().cloned());
         outdated_ids.extend(view.state.closed_by.clone());

@@ -252,19 +252,19 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     ]
 }
 
-/// Opens the database, and writes `backup` and `result` to the operator log. `restored` is the new list of backups that
-/// are outdated because the database has been open since ([`State::restored`]).
+/// Opens the database, and writes `backup` and `result` to the operator log. `outdated` is the new list of backups that
+/// are outdated because the database has been open since ([`State::outdated_backups`]).
 pub async fn open(
     database: &impl Database,
     state: &State,
-    restored: &[String],
+    outdated: &[String],
     backup: &str,
     result: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.add(serve_from(OPEN));
-    transaction.add(query!("backup/opened", restored = json(&restored)));
+    transaction.add(query!("backup/opened", restored = json(&outdated)));
     transaction.add(line(by, "restored", backup, result));
     transaction.run(database).await.map(drop)
 }

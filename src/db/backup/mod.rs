@@ -13,7 +13,7 @@ pub use tables::{TABLES, Table};
 
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
-use crate::db::row::{FromRow, derive_with, row};
+use crate::db::row::{FromRow, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Statement};
 
@@ -35,7 +35,6 @@ pub enum Job {
 
 /// The state of the database with regard to backups, restores and moves.
 #[derive(Clone, Debug)]
-#[derive_with(row)]
 pub struct State {
     /// The version of its schema.
     pub version: i64,
@@ -52,18 +51,23 @@ pub struct State {
     /// The backup that closed it.
     pub closed_by: Option<String>,
     /// The backup that is being restored.
-    pub loading: Option<String>,
+    pub restoring_from: Option<String>,
     /// The ids of backups that are outdated, because the database has been open for writes since they were taken or
     /// restored.
     ///
     /// It includes former values of `AWAITED_BACKUP`, the setting that makes a deployment wait for the restore of the
     /// backup that it names.
-    pub restored: Vec<String>,
+    pub outdated_backups: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
     /// The definitions of the triggers that a restore has dropped.
     triggers: Vec<String>,
 }
+// Reads each field from the column of the same name, or from the one that is given.
+row!(State {
+    version, created_at, holds_data, holds_files, is_closed, is_paused, closed_by,
+    restoring_from = "loading", outdated_backups = "restored", moves, triggers,
+});
 
 /// Reads the database's state.
 pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
@@ -125,8 +129,8 @@ fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
         query!(
             "backup/is_as_read",
             closed_by = state.closed_by.as_ref(),
-            loading = state.loading.as_ref(),
-            restored = json(&state.restored),
+            loading = state.restoring_from.as_ref(),
+            restored = json(&state.outdated_backups),
             moves = json(&state.moves)
         ),
     );
@@ -153,7 +157,7 @@ fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Opt
     if let Some(marker) = marker
         && !state.is_closed
     {
-        let restored = Vec::from_iter(state.restored.iter().chain([marker]));
-        transaction.add(query!("backup/opened", restored = json(&restored)));
+        let outdated = Vec::from_iter(state.outdated_backups.iter().chain([marker]));
+        transaction.add(query!("backup/opened", restored = json(&outdated)));
     }
 }
