@@ -39,7 +39,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             "Send a family of this version.",
         ));
     }
-    if config.caller.as_ref().is_some_and(|app| !app.may_use(&body.family)) {
+    if !config.caller_may_use(&body.family) {
         return Ok(Response::not_allowed());
     }
     let hash = recipient_hash(&config.recipient_secret, &address);

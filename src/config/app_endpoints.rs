@@ -128,7 +128,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
             ..AppEndpoint::default()
         });
     }
-    let forwards = read::switch(lookup, FORWARD)? == Some(true);
+    let forwards = read::switch(lookup, FORWARD, false)?;
     // Without any endpoint, as in an app's tests, the remaining settings are ignored.
     if endpoints.is_empty() {
         return Ok(endpoints);

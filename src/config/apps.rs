@@ -4,10 +4,9 @@
 //! An app is identified by the name of its token or service binding. Its rules can also be stored in the secret that
 //! holds its token. The methods of `Config` that apply an app's rules are here too.
 
-use super::Config;
+use super::{Config, Policy};
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
-use crate::config::policy::Policy;
 use crate::mail::daily::DailyLimit;
 use crate::provider::resend::areas;
 
@@ -76,9 +75,7 @@ impl App {
 
     /// Whether it may use this family.
     pub fn may_use(&self, family: &str) -> bool {
-        self.families
-            .as_ref()
-            .is_none_or(|families| families.iter().any(|name| name == family))
+        self.families().is_none_or(|families| families.iter().any(|name| name == family))
     }
 
     /// Whether the app may send from this mailbox, which must already be validated: `a@domain` or `Name <a@domain>`.
@@ -115,6 +112,11 @@ impl Config {
     pub fn owner(&self) -> Option<Vec<String>> {
         let app = self.caller.as_ref()?;
         app.has_own_mails.then(|| app.names())
+    }
+
+    /// Whether the calling app's rules allow this family. A request without an app may use all.
+    pub fn caller_may_use(&self, family: &str) -> bool {
+        self.caller.as_ref().is_none_or(|app| app.may_use(family))
     }
 
     /// The ids (hash prefixes) of the calling app's API tokens.

@@ -254,7 +254,7 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
         from,
         reply_to: read::mailbox(lookup, "MAIL_REPLY_TO")?,
         environment,
-        message_id: read::switch(lookup, "MESSAGE_ID_HEADER")?.unwrap_or(true),
+        message_id: read::switch(lookup, "MESSAGE_ID_HEADER", true)?,
     })
 }
 

@@ -1,6 +1,7 @@
 //! The operators (the people who inspect and manage mails) and their roles. An operator authenticates with a token or
 //! through Cloudflare Access, and `OPERATOR_RULES` assigns the roles.
 
+use crate::mail::string_enum::string_enum;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{Token, TokenList, is_name};
 use crate::mail::message::address;
@@ -9,32 +10,25 @@ const RULES: &str = "OPERATOR_RULES";
 const TEAM_DOMAIN: &str = "ACCESS_TEAM_DOMAIN";
 const AUDIENCE: &str = "ACCESS_AUDIENCE";
 
-/// An operator's permissions. Each role includes those listed before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Role {
-    /// Sees states, rates and metrics, but no personal data.
-    Viewer,
-    /// Can also search, read and resend mails, and unblock suppressed recipients.
-    Support,
-    /// Does everything.
-    Admin,
+string_enum! {
+    /// An operator's permissions. Each role includes those listed before it.
+    #[derive(PartialOrd, Ord)]
+    pub enum Role {
+        /// Sees states, rates and metrics, but no personal data.
+        Viewer = "viewer",
+        /// Can also search, read and resend mails, and unblock suppressed recipients.
+        Support = "support",
+        /// Does everything.
+        Admin = "admin",
+    }
 }
 
 impl Role {
-    /// The role's name in `OPERATOR_RULES`.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Viewer => "viewer",
-            Self::Support => "support",
-            Self::Admin => "admin",
-        }
-    }
 
     /// Parses a rule such as `role=support`.
     fn of_rule(rule: &str) -> Option<Self> {
         let (name, word) = rule.split_once('=')?;
-        let mut all = [Self::Viewer, Self::Support, Self::Admin].into_iter();
-        all.find(|role| name.trim() == "role" && role.as_str() == word.trim())
+        if name.trim() == "role" { Self::of(word.trim()) } else { None }
     }
 }
 

@@ -4,10 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use super::policy::Policy;
 use super::read::{self, Lookup, SettingError};
 use super::timing::{CALLS_PER_SECOND_MAX, Timing};
-use super::{Config, WebhookSecrets};
+use super::{Config, Policy, WebhookSecrets};
 use crate::mail::providers::{Account, Providers};
 use crate::provider::settings::{BadSetting, Settings};
 use crate::provider::webhook::EventChannels;

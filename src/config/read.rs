@@ -232,11 +232,9 @@ pub(super) fn domain(text: &str) -> Option<String> {
 }
 
 /// `on` or `off`; `None` if it is not set.
-pub(super) fn switch(lookup: &dyn Lookup, name: &'static str) -> Result<Option<bool>, SettingError> {
+pub(super) fn switch(lookup: &dyn Lookup, name: &'static str, default: bool) -> Result<bool, SettingError> {
     match optional(lookup, name).as_deref() {
-        None => Ok(None),
-        Some("on") => Ok(Some(true)),
-        Some("off") => Ok(Some(false)),
+        None => Ok(default), Some("on") => Ok(true), Some("off") => Ok(false),
         Some(_) => Err(SettingError::invalid(name, "must be on or off")),
     }
 }

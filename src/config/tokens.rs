@@ -8,6 +8,7 @@
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
+use crate::mail::id::is_ascii_word;
 use super::apps::{self, App};
 use super::read::{self, Lookup, SettingError};
 use crate::mail::sorting::StableSort as _;
@@ -177,8 +178,7 @@ impl TokenList {
 /// Whether this is a valid token name. Names appear in cookies and logs, so only letters, digits, `-` and `_` are
 /// allowed.
 pub fn is_name(name: &str) -> bool {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-    (1..=NAME_CHARS_MAX).contains(&name.len()) && name.bytes().all(plain)
+    name.len() <= NAME_CHARS_MAX && is_ascii_word(name, b"-_")
 }
 
 /// Parses an entry of the form `hash` or `name:hash`. `secret` names the Worker secret that it came from.
@@ -199,7 +199,7 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
 
 /// The token's id: the first eight hex digits of its hash.
 fn token_id(hash: &[u8; 32]) -> String {
-    hex::encode(hash.get(..4).unwrap_or_default())
+    hex::encode(&hash[..4])
 }
 
 #[cfg(test)]

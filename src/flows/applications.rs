@@ -87,12 +87,11 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
         name: &name,
         fields: &fields,
         request: &request_id(world.random()),
-    };
-    let record = BusinessRecord::Application {
+record: BusinessRecord::Application {
         programme: &programme,
         message: message.as_deref(),
-    };
-    record_form(world, config, &submission, &record, &[], now).await
+    }, now };
+    record_form(world, config, &submission, &[]).await
 }
 
 /// The result of a request to decide.
@@ -137,7 +136,7 @@ pub async fn decide_application<W: World>(
             return Ok(outcome);
         }
     }
-    Err(IntakeError::Database(DatabaseError::Busy))
+    Err(DatabaseError::Busy.into())
 }
 
 /// Returns the outcome of a request that repeats or contradicts the current decision. Returns `None` for a first

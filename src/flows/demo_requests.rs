@@ -72,11 +72,10 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         name: &name,
         fields: &fields,
         request: &request_id(world.random()),
-    };
-    let record = BusinessRecord::Lead {
+record: BusinessRecord::Lead {
         organisation: request.organisation.as_deref(),
         phone: request.phone.as_deref(),
-    };
+    }, now };
     let mut intents = parse_drafts(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
         // The team's reply goes to the visitor.
@@ -85,7 +84,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
             ..email.clone()
         });
     }
-    record_form(world, config, &submission, &record, &intents, now).await
+    record_form(world, config, &submission, &intents).await
 }
 
 /// The moment as the team reads it: `17 December 2026, 09:30 UTC`.

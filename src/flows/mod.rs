@@ -26,7 +26,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::config::{Config, Owners};
-use crate::db::flows::forms::{BusinessRecord, OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
+use crate::db::flows::forms::{OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
@@ -78,11 +78,9 @@ fn build_mail_results(
     // lists are the same, so each intent maps to itself.
     let first_of: Vec<usize> = (0..new.len()).collect();
     let accepted = build_response(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
-    let families = new.iter().map(|intent| intent.family.clone());
-    let mails = families
+    let mails = new.iter()
         .zip(accepted.mails)
-        .map(|(family, accepted_intent)| FlowMail {
-            family,
+        .map(|(intent, accepted_intent)| FlowMail { family: intent.family.clone(),
             accepted_intent,
         })
         .collect();
@@ -111,9 +109,7 @@ async fn record_form<W: World>(
     world: &W,
     config: &Config,
     submission: &Submission<'_>,
-    record: &BusinessRecord<'_>,
     intents: &[Intent],
-    now: Millis,
 ) -> Result<Done, IntakeError> {
     // `refusal` is set on a mail that the current settings reject. That is an error only for a new form.
     if let Some(problem) = joined(intents.iter().filter_map(|intent| intent.refusal.as_ref()))
@@ -121,19 +117,19 @@ async fn record_form<W: World>(
     {
         return Err(problem.into());
     }
-    let new = new_intents(world, config, intents, now);
+    let new = new_intents(world, config, intents, submission.now);
     let all_keys: Vec<_> = intents
         .iter()
         .map(|intent| other_submitters_keys(config, intent))
         .collect();
-    let result = submit(world.database(), submission, record, &new, &all_keys, now).await;
+    let result = submit(world.database(), submission, &new, &all_keys).await;
     let submitted = result.map_err(|error| match error.refused_by() {
         Some(TOO_MANY) => Problem::new(RefusalCode::TooManyForAddress).into(),
         // The form's id was submitted before with different field values.
         Some(OTHER_SUBMISSION) => Problem::new(RefusalCode::FormKnownWithOtherWords).into(),
         _ => IntakeError::Database(error),
     })?;
-    let (mails, to_publish) = build_mail_results(&new, &submitted.mails, config, now)?;
+    let (mails, to_publish) = build_mail_results(&new, &submitted.mails, config, submission.now)?;
     Ok(Done {
         id: submission.id.to_owned(),
         duplicate: submitted.duplicate,

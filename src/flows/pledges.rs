@@ -99,14 +99,13 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         name: &name,
         fields: &fields,
         request: &request,
-    };
-    let record = BusinessRecord::Pledge {
+record: BusinessRecord::Pledge {
         amount: &amount,
         currency: &currency,
         beneficiary: &beneficiary,
-    };
+    }, now };
     let intents = parse_drafts(world, config, &[draft])?;
-    record_form(world, config, &submission, &record, &intents, now).await
+    record_form(world, config, &submission, &intents).await
 }
 
 /// Validates the field `amount`. An ambiguous amount is an error that suggests both readings.

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::mail::id::is_ascii_word;
 use super::links::has_link;
 use crate::mail::codes::FieldCode;
 use crate::mail::message::address::{breaks_a_header, check_name};
@@ -86,7 +87,7 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
         return Err(CONTROL);
     }
     // A line without a letter or digit counts as empty.
-    if !text.chars().any(char::is_alphanumeric) {
+    if !text.contains(char::is_alphanumeric) {
         return Err(EMPTY);
     }
     if text.chars().count() > NAME_CHARS_MAX {
@@ -130,8 +131,7 @@ pub(super) fn message(value: &Value) -> Result<String, Fault> {
 /// Validates an id that the caller has chosen, such as that of a form submission.
 pub(super) fn id(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
-    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
-    if (ID_CHARS_MIN..=ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(is_allowed) {
+    if (ID_CHARS_MIN..=ID_CHARS_MAX).contains(&text.len()) && is_ascii_word(text, b"-_") {
         Ok(text.to_owned())
     } else {
         Err(ID_INVALID)

@@ -1,6 +1,7 @@
 //! Reads people's applications to a programme, and stores decisions about them. A decision and the mail that announces
 //! it are written in one transaction, so neither can exist without the other.
 
+use crate::mail::string_enum::string_enum;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::cancel_replaced_mail;
 use crate::db::row::{derive_with, row, words};
@@ -12,40 +13,20 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 /// Refuses a decision about an application that has changed since it was read.
 const CHANGED_SINCE_READ: Guard = Guard("application_not_as_seen");
 
-/// The decision on an application. The same names are used in the database and in the mail's data.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(
-    feature = "schemas",
-    derive(schemars::JsonSchema),
-    schemars(rename_all = "snake_case", description = "")
-)]
-pub enum Decision {
-    /// The applicant gets a place.
-    Accepted,
-    /// The applicant gets no place.
-    Declined,
-    /// The applicant may get a place later.
-    Waitlisted,
-}
-
-impl Decision {
-    /// The decision of this name.
-    pub fn of(text: &str) -> Option<Self> {
-        match text {
-            "accepted" => Some(Self::Accepted),
-            "declined" => Some(Self::Declined),
-            "waitlisted" => Some(Self::Waitlisted),
-            _ => None,
-        }
-    }
-
-    /// Its name.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Accepted => "accepted",
-            Self::Declined => "declined",
-            Self::Waitlisted => "waitlisted",
-        }
+string_enum! {
+    /// The decision on an application. The same names are used in the database and in the mail's data.
+    #[cfg_attr(
+        feature = "schemas",
+        derive(schemars::JsonSchema),
+        schemars(rename_all = "snake_case", description = "")
+    )]
+    pub enum Decision {
+        /// The applicant gets a place.
+        Accepted = "accepted",
+        /// The applicant gets no place.
+        Declined = "declined",
+        /// The applicant may get a place later.
+        Waitlisted = "waitlisted",
     }
 }
 // Lets a database column be read as a `Decision`, through `of`.

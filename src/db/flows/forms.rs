@@ -33,6 +33,10 @@ pub struct Submission<'a> {
     pub fields: &'a str,
     /// A random id for this HTTP request. If the stored submission has another one, this request is a duplicate.
     pub request: &'a str,
+/// What the form creates, besides its mails.
+pub record: BusinessRecord<'a>,
+/// When the request arrived.
+pub now: Millis,
 }
 
 /// The business record that a form creates.
@@ -85,17 +89,15 @@ pub struct Submitted {
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
-    record: &BusinessRecord<'_>,
     intents: &[NewIntent],
     other_submitters_keys: &[Vec<String>],
-    now: Millis,
 ) -> Result<Submitted, DatabaseError> {
-    let form = match record {
+    let form = match submission.record {
         BusinessRecord::Lead { .. } => "demo_request",
         BusinessRecord::Application { .. } => "application",
         BusinessRecord::Pledge { .. } => "pledge",
     };
-    let id = submission.id;
+    let Submission { id, fields, request, now, .. } = *submission;
     // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // Variants of one address, such as `Ada+news@example.com` and `ada@example.com`, share one limit.
@@ -109,7 +111,7 @@ pub async fn submit(
             "flows/other_submission",
             id = id,
             form = form,
-            fields = submission.fields
+            fields = fields
         ),
     );
     transaction.guard(
@@ -125,18 +127,18 @@ pub async fn submit(
     transaction.add(link_existing_mails(id, intents, other_submitters_keys));
     recording.insert(&mut transaction);
     // The lead is written first, because its statement checks that the submission does not exist yet.
-    transaction.add(insert_lead(submission, record, now));
+    transaction.add(insert_lead(submission));
     transaction.add(query!(
         "flows/submission",
         id = id,
         form = form,
         email = &person,
-        fields = submission.fields,
+        fields = fields,
         now = now,
-        request = submission.request
+        request = request
     ));
-    let duplicate = transaction.fetch(query!("flows/submission_seen", id = id, request = submission.request));
-    if let Some(row) = insert_application_or_pledge(submission, record, intents, now) {
+    let duplicate = transaction.fetch(query!("flows/submission_seen", id = id, request = request));
+    if let Some(row) = insert_application_or_pledge(submission, intents) {
         transaction.add(row);
     }
     let (mails, results) = recording.commit(transaction, database).await?;
@@ -176,9 +178,9 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
 
 /// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
 /// `hash_input` is the address in lower case.
-fn insert_lead(submission: &Submission<'_>, record: &BusinessRecord<'_>, now: Millis) -> Statement {
-    let (is_lead, organisation, phone) = match record {
-        BusinessRecord::Lead { organisation, phone } => (true, *organisation, *phone),
+fn insert_lead(submission: &Submission<'_>) -> Statement {
+    let (is_lead, organisation, phone) = match submission.record {
+        BusinessRecord::Lead { organisation, phone } => (true, organisation, phone),
         BusinessRecord::Application { .. } | BusinessRecord::Pledge { .. } => (false, None, None),
     };
     query!(
@@ -187,8 +189,7 @@ fn insert_lead(submission: &Submission<'_>, record: &BusinessRecord<'_>, now: Mi
         name = submission.name,
         organisation = organisation,
         phone = phone,
-        now = now,
-        id = submission.id,
+        now = submission.now, id = submission.id,
         is_lead = is_lead
     )
 }
@@ -196,12 +197,11 @@ fn insert_lead(submission: &Submission<'_>, record: &BusinessRecord<'_>, now: Mi
 /// The statement that stores the form's application or pledge. A pledge finds its mail by the deduplication key.
 fn insert_application_or_pledge(
     submission: &Submission<'_>,
-    record: &BusinessRecord<'_>,
     intents: &[NewIntent],
-    now: Millis,
 ) -> Option<Statement> {
-    let (id, email, name) = (submission.id, submission.email.hash_input(), submission.name);
-    match record {
+    let Submission { id, name, now, .. } = *submission;
+let email = submission.email.hash_input();
+    match submission.record {
         BusinessRecord::Lead { .. } => None,
         BusinessRecord::Application { programme, message } => Some(query!(
             "flows/apply",
@@ -209,8 +209,8 @@ fn insert_application_or_pledge(
             email = email,
             name = name,
             now = now,
-            programme = *programme,
-            message = *message
+            programme = programme,
+            message = message
         )),
         BusinessRecord::Pledge {
             amount,
@@ -222,9 +222,9 @@ fn insert_application_or_pledge(
             email = email,
             name = name,
             now = now,
-            amount = *amount,
-            currency = *currency,
-            beneficiary = *beneficiary,
+            amount = amount,
+            currency = currency,
+            beneficiary = beneficiary,
             key = intents.first().map(NewIntent::key)
         )),
     }
