@@ -257,8 +257,10 @@ pub(super) fn is_public_form(path: &str) -> bool {
 
 /// Returns the methods that a path accepts. The list is empty for an unknown path.
 pub(super) fn methods(path: &str) -> Vec<&'static str> {
-    let accepted = METHODS.into_iter().filter(|method| endpoint(method, path).is_some());
-    accepted.collect()
+    METHODS
+        .into_iter()
+        .filter(|method| endpoint(method, path).is_some())
+        .collect()
 }
 
 #[cfg(test)]

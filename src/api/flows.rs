@@ -32,18 +32,18 @@ pub(super) async fn respond<W: World>(
     request: &Request<'_>,
     flow: Flow<'_>,
 ) -> Result<Response, Failure> {
-    // An app can be restricted to certain families (kinds of mail).
-    let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
     let json_body = || read_json(request).map_err(Response::uncached);
     let response = match flow {
         // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
         // data, so it may not access them.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
-            if config.owner().is_some() || !may_use("application_decision") =>
+            if config.owner().is_some() || !config.caller_may_use("application_decision") =>
         {
             return Ok(Response::not_allowed());
         }
-        Flow::ListInvitations | Flow::ShowInvitation(_) if !may_use("invitation") => return Ok(Response::not_allowed()),
+        Flow::ListInvitations | Flow::ShowInvitation(_) if !config.caller_may_use("invitation") => {
+            return Ok(Response::not_allowed());
+        }
         Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
         Flow::Pledge => return public_form(world, config, request, pledge).await,
         Flow::Apply => return public_form(world, config, request, apply).await,

@@ -4,9 +4,9 @@
 //! An app is identified by the name of its token or service binding. Its rules can also be stored in the secret that
 //! holds its token. The methods of `Config` that apply an app's rules are here too.
 
-use super::{Config, Policy};
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
+use super::{Config, Policy};
 use crate::mail::daily::DailyLimit;
 use crate::provider::resend::areas;
 
@@ -75,7 +75,8 @@ impl App {
 
     /// Whether it may use this family.
     pub fn may_use(&self, family: &str) -> bool {
-        self.families().is_none_or(|families| families.iter().any(|name| name == family))
+        self.families()
+            .is_none_or(|families| families.iter().any(|name| name == family))
     }
 
     /// Whether the app may send from this mailbox, which must already be validated: `a@domain` or `Name <a@domain>`.

@@ -1,10 +1,10 @@
 //! The operators (the people who inspect and manage mails) and their roles. An operator authenticates with a token or
 //! through Cloudflare Access, and `OPERATOR_RULES` assigns the roles.
 
-use crate::mail::string_enum::string_enum;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{Token, TokenList, is_name};
 use crate::mail::message::address;
+use crate::mail::string_enum::string_enum;
 
 const RULES: &str = "OPERATOR_RULES";
 const TEAM_DOMAIN: &str = "ACCESS_TEAM_DOMAIN";
@@ -24,11 +24,14 @@ string_enum! {
 }
 
 impl Role {
-
     /// Parses a rule such as `role=support`.
     fn of_rule(rule: &str) -> Option<Self> {
         let (name, word) = rule.split_once('=')?;
-        if name.trim() == "role" { Self::of(word.trim()) } else { None }
+        if name.trim() == "role" {
+            Self::of(word.trim())
+        } else {
+            None
+        }
     }
 }
 

@@ -61,7 +61,7 @@ impl Policy {
         }
         Self {
             known_templates: json!(known).to_string(),
-            held_families: json!(held).to_string(),
+            held_families: serde_json::Value::Object(held).to_string(),
             kinds,
         }
     }

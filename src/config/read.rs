@@ -231,10 +231,12 @@ pub(super) fn domain(text: &str) -> Option<String> {
     parsed.email.strip_prefix("a@").map(str::to_owned)
 }
 
-/// `on` or `off`; `None` if it is not set.
+/// Reads a setting that is `on` or `off`.
 pub(super) fn switch(lookup: &dyn Lookup, name: &'static str, default: bool) -> Result<bool, SettingError> {
     match optional(lookup, name).as_deref() {
-        None => Ok(default), Some("on") => Ok(true), Some("off") => Ok(false),
+        None => Ok(default),
+        Some("on") => Ok(true),
+        Some("off") => Ok(false),
         Some(_) => Err(SettingError::invalid(name, "must be on or off")),
     }
 }

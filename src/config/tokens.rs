@@ -8,9 +8,9 @@
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
-use crate::mail::id::is_ascii_word;
 use super::apps::{self, App};
 use super::read::{self, Lookup, SettingError};
+use crate::mail::id::is_ascii_word;
 use crate::mail::sorting::StableSort as _;
 
 /// The most tokens in one list.

@@ -87,10 +87,12 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
         name: &name,
         fields: &fields,
         request: &request_id(world.random()),
-record: BusinessRecord::Application {
-        programme: &programme,
-        message: message.as_deref(),
-    }, now };
+        record: BusinessRecord::Application {
+            programme: &programme,
+            message: message.as_deref(),
+        },
+        now,
+    };
     record_form(world, config, &submission, &[]).await
 }
 

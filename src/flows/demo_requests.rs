@@ -72,10 +72,12 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         name: &name,
         fields: &fields,
         request: &request_id(world.random()),
-record: BusinessRecord::Lead {
-        organisation: request.organisation.as_deref(),
-        phone: request.phone.as_deref(),
-    }, now };
+        record: BusinessRecord::Lead {
+            organisation: request.organisation.as_deref(),
+            phone: request.phone.as_deref(),
+        },
+        now,
+    };
     let mut intents = parse_drafts(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
         // The team's reply goes to the visitor.

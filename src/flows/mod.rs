@@ -78,9 +78,11 @@ fn build_mail_results(
     // lists are the same, so each intent maps to itself.
     let first_of: Vec<usize> = (0..new.len()).collect();
     let accepted = build_response(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
-    let mails = new.iter()
+    let mails = new
+        .iter()
         .zip(accepted.mails)
-        .map(|(intent, accepted_intent)| FlowMail { family: intent.family.clone(),
+        .map(|(intent, accepted_intent)| FlowMail {
+            family: intent.family.clone(),
             accepted_intent,
         })
         .collect();

@@ -99,11 +99,13 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         name: &name,
         fields: &fields,
         request: &request,
-record: BusinessRecord::Pledge {
-        amount: &amount,
-        currency: &currency,
-        beneficiary: &beneficiary,
-    }, now };
+        record: BusinessRecord::Pledge {
+            amount: &amount,
+            currency: &currency,
+            beneficiary: &beneficiary,
+        },
+        now,
+    };
     let intents = parse_drafts(world, config, &[draft])?;
     record_form(world, config, &submission, &intents).await
 }

@@ -98,7 +98,7 @@ kinds! {
 /// because a correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
 pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let NoticesRequest { notices } = NoticesRequest::parse(request)?;
-    let mut intents = Vec::new();
+    let mut intents = Vec::with_capacity(notices.len());
     for (index, notice) in notices.iter().enumerate() {
         let (at, written) = &notice.charge_at;
         let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use crate::mail::id::is_ascii_word;
 use super::links::has_link;
 use crate::mail::codes::FieldCode;
+use crate::mail::id::is_ascii_word;
 use crate::mail::message::address::{breaks_a_header, check_name};
 use crate::mail::message::fields;
 use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};

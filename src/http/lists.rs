@@ -76,7 +76,7 @@ impl Page {
 
     /// The rows to read: one more than the page holds, to tell whether another page follows.
     pub(crate) fn rows_max(&self) -> i64 {
-        self.limit.saturating_add(1).saturating_as::<i64>()
+        self.limit.saturating_add(1).saturating_as()
     }
 
     /// The response: `{"items": [...], "next": "..." or null}`.
@@ -161,7 +161,7 @@ pub(crate) fn selection(criteria: Value) -> String {
 /// previewed.
 pub(crate) fn mark(mut ids: Vec<String>) -> String {
     ids.sort_unstable();
-    let digest = Sha256::digest(ids.join(" ").as_bytes());
+    let digest = Sha256::digest(ids.join(" "));
     hex::encode(digest.get(..MARK_BYTES).unwrap_or_default())
 }
 

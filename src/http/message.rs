@@ -158,7 +158,7 @@ pub enum RawBody {
 impl Response {
     /// A success.
     pub(crate) fn json(status: u16, body: impl Serialize) -> Self {
-        Self::of_value(status, serde_json::to_value(body).unwrap_or(Value::Null))
+        Self::of_value(status, serde_json::to_value(body).unwrap_or_default())
     }
 
     /// The non-generic part of [`Self::json`], split off so that it is compiled only once.
@@ -183,7 +183,7 @@ impl Response {
 
     /// Replaces the body with an HTML page, and adds the security headers.
     pub(crate) fn with_page(mut self, page: String) -> Self {
-        let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
+        let headers = PAGE_HEADERS.map(|(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
         self.content_type = "text/html; charset=utf-8";
         self.content = Some(RawBody::Text(page).into());

@@ -98,7 +98,7 @@ pub(super) async fn verify(invocation: &Invocation<'_, impl Host>) -> anyhow::Re
 }
 
 fn parse_line(item: &Value) -> Option<Line> {
-    let text = |name: &str| item.get(name).and_then(Value::as_str).map(str::to_owned);
+    let text = |name| item.get(name)?.as_str().map(str::to_owned);
     Some(Line {
         seq: item.get("seq")?.as_i64()?,
         at: Millis::parse_rfc3339(&text("at")?).ok()?.get(),

@@ -53,8 +53,8 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
 
 /// Appends a list with its heading to `parts`, followed by any lists nested in its entries.
 fn append_list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
-    let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::new).collect();
-    let (fields, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.fields, object.lists)).unzip();
+    let objects = items.iter().filter_map(Value::as_object).map(Object::new);
+    let (fields, lists): (Vec<_>, Vec<_>) = objects.map(|object| (object.fields, object.lists)).unzip();
     parts.push(format!("{heading}{}", layout::entries(&fields, width)));
     for (fields, lists) in fields.iter().zip(lists) {
         // A nested list's heading names its parent entry by that entry's first field: "Families of outbox".

@@ -11,7 +11,7 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),
         "search" | "find" => {
-            let row = |mail| Value::Object(pick(mail, &["id", "family", "state", "createdAt"]));
+            let row = |mail| pick(mail, &["id", "family", "state", "createdAt"]);
             let mut fields = pick(body, &["next", "lookedBackTo", "refused"]);
             fields.insert("items".to_owned(), list(body, "items").map(row).collect());
             Value::Object(fields)
@@ -39,10 +39,10 @@ fn timeline_view(body: &Value) -> Map<String, Value> {
     let recipients = list(body, "recipients").zip(1..).map(|(recipient, number): (_, u32)| {
         let mut row = pick(recipient, &["address", "state"]);
         row.insert("seq".to_owned(), number.into());
-        Value::Object(row)
+        row
     });
     fields.insert("recipients".to_owned(), recipients.collect());
-    let steps = list(body, "timeline").map(|step| Value::Object(pick(step, &["at", "text"])));
+    let steps = list(body, "timeline").map(|step| pick(step, &["at", "text"]));
     fields.insert("timeline".to_owned(), steps.collect());
     fields
 }
@@ -62,9 +62,9 @@ fn rates(body: &Value) -> Value {
             };
             row.insert(name.to_owned(), text.into());
         }
-        Value::Object(row)
+        row
     };
-    let total = body.get("total").unwrap_or(&Value::Null);
+    let total = body.get("total").unwrap_or_default();
     let active = list(body, "items").filter(|family| family.get("sent") != Some(&json!(0)));
     let families = active.map(|family| row("family", family.get("family"), family));
     let families: Vec<_> = families.chain([row("family", Some(&json!("(all)")), total)]).collect();

@@ -16,7 +16,7 @@
 //! - `any_…`, after the old database was lost: some backup must be restored first.
 //! - `none_…`, after `deploy --leave-mails`: nothing is restored. Such an id is called a *marker*.
 //!
-//! The variable stays set afterwards, so the database lists the ids that it has dealt with in `State::outdated_backups`.
+//! The variable stays set afterwards, so the database lists the ids that it has handled in `State::outdated_backups`.
 
 use serde::Serialize;
 

@@ -27,7 +27,7 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
     };
     let (code, errors) = (problem.code, response.errors());
     let path = errors.first().map_or("", |error| &error.path);
-    let first_error_is = |expected: FieldCode| errors.first().is_some_and(|error| error.code == expected);
+    let field_code = errors.first().map(|error| error.code);
     // Strip a batch's prefix: `emails[2].from` becomes `from`.
     let field = match path.split_once("].") {
         Some((_, field)) if path.starts_with("emails[") => field,
@@ -59,9 +59,9 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
             (409, "invalid_idempotent_request")
         }
         409 => (422, "validation_error"),
-        422 if first_error_is(FieldCode::IdempotencyKeyInvalid) => (400, "invalid_idempotency_key"),
+        422 if field_code == Some(FieldCode::IdempotencyKeyInvalid) => (400, "invalid_idempotency_key"),
         422 if field.starts_with("attachments") => (422, "invalid_attachment"),
-        422 if first_error_is(FieldCode::Required) || first_error_is(FieldCode::ContentRequired) => {
+        422 if matches!(field_code, Some(FieldCode::Required | FieldCode::ContentRequired)) => {
             (422, "missing_required_field")
         }
         422 if field == "from" => (422, "invalid_from_address"),

@@ -72,7 +72,7 @@ pub(crate) async fn respond<W: World>(
             refusal(400, INVALID_REQUEST, "Send an id that is a string or an integer."),
         );
     }
-    let params = message.get("params").unwrap_or(&Value::Null);
+    let params = message.get("params").unwrap_or_default();
     match run_method(world, config, request, operator, method, params).await {
         Ok(mut response) => {
             response.body = json!({ "jsonrpc": "2.0", "id": id, "result": response.body });
@@ -169,7 +169,7 @@ fn tools(operator: &Operator) -> Value {
         .map(|operation| {
             let changes = operation.effect == Effect::Changes;
             let mut schema = operation.schema();
-            if let Some(properties) = schema.get_mut("properties").and_then(Value::as_object_mut)
+            if let Some(Value::Object(properties)) = schema.get_mut("properties")
                 && changes
             {
                 // The confirmation token replaces the API's dry-run flag and its idempotency key (`ORDER_ID`).

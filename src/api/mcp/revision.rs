@@ -46,8 +46,8 @@ pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Re
 /// they repeat for proxies that route requests without parsing them.
 pub(super) fn is_modern(request: &Request<'_>, method: &str, params: &Value) -> Result<bool, Refusal> {
     let in_header = request.header("mcp-protocol-version");
-    let meta = params.get("_meta");
-    let in_body = meta.and_then(|meta| meta.get(VERSION_KEY)).and_then(Value::as_str);
+    let meta = params.get("_meta").unwrap_or_default();
+    let in_body = meta.get(VERSION_KEY).and_then(Value::as_str);
     let unsupported = |version: &str| Refusal {
         data: Some(json!({ "supported": SUPPORTED, "requested": version })),
         ..refusal(400, UNSUPPORTED_REVISION, "Unsupported protocol version")
@@ -69,7 +69,7 @@ pub(super) fn is_modern(request: &Request<'_>, method: &str, params: &Value) -> 
     if version != MODERN {
         return Err(unsupported(version));
     }
-    if !meta.is_some_and(|meta| meta.get(CAPABILITIES_KEY).is_some_and(Value::is_object)) {
+    if !meta.get(CAPABILITIES_KEY).is_some_and(Value::is_object) {
         return Err(refusal(400, INVALID_PARAMS, "Put the client's capabilities in _meta."));
     }
     if request.header("mcp-method") != Some(method) {

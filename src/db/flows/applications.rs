@@ -1,12 +1,12 @@
 //! Reads people's applications to a programme, and stores decisions about them. A decision and the mail that announces
 //! it are written in one transaction, so neither can exist without the other.
 
-use crate::mail::string_enum::string_enum;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::cancel_replaced_mail;
 use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
+use crate::mail::string_enum::string_enum;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 

@@ -33,10 +33,10 @@ pub struct Submission<'a> {
     pub fields: &'a str,
     /// A random id for this HTTP request. If the stored submission has another one, this request is a duplicate.
     pub request: &'a str,
-/// What the form creates, besides its mails.
-pub record: BusinessRecord<'a>,
-/// When the request arrived.
-pub now: Millis,
+    /// What the form creates, besides its mails.
+    pub record: BusinessRecord<'a>,
+    /// When the request arrived.
+    pub now: Millis,
 }
 
 /// The business record that a form creates.
@@ -97,7 +97,13 @@ pub async fn submit(
         BusinessRecord::Application { .. } => "application",
         BusinessRecord::Pledge { .. } => "pledge",
     };
-    let Submission { id, fields, request, now, .. } = *submission;
+    let Submission {
+        id,
+        fields,
+        request,
+        now,
+        ..
+    } = *submission;
     // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // Variants of one address, such as `Ada+news@example.com` and `ada@example.com`, share one limit.
@@ -107,12 +113,7 @@ pub async fn submit(
     let mut transaction = recording.begin();
     transaction.guard(
         OTHER_SUBMISSION,
-        query!(
-            "flows/other_submission",
-            id = id,
-            form = form,
-            fields = fields
-        ),
+        query!("flows/other_submission", id = id, form = form, fields = fields),
     );
     transaction.guard(
         TOO_MANY,
@@ -189,18 +190,16 @@ fn insert_lead(submission: &Submission<'_>) -> Statement {
         name = submission.name,
         organisation = organisation,
         phone = phone,
-        now = submission.now, id = submission.id,
+        now = submission.now,
+        id = submission.id,
         is_lead = is_lead
     )
 }
 
 /// The statement that stores the form's application or pledge. A pledge finds its mail by the deduplication key.
-fn insert_application_or_pledge(
-    submission: &Submission<'_>,
-    intents: &[NewIntent],
-) -> Option<Statement> {
+fn insert_application_or_pledge(submission: &Submission<'_>, intents: &[NewIntent]) -> Option<Statement> {
     let Submission { id, name, now, .. } = *submission;
-let email = submission.email.hash_input();
+    let email = submission.email.hash_input();
     match submission.record {
         BusinessRecord::Lead { .. } => None,
         BusinessRecord::Application { programme, message } => Some(query!(
