@@ -18,7 +18,7 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
 /** Parts of the names of the tests that `npm run check` leaves to `npm test`. They send thousands of mails, and take a fifth of the time. */
-const LONG_TESTS = ['of_an_outage', 'for_200_days', 'five_hundred_mails', 'two_thousand_bulk_mails'];
+const LONG_TESTS = ['ten_minute_outage', 'over_200_days', 'five_hundred_mails', 'two_thousand_bulk_mails'];
 
 /** The files of tests/package/ and tests/browser/ that are stages of their own. */
 const DEPLOYMENTS = ['deploy', 'deploy-more', 'init', 'live', 'one-account', 'placement', 'settings', 'team', 'tokens'].map((name) => `${name}.test.mjs`);

@@ -5,7 +5,7 @@
 //! | is stopped, and has certainly not gone out | `canceled: true` |
 //! | is stopped, but an earlier attempt may have succeeded (state `unknown`) | `canceled: false` |
 //! | is being sent on its own right now | the error `being_sent` |
-//! | has finished, or is in a batch request to the provider, which cannot be changed | the error `too_late` |
+//! | has finished, or is in a batch that is being sent or may have been accepted, which cannot be changed | the error `too_late` |
 //!
 //! An operator may have sent the mail again, which creates a *copy* with its own id. One transaction cancels the mail
 //! and all its copies, so the request can be repeated after a crash. The queue message is left alone: its consumer will

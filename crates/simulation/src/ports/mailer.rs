@@ -107,7 +107,7 @@ impl Drop for PendingSend {
 impl SimMailer {
     /// Draws a random fault for a call, with its name in the coverage report.
     ///
-    /// The `spared` provider gets none of them.
+    /// The `spared` provider gets no random faults.
     fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
         if self.sim.setting.fallback.spared == Some(provider) {
             return None;

@@ -5,7 +5,7 @@
 //! with what the apps received. It does not trust the webhook's own tables. One simulated app, "the shop", may have its
 //! own endpoint or be isolated from the others. The submodules check delivery, and this file checks:
 //!
-//! - E2: An event really happened, has one id, and goes to no other app.
+//! - E2: An event really happened, has one id, and names only its mail's recipients.
 //! - E5: No rows are written for a webhook or feed that is not used.
 //! - I8: An event's personal details are deleted with the mail's content.
 
