@@ -10,7 +10,7 @@ use crate::mail::app_event::AppEvent;
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::pipeline::app_events::app_event;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 responses! {
     /// A page of the feed.
@@ -42,7 +42,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         families: config.caller.as_ref().and_then(App::families),
         kept_apart: &config.isolated_app_names(),
         apps: &Vec::from_iter(config.producers.names()),
-        kept_since: world.clock().now().minus(config.timing.retention),
+        kept_since: world.now().minus(config.timing.retention),
     };
     Ok(match feed::read(world.database(), &request).await? {
         Feed::Page { events, next, has_more } => {

@@ -7,7 +7,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::handler::Failure;
 use crate::pipeline::app_events::forward::forward;
 use crate::pipeline::provider_events::receive;
-use crate::ports::{CallResult, Clock as _, Log as _, Mailer as _, World};
+use crate::ports::{CallResult, Log as _, Mailer as _, World};
 use crate::provider::Provider;
 use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
 
@@ -80,7 +80,7 @@ async fn verify<'a, W: World>(
         access,
         certificate: &certificate,
     };
-    let event = provider.verify_webhook(trust, webhook, world.clock().now())?;
+    let event = provider.verify_webhook(trust, webhook, world.now())?;
     match provider.confirmation_url(webhook.body) {
         Some(url) => get(url).await.map(|_| None),
         None => Ok(Some(event)),

@@ -100,12 +100,7 @@ pub(super) async fn count_refusals<W: World>(world: &W, config: &Config, refused
         ("count", Field::count(refused.len())),
     ];
     world.log().write(Level::Warn, LogCode::AppRefused, &fields);
-    let counting = pin!(refusals::count(
-        world.database(),
-        &app.name,
-        refused,
-        world.clock().now()
-    ));
+    let counting = pin!(refusals::count(world.database(), &app.name, refused, world.now()));
     if let Either::Left((Err(error), _)) = select(counting, pin!(world.clock().sleep(COUNT_TIMEOUT))).await {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }

@@ -12,7 +12,7 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::operate::handler::Failure;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The recipient, and the family to resubscribe them to.
 #[derive(Deserialize)]
@@ -52,7 +52,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             family: &body.family,
         }),
     };
-    let remaining_suppression = resubscribe(world.database(), subscriber, world.clock().now()).await?;
+    let remaining_suppression = resubscribe(world.database(), subscriber, world.now()).await?;
     Ok(Response::json(
         200,
         Resubscribed {

@@ -16,7 +16,7 @@ use crate::mail::family;
 use crate::mail::id::is_uuid;
 use crate::mail::message::unsubscribe::{SUBJECT_PARAMETER, verify, verify_subject};
 use crate::operate::failure::database_failed;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// Handles a request of a recipient or their mail program. Every response is a page without personal data.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
@@ -50,14 +50,14 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         page(step).with_header("retry-after", RETRY_AFTER_SECONDS)
     };
     if request.body == Some(RESUBSCRIBE_BODY.as_bytes()) {
-        return match resubscribe(world.database(), subscriber, world.clock().now()).await {
+        return match resubscribe(world.database(), subscriber, world.now()).await {
             Ok(None) => page(Step::Resubscribed),
             // Another suppression, such as one after a bounce, still blocks the recipient.
             Ok(Some(_)) => page(Step::Blocked),
             Err(error) => failure_page(Step::ResubscribingFailed, error),
         };
     }
-    match unsubscribe(world.database(), subscriber, world.clock().now()).await {
+    match unsubscribe(world.database(), subscriber, world.now()).await {
         Ok(Some(done)) => {
             // The number of waiting mails that the unsubscription has stopped.
             let ended = Field::count(done.ended);

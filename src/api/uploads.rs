@@ -204,7 +204,7 @@ impl<W: World> Upload<'_, W> {
         let memory = self.world.memory().cloned().unwrap_or_default();
         let (code, log_code, detail) = match refusal {
             Refusal::Busy => {
-                memory.note_refused(self.world.clock().now());
+                memory.note_refused(self.world.now());
                 let detail =
                     "Other large requests hold the Worker's memory, and nothing was recorded. Repeat the request.";
                 (RefusalCode::WorkerBusy, LogCode::WorkerBusy, detail)

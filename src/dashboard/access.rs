@@ -17,7 +17,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::AccessApplication;
 use crate::mail::json;
 use crate::mail::time::Millis;
-use crate::ports::{CallResult, Clock as _, Mailer as _, World};
+use crate::ports::{CallResult, Mailer as _, World};
 
 /// The header that has the token.
 pub(super) const HEADER: &str = "cf-access-jwt-assertion";
@@ -44,12 +44,10 @@ pub(super) async fn person<W: World>(
 ) -> Result<String, NotSignedIn> {
     let token = Token::read(token).ok_or(NotSignedIn::Invalid)?;
     // Check the claims before the signature, so that an expired or unrelated token causes no request for keys.
-    let email = token
-        .email(application, world.clock().now())
-        .ok_or(NotSignedIn::Invalid)?;
+    let email = token.email(application, world.now()).ok_or(NotSignedIn::Invalid)?;
     let url = format!("{}/cdn-cgi/access/certs", application.issuer);
     let matches_key_id = |key: &Value| key.get("kid") == token.header.get("kid");
-    let (cache, now) = (world.key_cache(), world.clock().now());
+    let (cache, now) = (world.key_cache(), world.now());
     let mut keys = cache.get(&url, now);
     if !keys.iter().any(matches_key_id) {
         keys = fetch_keys(world, &url).await.ok_or(NotSignedIn::NoKeys)?;

@@ -46,7 +46,7 @@ use maud::html;
 use crate::config::{Config, Role};
 use crate::db::operate::once;
 use crate::http::message::{Request, Response};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 use fields::{Fields, url};
 use frame::{CSRF_FIELD, PageContext, Visit, notice, redirect, text_response};
 use operation_page::OperationPage;
@@ -61,7 +61,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         ["live.js"] => return asset("text/javascript; charset=utf-8", SCRIPT),
         _ => {}
     }
-    let now = world.clock().now();
+    let now = world.now();
     // There is no way to sign in: neither an operator token nor Cloudflare Access is configured.
     if config.operators.tokens.is_closed() && config.operators.access.is_none() {
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";

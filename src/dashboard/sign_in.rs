@@ -13,7 +13,7 @@ use crate::db::operate::once;
 use crate::http::auth::{Operator, STRAY_RULE};
 use crate::http::message::{Request, Response};
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 const NO_ROLE: &str = "Cloudflare Access has signed you in, but you have no role here. Ask an admin to add your address to OPERATOR_RULES.";
 const ACCESS_INVALID: &str = "Your sign-in at Cloudflare Access is not valid here. Sign in again. If that does not help, ask an admin to check ACCESS_TEAM_DOMAIN and ACCESS_AUDIENCE.";
@@ -39,7 +39,7 @@ pub(super) async fn session<'a, W: World>(
         };
     }
     let sign_in_page = || page(status, current_url, error);
-    let session = Session::of(config, request, world.clock().now()).ok_or_else(sign_in_page)?;
+    let session = Session::of(config, request, world.now()).ok_or_else(sign_in_page)?;
     // The cookie is valid, but the database may have recorded a sign-out of its session.
     match once::is_over(world.database(), &session.sign_out_id()).await {
         Ok(false) => Ok(session),

@@ -23,8 +23,8 @@ use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::status::Status;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send accepted, declined or waitlisted.");
 
@@ -66,7 +66,7 @@ kinds! {
 
 /// Records an application. No mail is sent until it is decided.
 pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     let ApplicationRequest {
         form,
         programme,
@@ -189,7 +189,7 @@ async fn decide_once<W: World>(
     current: &Application,
     request: &DecisionRequest,
 ) -> Result<Option<Outcome>, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     let draft = json!({
         "family": FAMILY,
         "key": { "applicationId": current.id, "decision": request.decision.as_str() },

@@ -13,7 +13,7 @@ use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::Problems;
 use crate::pipeline::intake::IntakeError;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The response time that the confirmation promises.
 const REPLY_WITHIN: &str = "one working day";
@@ -34,7 +34,7 @@ flow_request! {
 /// Records a demo request. The confirmation quotes only the name, so that the form cannot be used to send arbitrary
 /// text to a stranger.
 pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     let request = DemoRequest::parse(form)?;
     let Form { id, name, email, .. } = request.form;
     // The form's values are needed twice: normalised and without a time, to compare with a repeated submission, and as

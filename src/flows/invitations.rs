@@ -26,8 +26,8 @@ use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::proof::keys::{business_keys, invitation_id};
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 /// The most colleagues in one request: the same as the limit on mails in one API request.
 pub const COLLEAGUES_MAX: usize = 100;
@@ -169,7 +169,7 @@ impl Rows {
 
 /// Invites colleagues. An invalid address does not hold back the others.
 pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     let request = InvitationsRequest::parse(request)?;
     let owners = Owners::of_caller(config);
     // The programme's id within the app's current key space.

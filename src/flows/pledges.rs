@@ -13,7 +13,7 @@ use crate::mail::message::fields::{self, Member};
 use crate::mail::money;
 use crate::mail::problem::{Fault, FieldError, Problems};
 use crate::pipeline::intake::IntakeError;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The most digits before the decimal point: enough for a large pledge in a weak currency, but too few to smuggle a
 /// telephone number into the mail.
@@ -61,7 +61,7 @@ kinds! {
 
 /// Records a pledge and its receipt mail.
 pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
-    let now = world.clock().now();
+    let now = world.now();
     let PledgeRequest {
         form,
         amount,

@@ -17,7 +17,7 @@ use crate::db::operate::operator_log::Attribution;
 use crate::http::responses::{ProblemDocument, responses};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::status::{Phase, Status};
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Field, Level, Log as _, World};
 
 /// Cancels for an operator, who is named in the operator log.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
@@ -33,7 +33,7 @@ pub(crate) async fn cancel<W: World>(
     id: &str,
     attribution: Option<&Attribution<'_>>,
 ) -> Result<Canceled, Failure> {
-    let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
+    let now = attribution.map_or_else(|| world.now(), |attribution| attribution.now);
     let rows = cancel_with_copies(world.database(), id, now, attribution).await?;
     // Of the mail and its copies, the most relevant comes last: an unfinished one, or else a canceled one, or else the
     // newest.

@@ -18,7 +18,7 @@ use crate::http::message::Response;
 use crate::mail::proof::confirmation::{ConfirmedRequest, GOOD_FOR, confirmation, is_confirmed};
 use crate::mail::sorting::Gather;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The name of the argument that holds the confirmation token.
 pub(crate) const CONFIRM: &str = "confirm";
@@ -76,12 +76,12 @@ pub(crate) async fn step<W: World>(
         operation.call(&arguments)
     };
     // The dry run also runs when there is a token, to find out whether the result is still the same.
-    let began = world.clock().now();
+    let began = world.now();
     let dry_run = match run_call(world, config, operator, &call_with(DRY_RUN, true.into(), None)?).await {
         Ok(dry_run) => dry_run,
         Err(refusal) => return Ok(Step::Refused(refusal)),
     };
-    let now = world.clock().now();
+    let now = world.now();
     // The token signs the operator, the request and the dry run's result.
     let body = format!(
         "{}\n{}",

@@ -17,7 +17,7 @@ use crate::mail::json;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Rows, Transaction};
 use crate::ports::file_store::FileStore;
-use crate::ports::{Clock as _, Field, Level, Log, World};
+use crate::ports::{Field, Level, Log, World};
 
 /// The allowed length of an operation's id.
 const OPERATION_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
@@ -40,7 +40,7 @@ impl<'a, W: World> OperationWorld<'a, W> {
         Self {
             world,
             dry: options.dry,
-            now: world.clock().now(),
+            now: world.now(),
             id: Cell::new(if operation.is_one_write {
                 options.id.clone()
             } else {

@@ -16,7 +16,7 @@ use crate::mail::problem::FieldError;
 use crate::mail::status::Status;
 use crate::mail::wait::Wait;
 use crate::pipeline::intake::Families;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
 const NEVER_QUEUED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
@@ -27,7 +27,7 @@ const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
-    let now = world.clock().now();
+    let now = world.now();
     let stored = explanation_data(world.database(), id, config.program())
         .await?
         .ok_or_else(no_such_intent)?;

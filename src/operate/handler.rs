@@ -11,8 +11,8 @@ use crate::http::responses::{ProblemDocument, Time};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 /// An alias for the main queue that works in every deployment.
 pub(super) const MAIN_QUEUE: &str = "main";
@@ -36,7 +36,7 @@ impl<W: World> Context<'_, W> {
     pub(crate) fn attribution<'b>(&'b self, note: Option<&'b str>) -> Result<Attribution<'b>, Response> {
         // The check returns `None` for a blank note, which is not recorded.
         let note = lists::note(note.map(str::to_owned))?.and(note);
-        Ok(self.operator.attribution(note, self.world.clock().now()))
+        Ok(self.operator.attribution(note, self.world.now()))
     }
 
     /// The mail's id in the path. A malformed id is refused as not found.

@@ -18,8 +18,8 @@ use crate::mail::codes::provider::alarms_at_once;
 use crate::mail::codes::{Cause, Trouble};
 use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::database::{DatabaseError, DatabaseObject};
-use crate::ports::{Clock as _, World};
 use crate::provider::webhook_secrets::WebhookSecrets;
 
 /// How many ticks (runs of the relay, which queues due mails every minute) may be missed before it counts as stopped.
@@ -141,7 +141,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 
 /// Runs all checks, and returns the full report.
 pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
-    let now = world.clock().now();
+    let now = world.now();
     let urgent = Vec::from_iter(config.policy.urgent_families());
     let stored = health_data(world.database(), &urgent, now).await;
     let mut troubles = match &stored {

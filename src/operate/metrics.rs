@@ -10,8 +10,8 @@ use crate::http::message::{RawBody, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 /// The content type of the text format.
 const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
@@ -21,7 +21,7 @@ const MS_PER_SECOND: i64 = 1_000;
 
 /// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
-    let now = world.clock().now();
+    let now = world.now();
     let metrics = metrics(world.database(), now, config.policy.held_families()).await?;
     Ok(Response {
         content_type: CONTENT_TYPE,

@@ -13,7 +13,7 @@ use crate::http::lists::{note, selection};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The scope of a pause of everything.
 const EVERYTHING: &str = "*";
@@ -23,7 +23,7 @@ const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 const SCOPE_BYTES_MAX: usize = 64;
 
 pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ShownPause>, Failure> {
-    let now = world.clock().now();
+    let now = world.now();
     let pauses = pauses::list(world.database()).await?;
     Ok(Items {
         items: listed(&pauses, now),
@@ -65,7 +65,7 @@ struct PauseArguments {
 }
 
 pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, Failure> {
-    let now = context.world.clock().now();
+    let now = context.world.now();
     let arguments: PauseArguments = context.request.json_body()?;
     known_family(context.config, Some(&arguments.scope))?;
     let latest = now.get().saturating_add(UNTIL_MS_MAX);
@@ -103,7 +103,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
 
 /// Lifts the pause whose scope is the URL's path parameter.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
-    let now = context.world.clock().now();
+    let now = context.world.now();
     let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode `*` and `:`.
     let scope = &*percent_encoding::percent_decode_str(context.path_parameter).decode_utf8_lossy();

@@ -11,7 +11,7 @@ use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter, Filter};
 use crate::http::lists::{self, Page, query_invalid};
 use crate::http::responses::{Items, Paged, Time, responses};
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// Lists the queues with their settings, and the settings of each family (kind of mail).
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Items<Queue>, Failure> {
@@ -56,7 +56,7 @@ pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStat
 
 /// Counts mails by state. `counted` selects which counts are computed.
 pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<QueueStats, Failure> {
-    let now = world.clock().now();
+    let now = world.now();
     let (stats, families) = figures::stats(world.database(), counted, now).await?;
     // To stay cheap, the query stops reading each kind of row just past `COUNT_MAX`. These are the numbers of rows
     // read: `open` for unfinished mails, `suppressions` for the count `suppressed`, and so on. If any hit the cap,

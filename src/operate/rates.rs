@@ -11,7 +11,7 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, as_percent, first_day};
 use crate::mail::sorting::Gather;
 use crate::mail::time::{DAY_MS, Millis};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 use crate::provider::lowest_tolerance;
 
 /// The default of the parameter `days`.
@@ -32,7 +32,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
     };
     let family = request.parameter("family");
     let is_selected = |name: &str| family.as_deref().is_none_or(|family| family == name);
-    let now = world.clock().now();
+    let now = world.now();
     // `first_day` is the start of a period of so many days that ends today, so a one-day period starts today.
     let (first, today) = (first_day(now, days), first_day(now, 1));
     let mut rows = of_days(world.database(), first, today).await?;

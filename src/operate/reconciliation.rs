@@ -13,7 +13,7 @@ use crate::http::lists::{Page, query_invalid, required_note};
 use crate::http::responses::{Items, Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The default number of hours without a final event after which a mail counts as undelivered. Greylisting and full mailboxes
 /// have cleared by then, or never will.
@@ -128,7 +128,7 @@ pub(crate) async fn undelivered<W: World>(
     };
     // The cursor is (time of sending, sequence number), and the first page starts at (0, 0).
     let after = page.after_place((0, 0)).ok_or_else(query_invalid)?;
-    let until = world.clock().now().minus(Duration::from_secs(u64::from(hours) * 3_600));
+    let until = world.now().minus(Duration::from_secs(u64::from(hours) * 3_600));
     let rows = reconciliations::undelivered(world.database(), until, after, page.rows_max()).await?;
     Ok(page.respond(
         &rows,

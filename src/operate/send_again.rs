@@ -32,8 +32,8 @@ use crate::mail::proof::keys::{business_key, recipient_hash};
 use crate::mail::status::{Phase, Status};
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{Families, build_response, new_intents};
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 /// Why a mail is not sent again.
 type Obstacle = (RefusalCode, &'static str);
@@ -152,7 +152,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         }));
     }
 
-    let now = world.clock().now();
+    let now = world.now();
     let (family, mut content) = check_sendable(world, config, &source_mail, now).map_err(refused)?;
     let logged_result = match sole_recipient {
         Some(sole_recipient) => readdress(&mut content, sole_recipient, family, config).map_err(refused)?,

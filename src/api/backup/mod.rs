@@ -32,8 +32,8 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::proof::keys::{Secret, emails_fingerprint};
 use crate::operate::handler::Failure;
+use crate::ports::World;
 use crate::ports::database::{Database, DatabaseError};
-use crate::ports::{Clock as _, World};
 
 /// The longest request (10 MiB): a row of 5 MB, each of whose characters is escaped.
 pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
@@ -158,7 +158,7 @@ pub(super) async fn respond<W: World>(
     {
         return Err(invalid());
     }
-    let by = operator.attribution(None, world.clock().now());
+    let by = operator.attribution(None, world.now());
     let mut step = Step {
         database: world.database(),
         config,
@@ -219,7 +219,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
         } else {
             Job::Restore
         };
-        if !backup::has_file(world.database(), job, &id, &key, world.clock().now()).await? {
+        if !backup::has_file(world.database(), job, &id, &key, world.now()).await? {
             return Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file."));
         }
         Ok(key)

@@ -24,8 +24,8 @@ use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::Identity;
 use crate::mail::proof::keys::emails_fingerprint;
 use crate::pipeline::intake::Hashes;
+use crate::ports::World;
 use crate::ports::database::DatabaseError;
-use crate::ports::{Clock as _, World};
 
 /// The suffix of a fingerprint that does not include its mail's position.
 const NO_POSITION: &str = "";
@@ -126,7 +126,7 @@ impl KeyedRequest {
             .keys
         };
         let keys: Vec<_> = (0..self.mail_count).map(keys_of).collect();
-        let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
+        let rows = keyed_emails(world.database(), &keys, world.now()).await?;
         Ok(self
             .assign_positions(config, rows, recipient_hashes)
             .unwrap_or_default())

@@ -26,7 +26,7 @@ use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
 use crate::operate::handler::Failure;
 use crate::pipeline::intake::{Accepted, Families, IntakeError, record_parsed};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The size limit of a request without its files (8 MiB). It fits 100 mails with 60 kB of HTML each, after JSON
 /// escaping.
@@ -152,7 +152,7 @@ fn translate<W: World>(
     mails: Vec<Value>,
     mode: Mode,
 ) -> Translated {
-    let now = world.clock().now();
+    let now = world.now();
     let checks = Checks {
         families: &Families::of(world, config),
         uploads: request.uploads,

@@ -23,7 +23,7 @@ use crate::operate::cancel;
 use crate::operate::handler::{Failure, time};
 use crate::pipeline::intake::default_deadlines;
 use crate::pipeline::view::{MailView, ShownHead, Wording};
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The default page size, the same as Resend's.
 const LIMIT_DEFAULT: usize = 20;
@@ -48,7 +48,7 @@ pub(super) async fn get<W: World>(
     let email = emails::read_email(world.database(), names, id)
         .await?
         .ok_or_else(not_found)?;
-    let resend_email = to_resend_email(&email, config, request, world.clock().now());
+    let resend_email = to_resend_email(&email, config, request, world.now());
     Ok(Response::json(200, resend_email.ok_or_else(not_found)?))
 }
 
@@ -83,7 +83,7 @@ pub(super) async fn list<W: World>(
     if before.is_some() {
         rows.reverse();
     }
-    let now = world.clock().now();
+    let now = world.now();
     let data: Vec<_> = rows
         .iter()
         .filter_map(|email| Some(to_resend_email(email, config, request, now)?.listed))
@@ -106,7 +106,7 @@ pub(super) async fn update<W: World>(
     names: &[String],
     id: &str,
 ) -> Result<Response, Failure> {
-    let now = world.clock().now();
+    let now = world.now();
     let at = new_time_of(&request.json_body()?, now)?;
     require_own_mail(world, names, id).await?;
     // The mail's expiry time, and the period in which its recipient's mails are limited, both move with it. They depend

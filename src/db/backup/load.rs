@@ -54,7 +54,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
     transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
-    transaction.add(query!("backup/begin_loading", backup = backup, triggers = definitions));
+    transaction.add(query!("backup/begin_loading", backup, triggers = definitions));
     drop_change_triggers(&mut transaction);
     for Trigger { name, .. } in &triggers {
         let sql = format!("DROP TRIGGER IF EXISTS \"{}\"", name.replace('"', "\"\""));
@@ -207,10 +207,10 @@ pub async fn mark_unknown(
     skew: Duration,
 ) -> Result<u64, DatabaseError> {
     let mut transaction = while_running(Job::Restore, backup);
-    transaction.add(query!("backup/quarantine_letterbox", now = now));
+    transaction.add(query!("backup/quarantine_letterbox", now));
     let mails = query!(
         "backup/doubt_mails",
-        now = now,
+        now,
         due_until = now.plus(skew),
         rows_max = ROWS_MAX
     );
@@ -231,11 +231,11 @@ pub async fn pause(
     // operators set, so first save copies, which apply again once the restore's are lifted. Finally drop the copies of
     // pauses that were not overwritten.
     transaction.add(query!("backup/forget_fault"));
-    transaction.add(query!("backup/keep_pauses", now = now));
+    transaction.add(query!("backup/keep_pauses", now));
     transaction.add(query!(
         "backup/pause",
         families = json(&families),
-        now = now,
+        now,
         until = now.plus(UNTIL_LIFTED)
     ));
     transaction.add(query!("monitoring/drop_pause_copies"));
@@ -246,7 +246,7 @@ pub async fn pause(
 pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     vec![
         query!("backup/pause_as_one"),
-        query!("backup/next_pauses", now = now),
+        query!("backup/next_pauses", now),
         query!("backup/end_pauses"),
         query!("monitoring/drop_pause_copies"),
     ]

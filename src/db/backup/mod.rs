@@ -103,8 +103,8 @@ pub async fn has_file(
     now: crate::mail::time::Millis,
 ) -> Result<bool, DatabaseError> {
     let mut transaction = while_running(job, backup);
-    transaction.add(query!("backup/touch", now = now));
-    let found = transaction.fetch(query!("backup/has_file", key = key));
+    transaction.add(query!("backup/touch", now));
+    let found = transaction.fetch(query!("backup/has_file", key));
     transaction.run(database).await?.one(&found)
 }
 
@@ -113,10 +113,7 @@ fn while_running(job: Job, backup: &str) -> TransactionBuilder {
     let is_restore = job == Job::Restore;
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(if is_restore { Kind::Other } else { Kind::Backup });
-    transaction.guard(
-        REPLACED,
-        query!("backup/is_running", backup = backup, loads = is_restore),
-    );
+    transaction.guard(REPLACED, query!("backup/is_running", backup, loads = is_restore));
     transaction
 }
 
@@ -140,7 +137,7 @@ fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
 /// Adds the statements that close the database, record which backup closed it, and write that to the operator log.
 fn close_database(transaction: &mut TransactionBuilder, backup: &str, by: &Attribution<'_>) {
     transaction.add(serve_from(CLOSED));
-    transaction.add(query!("backup/closed_by", backup = backup));
+    transaction.add(query!("backup/closed_by", backup));
     transaction.add(line(by, "backed_up", backup, "closed"));
 }
 

@@ -49,7 +49,7 @@ pub async fn begin(
     let mut transaction = while_unchanged(state, Kind::Backup);
     store_marker(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
-    transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
+    transaction.add(query!("backup/begin_reading", backup, now = by.now));
     transaction.add(line(by, "backed_up", backup, "begun"));
     for table in Table::of_schema(state.version) {
         for (event, row_prefixes) in EVENTS {
@@ -137,11 +137,7 @@ fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
 
 /// Lists the mails before this sequence number, newest first, so that a restore can count those that its backup lacks.
 pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    read_rows(
-        database,
-        query!("backup/newest_mails", before = before, rows_max = rows_max),
-    )
-    .await
+    read_rows(database, query!("backup/newest_mails", before, rows_max)).await
 }
 
 /// Reads which of these mails have been canceled, so that a restore can warn that it would bring them back.
@@ -151,7 +147,7 @@ pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, 
 
 /// Reads which people's data was erased (`sealpost forget`) after this line of the operator log.
 pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    read_rows(database, query!("backup/erasures", after = after, rows_max = rows_max)).await
+    read_rows(database, query!("backup/erasures", after, rows_max)).await
 }
 
 /// When the last backup was written to its file (Unix ms).
@@ -201,12 +197,12 @@ pub async fn changes(
     transaction.add(query!(
         "backup/next_changes",
         now = reading.now,
-        after = after,
+        after,
         rows_max = reading.rows_max,
         bytes_max = PAGE_BYTES_MAX
     ));
     let progress = transaction.fetch(query!("backup/progress", expired_until = reading.now.minus(skew)));
-    let keys = transaction.fetch(query!("backup/changed_keys", after = after));
+    let keys = transaction.fetch(query!("backup/changed_keys", after));
     let mut handles = Vec::new();
     for table in Table::of_schema(version) {
         handles.push((table.name, transaction.fetch(select_changed_rows(table, after))));
@@ -243,7 +239,7 @@ pub async fn close(
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, Kind::Backup);
-    transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = false));
+    transaction.guard(REPLACED, query!("backup/is_running", backup, loads = false));
     close_database(&mut transaction, backup, by);
     transaction.run(database).await.map(drop)
 }

@@ -61,7 +61,7 @@ pub struct Application {
 
 /// Reads one application.
 pub async fn application(database: &impl Database, id: &str) -> Result<Option<Application>, DatabaseError> {
-    read_first(database, query!("flows/application", id = id)).await
+    read_first(database, query!("flows/application", id)).await
 }
 
 /// Which applications are listed.
@@ -80,8 +80,8 @@ pub async fn list(
     rows_max: i64,
 ) -> Result<Vec<Application>, DatabaseError> {
     let statement = match listed {
-        Listed::Open => query!("flows/open_applications", before = before, rows_max = rows_max),
-        Listed::All => query!("flows/applications", before = before, rows_max = rows_max),
+        Listed::Open => query!("flows/open_applications", before, rows_max),
+        Listed::All => query!("flows/applications", before, rows_max),
     };
     read_all(database, statement).await
 }
@@ -117,7 +117,7 @@ pub async fn decide(
         "flows/decide",
         id = &seen.id,
         decision = decision.as_str(),
-        now = now,
+        now,
         key = intent.key()
     ));
     match recording.commit(transaction, database).await {

@@ -111,15 +111,12 @@ pub async fn submit(
     // `Recording` begins the transaction, adds the statements that insert the mails, and commits.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
-    transaction.guard(
-        OTHER_SUBMISSION,
-        query!("flows/other_submission", id = id, form = form, fields = fields),
-    );
+    transaction.guard(OTHER_SUBMISSION, query!("flows/other_submission", id, form, fields));
     transaction.guard(
         TOO_MANY,
         query!(
             "flows/too_many_forms",
-            id = id,
+            id,
             email = &person,
             since = now.get().saturating_sub(HOUR_MS),
             most = forms_max
@@ -131,14 +128,14 @@ pub async fn submit(
     transaction.add(insert_lead(submission));
     transaction.add(query!(
         "flows/submission",
-        id = id,
-        form = form,
+        id,
+        form,
         email = &person,
-        fields = fields,
-        now = now,
-        request = request
+        fields,
+        now,
+        request
     ));
-    let duplicate = transaction.fetch(query!("flows/submission_seen", id = id, request = request));
+    let duplicate = transaction.fetch(query!("flows/submission_seen", id, request));
     if let Some(row) = insert_application_or_pledge(submission, intents) {
         transaction.add(row);
     }
@@ -164,7 +161,7 @@ fn link_existing_mails(id: &str, intents: &[NewIntent], other_submitters_keys: &
     });
     query!(
         "flows/link_form_keys",
-        id = id,
+        id,
         mails = json(&mails.collect::<Vec<_>>()),
         owners = owners(intents)
     )
@@ -172,7 +169,7 @@ fn link_existing_mails(id: &str, intents: &[NewIntent], other_submitters_keys: &
 
 /// Whether a form was recorded under this id.
 pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    Ok(read_first::<()>(database, query!("flows/submission_of", id = id))
+    Ok(read_first::<()>(database, query!("flows/submission_of", id))
         .await?
         .is_some())
 }
@@ -188,11 +185,11 @@ fn insert_lead(submission: &Submission<'_>) -> Statement {
         "flows/lead",
         email = submission.email.hash_input(),
         name = submission.name,
-        organisation = organisation,
-        phone = phone,
+        organisation,
+        phone,
         now = submission.now,
         id = submission.id,
-        is_lead = is_lead
+        is_lead
     )
 }
 
@@ -202,28 +199,22 @@ fn insert_application_or_pledge(submission: &Submission<'_>, intents: &[NewInten
     let email = submission.email.hash_input();
     match submission.record {
         BusinessRecord::Lead { .. } => None,
-        BusinessRecord::Application { programme, message } => Some(query!(
-            "flows/apply",
-            id = id,
-            email = email,
-            name = name,
-            now = now,
-            programme = programme,
-            message = message
-        )),
+        BusinessRecord::Application { programme, message } => {
+            Some(query!("flows/apply", id, email, name, now, programme, message))
+        }
         BusinessRecord::Pledge {
             amount,
             currency,
             beneficiary,
         } => Some(query!(
             "flows/pledge",
-            id = id,
-            email = email,
-            name = name,
-            now = now,
-            amount = amount,
-            currency = currency,
-            beneficiary = beneficiary,
+            id,
+            email,
+            name,
+            now,
+            amount,
+            currency,
+            beneficiary,
             key = intents.first().map(NewIntent::key)
         )),
     }

@@ -92,7 +92,7 @@ pub async fn invite(
         programme_id = programme.scoped_id,
         programme = programme.name,
         inviter = programme.inviter,
-        now = now
+        now
     ));
     match recording.commit(transaction, database).await {
         Ok((mails, _)) => Ok(Some(mails)),
@@ -151,12 +151,7 @@ pub async fn list(
     before: i64,
     rows_max: i64,
 ) -> Result<Vec<Invitation>, DatabaseError> {
-    let statement = query!(
-        "flows/invitations",
-        programme_id = programme_id,
-        before = before,
-        rows_max = rows_max
-    );
+    let statement = query!("flows/invitations", programme_id, before, rows_max);
     read_all(database, statement).await
 }
 
@@ -167,6 +162,6 @@ pub async fn invitation(
     id: &str,
     owner: Option<&[String]>,
 ) -> Result<Option<Invitation>, DatabaseError> {
-    let statement = query!("flows/invitation", id = id, owner = json(&owner));
+    let statement = query!("flows/invitation", id, owner = json(&owner));
     read_first(database, statement).await
 }

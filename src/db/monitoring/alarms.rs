@@ -162,7 +162,7 @@ impl AlarmCheck {
     ) -> Self {
         transaction.add(query!(
             "monitoring/raise_alarms",
-            now = now,
+            now,
             late_since = now.minus(LATE_MAX),
             down_since = now.get().saturating_sub(DOWN_FOR_MS),
             limited_since = now.get().saturating_sub(LIMITED_FOR_MS),
@@ -185,7 +185,7 @@ impl AlarmCheck {
             transaction.add(query!("daily/name_near", limits = json(&limits), day = day_of(now)));
         }
         Self {
-            over: transaction.fetch(query!("monitoring/end_alarms", now = now)),
+            over: transaction.fetch(query!("monitoring/end_alarms", now)),
             raised: transaction.fetch(list_alarms(Some(now))),
         }
     }
@@ -205,7 +205,7 @@ pub(in crate::db) struct PauseAlarm(Handle<ActiveAlarm>);
 impl PauseAlarm {
     /// Adds the statements that raise it.
     pub(in crate::db) fn raise(transaction: &mut TransactionBuilder, now: Millis) -> Self {
-        transaction.add(query!("monitoring/raise_pause_alarm", now = now));
+        transaction.add(query!("monitoring/raise_pause_alarm", now));
         Self(transaction.fetch(list_alarms(Some(now))))
     }
 
@@ -225,7 +225,7 @@ pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, Databa
 /// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`, that is, those which
 /// the calling transaction has raised.
 fn list_alarms(now: Option<Millis>) -> Statement {
-    query!("monitoring/alarms", now = now)
+    query!("monitoring/alarms", now)
 }
 
 /// The result of a post of alarms.
@@ -256,7 +256,7 @@ pub async fn record_post(
                 "monitoring/post_alarms",
                 codes = json(&codes),
                 is_taken = posted == Posted::Taken,
-                now = now
+                now
             ),
         )
         .await

@@ -52,7 +52,7 @@ pub struct HeldGroup {
 pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<HeldGroup>, DatabaseError> {
     let statement = query!(
         "monitoring/causes",
-        now = now,
+        now,
         late_since = now.minus(LATE),
         failing_since = now.minus(FAILING_FOR),
         provider_errors = json(&OUTAGE_CODES),

@@ -74,13 +74,8 @@ pub async fn stats(
     let scan_limit = COUNT_MAX.saturating_add(1);
     let mut transaction = TransactionBuilder::read();
     let others_max = if counted == Counted::Everything { scan_limit } else { 0 };
-    let stats = transaction.fetch(query!(
-        "monitoring/stats",
-        now = now,
-        rows_max = scan_limit,
-        others_max = others_max
-    ));
-    let families = transaction.fetch(query!("monitoring/waiting_by_family", now = now, rows_max = scan_limit));
+    let stats = transaction.fetch(query!("monitoring/stats", now, rows_max = scan_limit, others_max));
+    let families = transaction.fetch(query!("monitoring/waiting_by_family", now, rows_max = scan_limit));
     let results = transaction.run(database).await?;
     Ok((results.one(&stats)?, results.all(&families)?))
 }

@@ -61,7 +61,7 @@ pub async fn health_data(
         causes = json(&causes),
         urgent = json(&urgent),
         held_ms_max = URGENT_HELD_MS_MAX,
-        now = now
+        now
     ));
     let pauses = transaction.fetch(pauses::all());
     let results = transaction.run(database).await?;

@@ -63,7 +63,7 @@ pub async fn metrics(database: &impl Database, now: Millis, held: &str) -> Resul
     let figures = transaction.fetch(query!(
         "monitoring/metrics",
         rows_max = METRIC_ROWS_MAX,
-        now = now,
+        now,
         held_families = held
     ));
     let counters = transaction.fetch(query!("monitoring/counters", rows_max = METRIC_ROWS_MAX));

@@ -74,14 +74,14 @@ pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, famili
         return;
     }
     let families = json(&families);
-    transaction.add(query!("monitoring/copy_pauses", families = &families, now = now));
+    transaction.add(query!("monitoring/copy_pauses", families = &families, now));
     transaction.add(query!(
         "monitoring/pause_bouncing",
         families = &families,
         overlap = OVERLAP_MS,
         rules = json(&pause_rules(now)),
         until = now.plus(UNTIL_LIFTED),
-        now = now,
+        now,
         mails_max = JUDGED_MAILS_MAX
     ));
     // Have the alarm reported again if a family was paused, and drop the copies of pauses that were not overwritten.
@@ -100,10 +100,5 @@ pub(super) fn of_all_days() -> Statement {
 }
 
 fn between(first_day: i64, last_day: i64) -> Statement {
-    query!(
-        "monitoring/rates",
-        first_day = first_day,
-        last_day = last_day,
-        window = WINDOW_ROWS
-    )
+    query!("monitoring/rates", first_day, last_day, window = WINDOW_ROWS)
 }

@@ -60,17 +60,12 @@ pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "monitoring/count_refusals",
-        app = app,
+        app,
         refusals = &refusals,
-        now = now,
+        now,
         shown_since = now.minus(SHOWN_FOR)
     ));
-    transaction.add(query!(
-        "monitoring/note_refused_mails",
-        app = app,
-        refusals = &refusals,
-        now = now
-    ));
+    transaction.add(query!("monitoring/note_refused_mails", app, refusals = &refusals, now));
     transaction.add(query!("monitoring/bound_refused_mails", rows_max = KEPT_ROWS_MAX));
     transaction.run(database).await.map(drop)
 }

@@ -31,7 +31,7 @@ pub(in crate::db) fn record_sample(transaction: &mut TransactionBuilder, now: Mi
         "monitoring/take_sample",
         // Round down to the start of the current interval.
         at = now.get().div_euclid(SAMPLE_MS).saturating_mul(SAMPLE_MS),
-        now = now,
+        now,
         since = now.get().saturating_sub(SAMPLE_MS)
     ));
     transaction.add(query!(

@@ -61,13 +61,13 @@ pub async fn cancel_with_copies(
     };
     // With `false`, a mail that a Worker is sending is left alone: the caller can ask again afterwards.
     transaction.add_all(statements(id, now, cause, false));
-    let canceled = transaction.fetch(query!("operate/canceled", id = id, now = now, cause = cause));
+    let canceled = transaction.fetch(query!("operate/canceled", id, now, cause));
     if let Some(by) = by {
         transaction.add(query!(
             "operate/cancel_line",
-            id = id,
-            now = now,
-            cause = cause,
+            id,
+            now,
+            cause,
             operator = by.operator,
             note = by.note
         ));
@@ -87,13 +87,7 @@ pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, 
 /// With `also_claimed`, the second also marks mails that a Worker is sending outside a batch.
 fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) -> Vec<Statement> {
     vec![
-        query!("operate/cancel", id = id, now = now, cause = cause),
-        query!(
-            "operate/mark_held_canceled",
-            id = id,
-            now = now,
-            cause = cause,
-            also_claimed = also_claimed
-        ),
+        query!("operate/cancel", id, now, cause),
+        query!("operate/mark_held_canceled", id, now, cause, also_claimed),
     ]
 }

@@ -69,10 +69,10 @@ pub async fn dead_letters(
         database,
         query!(
             "operate/dead_letters",
-            after_seq = after_seq,
+            after_seq,
             class = filter.class.map(DeadClass::as_str),
             family = filter.family,
-            rows_max = rows_max
+            rows_max
         ),
     )
     .await
@@ -102,13 +102,13 @@ pub async fn next_dead(
     let lasting_causes = [INVALID_DATA_CAUSES.as_slice(), &[Cause::TemplateFailed.as_str()]].concat();
     let next = query!(
         "operate/next_dead",
-        after_seq = after_seq,
+        after_seq,
         class = filter.class.map(DeadClass::as_str),
         family = filter.family,
         looked_at_max = COUNT_MAX,
-        known_templates = known_templates,
+        known_templates,
         lasting_causes = json(&lasting_causes),
-        rows_max = rows_max
+        rows_max
     );
     read_all(database, next).await
 }
@@ -158,15 +158,15 @@ pub async fn next_ended(
         recorded_until = filter.recorded_until.map_or(i64::MAX, Millis::get),
         ended_from = filter.ended_from.map_or(i64::MIN, Millis::get),
         ended_until = filter.ended_until.map_or(i64::MAX, Millis::get),
-        after_seq = after_seq,
-        rows_max = rows_max
+        after_seq,
+        rows_max
     );
     read_all(database, next).await
 }
 
 /// The id of the mail with this sequence number.
 pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>, DatabaseError> {
-    read_first(database, query!("operate/id_of", seq = seq)).await
+    read_first(database, query!("operate/id_of", seq)).await
 }
 
 /// The decision about one mail that an operator wants to retry.

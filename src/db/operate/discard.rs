@@ -27,14 +27,14 @@ pub async fn discard(
     // Write the operator log first, while the entry is still open. `parking` is the stored name of the quarantine.
     transaction.add(query!(
         "operate/discard_line",
-        hash = hash,
+        hash,
         now = by.now,
         operator = by.operator,
         action = "parking_discarded",
         result = State::Discarded.as_str(),
         note = by.note
     ));
-    let closed = transaction.fetch(query!("operate/discard", hash = hash, now = by.now));
+    let closed = transaction.fetch(query!("operate/discard", hash, now = by.now));
     let stored_entry = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
     transaction.add(cancel_discarded_mails(by));
     let results = transaction.run(database).await?;
@@ -79,7 +79,7 @@ pub async fn discard_many(
         "operate/discard_lines",
         source = filter.source,
         reason = filter.reason,
-        rows_max = rows_max,
+        rows_max,
         now = by.now,
         operator = by.operator,
         note = by.note,
@@ -89,7 +89,7 @@ pub async fn discard_many(
         "operate/discard_many",
         source = filter.source,
         reason = filter.reason,
-        rows_max = rows_max,
+        rows_max,
         now = by.now
     ));
     let more = transaction.fetch(query!(

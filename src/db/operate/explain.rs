@@ -37,10 +37,10 @@ pub async fn explanation_data<'a>(
     let facts = Facts::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
-    let content = transaction.fetch(query!("operate/dead_letter_text", id = id));
+    let content = transaction.fetch(query!("operate/dead_letter_text", id));
     let last_wait = transaction.fetch(query!(
         "operate/last_wait",
-        id = id,
+        id,
         // Every reason code that stands for a wait.
         causes = json(&Wait::causes(|_| true))
     ));

@@ -35,7 +35,7 @@ pub async fn log_and_bound_scan(
 ) -> Result<i64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(line(by, "mails_searched", "mails", "shown"));
-    let end = transaction.fetch(query!("operate/window_end", before = before, window = WINDOW_ROWS));
+    let end = transaction.fetch(query!("operate/window_end", before, window = WINDOW_ROWS));
     transaction.run(database).await?.one(&end)
 }
 
@@ -58,11 +58,11 @@ pub async fn candidates(
         words = json(&words),
         longest = longest.map(|[word, _]| word.as_str()),
         respelled = longest.map(|[_, other]| other.as_str()),
-        readable = readable,
+        readable,
         // These two patterns detect search texts that release 0.4.0 normalised less thoroughly.
         unfolded_letters = UNFOLDED_LETTERS,
         unfolded_marks = UNFOLDED_MARKS,
-        lowest_seq = lowest_seq,
+        lowest_seq,
         data_bytes_max = LISTED_DATA_BYTES_MAX,
         recipient_hash = None::<&str>,
         family = filter.family,

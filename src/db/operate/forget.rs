@@ -165,7 +165,7 @@ pub async fn forget(
     let stopped = person.cancels_waiting.then(|| {
         transaction.fetch(query!(
             "operate/forget_waiting",
-            recipient_hash = recipient_hash,
+            recipient_hash,
             now = by.now,
             cause = BY_OPERATOR
         ))
@@ -174,32 +174,32 @@ pub async fn forget(
     // Erase every stored part of the person's mails, and of the other mails that the search has selected.
     transaction.add(query!(
         "operate/forget_search_texts",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     let attachments = transaction.fetch(query!(
         "operate/forget_attachments",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     transaction.add(query!(
         "operate/forget_secrets",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     transaction.add(query!(
         "operate/forget_requests",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     let shared_calls = transaction.fetch(query!(
         "operate/forget_in_requests",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     let contents = transaction.fetch(query!(
         "operate/forget_contents",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
 
@@ -214,32 +214,28 @@ pub async fn forget(
         letters = json(&found.invalid_letterbox_rows),
         now = by.now
     ));
-    let refused_mails = transaction.fetch(query!("operate/forget_refused_mails", recipient_hash = recipient_hash));
+    let refused_mails = transaction.fetch(query!("operate/forget_refused_mails", recipient_hash));
 
     // Erase the records of web forms and invitations.
-    let leads = transaction.fetch(query!("operate/forget_lead", email = email));
-    let invitations = transaction.fetch(query!("operate/forget_invitations", email = email));
-    let applications = transaction.fetch(query!(
-        "operate/forget_applications",
-        email = email,
-        counted_as = counted_as
-    ));
+    let leads = transaction.fetch(query!("operate/forget_lead", email));
+    let invitations = transaction.fetch(query!("operate/forget_invitations", email));
+    let applications = transaction.fetch(query!("operate/forget_applications", email, counted_as));
     let pledges = transaction.fetch(query!(
         "operate/forget_pledges",
-        email = email,
-        counted_as = counted_as,
+        email,
+        counted_as,
         keeps_pledges = person.keeps_pledges
     ));
     let form_submissions = transaction.fetch(query!(
         "operate/forget_forms",
-        email = email,
-        counted_as = counted_as,
+        email,
+        counted_as,
         keeps_pledges = person.keeps_pledges
     ));
 
     let retained = transaction.fetch(query!(
         "operate/count_not_erased",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         naming_mails = &other_mail_ids
     ));
     // Record the operation in the operator log.
@@ -287,7 +283,7 @@ pub async fn newest_content(
         database,
         query!(
             "operate/newest_content",
-            recipient_hash = recipient_hash,
+            recipient_hash,
             data_bytes_max = LISTED_DATA_BYTES_MAX
         ),
     )
@@ -367,7 +363,7 @@ async fn search_other_mails(
             "operate/contents_to_search",
             first = page_start,
             rows_max = PAGE_CONTENTS_MAX,
-            literal = literal,
+            literal,
             recipient_hash = person.recipient_hash,
             bytes_max = PAGE_BYTES_MAX
         ));

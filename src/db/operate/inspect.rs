@@ -165,8 +165,8 @@ impl HistoryRead {
         Self {
             intent: transaction.fetch(intent_of(id)),
             attempts: transaction.fetch(attempts_of(id)),
-            events: transaction.fetch(query!("operate/events", id = id, rows_max = HISTORY_ROWS_MAX)),
-            provider_events: transaction.fetch(query!("operate/provider_events", id = id, rows_max = HISTORY_ROWS_MAX)),
+            events: transaction.fetch(query!("operate/events", id, rows_max = HISTORY_ROWS_MAX)),
+            provider_events: transaction.fetch(query!("operate/provider_events", id, rows_max = HISTORY_ROWS_MAX)),
         }
     }
 
@@ -194,10 +194,10 @@ pub async fn effective_row(database: &impl Database, row: &IntentRow) -> Result<
 
 /// A mail's [`IntentRow`].
 pub(super) fn intent_of(id: &str) -> Statement {
-    query!("operate/intent", id = id)
+    query!("operate/intent", id)
 }
 
 /// The attempts of a row, oldest first.
 pub(super) fn attempts_of(id: &str) -> Statement {
-    query!("operate/attempts", id = id, rows_max = HISTORY_ROWS_MAX)
+    query!("operate/attempts", id, rows_max = HISTORY_ROWS_MAX)
 }

@@ -86,30 +86,30 @@ pub async fn mails(
         MailList::Waiting => {
             query!(
                 "operate/waiting_mails",
-                after = after,
-                after_seq = after_seq,
+                after,
+                after_seq,
                 family = filter.family,
                 cause = filter.cause,
-                rows_max = rows_max
+                rows_max
             )
         }
         MailList::Sent => query!(
             "operate/sent_mails",
-            after = after,
-            after_seq = after_seq,
+            after,
+            after_seq,
             family = filter.family,
-            rows_max = rows_max,
-            from = from,
-            until = until
+            rows_max,
+            from,
+            until
         ),
         MailList::Unreached => query!(
             "operate/unreached_mails",
-            after = after,
-            after_seq = after_seq,
+            after,
+            after_seq,
             family = filter.family,
-            rows_max = rows_max,
-            from = from,
-            until = until
+            rows_max,
+            from,
+            until
         ),
     };
     read_all(database, list).await

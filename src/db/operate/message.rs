@@ -124,9 +124,9 @@ impl TimelineRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
         Self {
             history: HistoryRead::add(transaction, id),
-            app_events: transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
-            copies: transaction.fetch(query!("operate/copies", id = id)),
-            outcomes: transaction.fetch(query!("operate/reach", id = id)),
+            app_events: transaction.fetch(query!("operate/app_events", id, rows_max = HISTORY_ROWS_MAX)),
+            copies: transaction.fetch(query!("operate/copies", id)),
+            outcomes: transaction.fetch(query!("operate/reach", id)),
         }
     }
 
@@ -160,9 +160,9 @@ pub async fn message(
 ) -> Result<Option<Message>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("message_revealed", id, by));
-    let original = transaction.fetch(query!("operate/original", id = id));
-    let files = transaction.fetch(query!("operate/files", id = id));
-    let reports = transaction.fetch(query!("operate/reports", id = id, rows_max = REPORTS_MAX));
+    let original = transaction.fetch(query!("operate/original", id));
+    let files = transaction.fetch(query!("operate/files", id));
+    let reports = transaction.fetch(query!("operate/reports", id, rows_max = REPORTS_MAX));
     let timeline = TimelineRead::add(&mut transaction, id);
     let results = transaction.run(database).await?;
     let (files, reports, mail) = (results.all(&files)?, results.all(&reports)?, results.first(&original)?);
@@ -180,8 +180,8 @@ pub async fn file(
 ) -> Result<Option<(StoredMail, String)>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("file_revealed", id, by));
-    let mail = transaction.fetch(query!("operate/reveal", id = id));
-    let file = transaction.fetch(query!("operate/file", id = id, position = i64::from(position)));
+    let mail = transaction.fetch(query!("operate/reveal", id));
+    let file = transaction.fetch(query!("operate/file", id, position = i64::from(position)));
     let results = transaction.run(database).await?;
     Ok(results.first(&mail)?.zip(results.first(&file)?))
 }

@@ -32,9 +32,9 @@ pub async fn run_once(
         .count();
     statements.insert(
         after_schema_guard,
-        query!("operate/operation_once", id = id, now = now).named(OPERATION_ID),
+        query!("operate/operation_once", id, now).named(OPERATION_ID),
     );
-    statements.push(query!("operate/forget_operation", id = id));
+    statements.push(query!("operate/forget_operation", id));
     // An automatic retry would be refused because of the id that its own first attempt wrote.
     transaction.repeat = Repeat::Never;
     let mut results = database.run(transaction).await?;
@@ -49,13 +49,13 @@ pub async fn run_once(
 /// Marks an id as used. Safe to retry.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     TransactionBuilder::repeatable_write()
-        .execute(database, query!("operate/end_once", id = id, now = now))
+        .execute(database, query!("operate/end_once", id, now))
         .await
 }
 
 /// Whether this id has been marked as used.
 pub async fn is_over(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    Ok(read_first::<()>(database, query!("operate/is_over", id = id))
+    Ok(read_first::<()>(database, query!("operate/is_over", id))
         .await?
         .is_some())
 }

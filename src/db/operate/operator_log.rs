@@ -59,9 +59,9 @@ pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &
         "operate/log_line",
         now = by.now,
         operator = by.operator,
-        action = action,
-        subject = subject,
-        result = result,
+        action,
+        subject,
+        result,
         note = by.note
     )
 }
@@ -136,18 +136,8 @@ pub async fn lines(
 ) -> Result<Vec<Linked>, DatabaseError> {
     let without = json(&without);
     let list = match start {
-        Start::Before(seq) => query!(
-            "operate/newest_lines",
-            after_seq = seq,
-            without = &without,
-            rows_max = rows_max
-        ),
-        Start::After(seq) => query!(
-            "operate/oldest_lines",
-            after_seq = seq,
-            without = &without,
-            rows_max = rows_max
-        ),
+        Start::Before(seq) => query!("operate/newest_lines", after_seq = seq, without = &without, rows_max),
+        Start::After(seq) => query!("operate/oldest_lines", after_seq = seq, without = &without, rows_max),
     };
     read_all(database, list).await
 }

@@ -103,7 +103,7 @@ pub async fn set(
         now = by.now,
         operator = by.operator,
         action = "pause_set",
-        scope = scope,
+        scope,
         result = reason,
         note = by.note,
         selection = by.selection
@@ -111,34 +111,22 @@ pub async fn set(
     // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
     // The statement also removes a full pause whose probe has the id `token`, but no probe has an empty id.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
-    transaction.add(query!(
-        "operate/keep_shorter_pause",
-        scope = scope,
-        reason = reason,
-        until = until,
-        now = by.now
-    ));
-    transaction.add(query!(
-        "operate/set_pause",
-        scope = scope,
-        reason = reason,
-        until = until,
-        now = by.now
-    ));
+    transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
+    transaction.add(query!("operate/set_pause", scope, reason, until, now = by.now));
     transaction.add(delete_obsolete_behind(scope, by.now));
     let pause = transaction.fetch(active_pause(scope));
-    let under_way = transaction.fetch(query!("operate/count_claimed", scope = scope));
+    let under_way = transaction.fetch(query!("operate/count_claimed", scope));
     let results = transaction.run(database).await?;
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
 /// Deletes the pauses behind the active one that have expired or have the same reason.
 fn delete_obsolete_behind(scope: &str, now: Millis) -> Statement {
-    query!("operate/prune_waiting_pauses", scope = scope, now = now)
+    query!("operate/prune_waiting_pauses", scope, now)
 }
 
 fn active_pause(scope: &str) -> Statement {
-    query!("operate/one_pause", scope = scope)
+    query!("operate/one_pause", scope)
 }
 
 /// The result of lifting a pause.
@@ -162,35 +150,35 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         // Restoring a backup pauses each family separately. Merge those pauses, so that lifting `*` ends them all.
         transaction.add_all(merge_restore_pauses(now));
     }
-    transaction.add(query!("operate/end_pause", scope = scope, now = now));
+    transaction.add(query!("operate/end_pause", scope, now));
     transaction.add(query!(
         "operate/lift_line",
-        now = now,
+        now,
         operator = by.operator,
         action = "pause_lifted",
-        scope = scope,
+        scope,
         result = "runs_out",
         note = by.note
     ));
     // Activate a pause that was stored behind this one, if there is any.
-    transaction.add(query!("operate/next_pause", scope = scope, now = now));
+    transaction.add(query!("operate/next_pause", scope, now));
     transaction.add(delete_obsolete_behind(scope, now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     // If there was no pause to end, `lift_line` logged nothing. This logs the lift if it has woken mails anyway.
     transaction.add(query!(
         "operate/wake_line",
-        now = now,
+        now,
         operator = by.operator,
         action = "pause_lifted",
-        scope = scope,
+        scope,
         result = "runs_out",
         note = by.note
     ));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",
-        scope = scope,
-        now = now,
+        scope,
+        now,
         rows_max = WAKE_ROWS_MAX
     ));
     let pause = transaction.fetch(active_pause(scope));
@@ -209,8 +197,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
 pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
     query!(
         "operate/wake",
-        lifted = lifted,
-        now = now,
+        lifted,
+        now,
         rows_max = WAKE_ROWS_MAX,
         probes_max = PROBE_ROWS_MAX
     )
@@ -223,7 +211,7 @@ pub(in crate::db) fn wake_for_provider(scope: &str, now: Millis) -> Statement {
         causes = json(&Wait::causes(|entry| entry.ends == Ends::Provider)),
         // A scope that is neither `*` nor `provider:NAME` is a family, and only its mails are woken.
         family = (scope != "*" && !scope.starts_with(PAUSE_PREFIX)).then_some(scope),
-        now = now,
+        now,
         rows_max = WAKE_ROWS_MAX
     )
 }

@@ -91,8 +91,8 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let found = transaction.fetch::<Found>(query!(
         "operate/purge_chosen",
         now = by.now,
-        waiting = waiting,
-        dead = dead,
+        waiting,
+        dead,
         family = purge.family,
         app = &app,
         recorded_until = until,
@@ -103,7 +103,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     ));
     let passed_over = transaction.fetch(query!(
         "operate/purge_skipped",
-        waiting = waiting,
+        waiting,
         family = purge.family,
         app = &app,
         recorded_until = until,
@@ -118,29 +118,18 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::write();
     // Count the mails and write the operator log first, while the mails still have their previous states.
-    let kinds = transaction.fetch(query!(
-        "operate/purge_kinds",
-        ids = &ids,
-        waiting = waiting,
-        dead = dead
-    ));
+    let kinds = transaction.fetch(query!("operate/purge_kinds", ids = &ids, waiting, dead));
     transaction.add(query!(
         "operate/purge_lines",
         ids = &ids,
-        waiting = waiting,
-        dead = dead,
+        waiting,
+        dead,
         now = by.now,
         operator = by.operator,
         note = by.note,
         selection = by.selection
     ));
-    let canceled_ids = transaction.fetch::<String>(query!(
-        "operate/purge",
-        ids = &ids,
-        waiting = waiting,
-        dead = dead,
-        now = by.now
-    ));
+    let canceled_ids = transaction.fetch::<String>(query!("operate/purge", ids = &ids, waiting, dead, now = by.now));
     let results = transaction.run(database).await?;
     let ids = results.all(&canceled_ids)?;
     Ok(Purged {

@@ -42,7 +42,7 @@ pub async fn quarantine(
 ) -> Result<(), DatabaseError> {
     let list = Value::Text(serde_json::json!(quarantined).to_string());
     TransactionBuilder::repeatable_write()
-        .execute(database, query!("operate/quarantine", quarantined = list, now = now))
+        .execute(database, query!("operate/quarantine", quarantined = list, now))
         .await
 }
 
@@ -123,13 +123,13 @@ pub async fn list(
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
     let statement = match state {
-        State::Quarantined => query!("operate/quarantined", after = at, hash = hash, rows_max = rows_max),
+        State::Quarantined => query!("operate/quarantined", after = at, hash, rows_max),
         State::Replayed | State::Discarded => {
             query!(
                 "operate/closed_quarantine",
                 after = at,
-                hash = hash,
-                rows_max = rows_max,
+                hash,
+                rows_max,
                 state = state.as_str()
             )
         }
@@ -154,11 +154,11 @@ pub async fn show(
 fn entry_line(hash: &str, action: &str, result: &str, by: &Attribution<'_>) -> Statement {
     query!(
         "operate/quarantine_line",
-        hash = hash,
+        hash,
         now = by.now,
         operator = by.operator,
-        action = action,
-        result = result,
+        action,
+        result,
         note = by.note
     )
 }
@@ -169,7 +169,7 @@ pub async fn read_entry(database: &impl Database, hash: &str) -> Result<Option<E
 }
 
 pub(in crate::db) fn entry_with_body(hash: &str) -> Statement {
-    query!("operate/quarantine_entry", hash = hash)
+    query!("operate/quarantine_entry", hash)
 }
 
 /// Logs a replay before it runs. It is used for letterbox rows (mail requests that an app inserted by SQL), whose
@@ -192,7 +192,7 @@ pub async fn replay_envelope(
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/replayed_line",
-        hash = hash,
+        hash,
         now = by.now,
         operator = by.operator,
         action = "parking_replayed",
@@ -200,13 +200,8 @@ pub async fn replay_envelope(
         note = by.note,
         id = outbox_id
     ));
-    transaction.add(query!(
-        "operate/requeue_replayed",
-        id = outbox_id,
-        now = by.now,
-        hash = hash
-    ));
-    let entry = transaction.fetch(query!("operate/replayed", hash = hash, now = by.now, id = outbox_id));
+    transaction.add(query!("operate/requeue_replayed", id = outbox_id, now = by.now, hash));
+    let entry = transaction.fetch(query!("operate/replayed", hash, now = by.now, id = outbox_id));
     transaction.run(database).await?.first(&entry)
 }
 
@@ -219,13 +214,13 @@ pub async fn mark_event_replayed(
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/close_replayed_event_line",
-        hash = hash,
+        hash,
         now = by.now,
         operator = by.operator,
         action = "parking_replayed",
         result = State::Replayed.as_str(),
         note = by.note
     ));
-    let entry = transaction.fetch(query!("operate/close_replayed_event", hash = hash, now = by.now));
+    let entry = transaction.fetch(query!("operate/close_replayed_event", hash, now = by.now));
     transaction.run(database).await?.first(&entry)
 }

@@ -20,7 +20,7 @@ pub async fn reveal(
 ) -> Result<Option<StoredMail>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("recipient_revealed", id, by));
-    let content = transaction.fetch(query!("operate/reveal", id = id));
+    let content = transaction.fetch(query!("operate/reveal", id));
     transaction.run(database).await?.first(&content)
 }
 
@@ -28,8 +28,8 @@ pub async fn reveal(
 pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statement {
     query!(
         "operate/reveal_line",
-        action = action,
-        id = id,
+        action,
+        id,
         now = by.now,
         operator = by.operator,
         note = by.note

@@ -24,8 +24,8 @@ pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 /// Reads a mail with its content and its existing copies; `None` if there is no such mail.
 pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Original, Vec<CopyRow>)>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let original = transaction.fetch(query!("operate/original", id = id));
-    let copies = transaction.fetch(query!("operate/copies", id = id));
+    let original = transaction.fetch(query!("operate/original", id));
+    let copies = transaction.fetch(query!("operate/copies", id));
     let results = transaction.run(database).await?;
     let copies = results.all(&copies)?;
     Ok(results.first(&original)?.map(|original| (original, copies)))
@@ -55,12 +55,9 @@ pub async fn record_copy(
     let mut transaction = TransactionBuilder::write();
     transaction.guard(
         ORIGINAL_UNCHANGED,
-        query!("operate/refuse_changed_mail", id = id, status = status.as_str()),
+        query!("operate/refuse_changed_mail", id, status = status.as_str()),
     );
-    transaction.guard(
-        CONTENT_EXISTS,
-        query!("provider_events/refuse_without_content", id = id),
-    );
+    transaction.guard(CONTENT_EXISTS, query!("provider_events/refuse_without_content", id));
     transaction.guard(
         NOT_SUPPRESSED,
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
@@ -68,18 +65,15 @@ pub async fn record_copy(
     recording.insert(&mut transaction);
     // Give the copy its `recorded` event, and point it to the original.
     transaction.add(query!("operate/store_first_event", new_id = &new.id));
-    transaction.add(query!("operate/link_copy", id = id, new_id = &new.id));
+    transaction.add(query!("operate/link_copy", id, new_id = &new.id));
     if status == Status::DeadLetter {
-        transaction.add(query!("operate/replace_dead", id = id, now = by.now));
+        transaction.add(query!("operate/replace_dead", id, now = by.now));
     }
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
-    transaction.add(query!("provider_events/copy_secrets", id = id, new_id = &new.id));
-    transaction.guard(
-        ONE_COPY_EACH,
-        query!("operate/one_copy_each", id = id, new_id = &new.id),
-    );
-    transaction.add(query!("provider_events/copy_attachments", id = id, new_id = &new.id));
+    transaction.add(query!("provider_events/copy_secrets", id, new_id = &new.id));
+    transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id = &new.id));
+    transaction.add(query!("provider_events/copy_attachments", id, new_id = &new.id));
     transaction.add(line(by, "mail_sent_again", id, result));
     Ok(recording.commit(transaction, database).await?.0)
 }

@@ -93,16 +93,16 @@ pub async fn list(
             after_hash = after.recipient_hash,
             after_family = after.family,
             all = includes_ended,
-            now = now,
-            rows_max = rows_max
+            now,
+            rows_max
         ),
         None => query!(
             "operate/suppressions_by_hash",
             after_hash = after.recipient_hash,
             after_family = after.family,
             all = includes_ended,
-            now = now,
-            rows_max = rows_max
+            now,
+            rows_max
         ),
     };
     read_all(database, list).await
@@ -114,17 +114,13 @@ pub async fn look_up(
     recipient_hash: &str,
 ) -> Result<(Vec<Entry>, Vec<Change>, Vec<RecentMail>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let entries = transaction.fetch(query!("operate/suppressions_of", recipient_hash = recipient_hash));
+    let entries = transaction.fetch(query!("operate/suppressions_of", recipient_hash));
     let history = transaction.fetch(query!(
         "operate/suppression_history",
-        recipient_hash = recipient_hash,
+        recipient_hash,
         rows_max = HISTORY_ROWS_MAX
     ));
-    let mails = transaction.fetch(query!(
-        "operate/latest_mails",
-        recipient_hash = recipient_hash,
-        rows_max = MAILS_MAX
-    ));
+    let mails = transaction.fetch(query!("operate/latest_mails", recipient_hash, rows_max = MAILS_MAX));
     let results = transaction.run(database).await?;
     Ok((results.all(&entries)?, results.all(&history)?, results.all(&mails)?))
 }
@@ -149,7 +145,7 @@ pub async fn suppress(
         recipient_hash = subject.recipient_hash,
         family = subject.family,
         note = by.note,
-        until = until
+        until
     ));
     let list = List {
         hashes: &[subject.recipient_hash],
@@ -188,11 +184,11 @@ impl List<'_> {
                 hashes = &hashes,
                 families = &families,
                 reason = self.reason,
-                until = until,
+                until,
                 spares = self.spares_requested,
-                ground = ground,
+                ground,
                 undoes_lift = self.overrides_lifts,
-                now = now
+                now
             ),
             // The statement above keeps an existing suppression that lasts longer, but that one may let requested mail
             // through. If the new suppression blocks such mail, postpone the exemption until the new one ends.
@@ -200,7 +196,7 @@ impl List<'_> {
                 "operate/stop_requested",
                 hashes = &hashes,
                 families = &families,
-                until = until,
+                until,
                 spares = self.spares_requested
             ),
         ]
@@ -256,7 +252,7 @@ pub async fn import(
             hashes = &hashes,
             families = &families,
             spares = list.spares_requested,
-            ground = ground,
+            ground,
             grounds_max = GROUNDS_MAX
         ));
     }
@@ -327,7 +323,7 @@ pub async fn lift(
         recipient_hash = subject.recipient_hash,
         family = subject.family,
         now = by.now,
-        created_at = created_at,
+        created_at,
         operator = by.operator,
         note = by.note
     ));
@@ -336,7 +332,7 @@ pub async fn lift(
         recipient_hash = subject.recipient_hash,
         family = subject.family,
         now = by.now,
-        created_at = created_at
+        created_at
     ));
     let stored_entry = transaction.fetch::<Entry>(entry_of(subject));
     let results = transaction.run(database).await?;

@@ -35,7 +35,7 @@ pub async fn try_now(
         "operate/try_now",
         now = by.now,
         rows_max = WAKE_ROWS_MAX,
-        family = family,
+        family,
         ids = ids.as_ref(),
         kept_back = &skipped_causes
     ));
@@ -52,7 +52,7 @@ pub async fn try_now(
         "operate/still_waiting",
         now = by.now,
         rows_max = WAKE_ROWS_MAX,
-        family = family,
+        family,
         ids = ids.as_ref(),
         kept_back = &skipped_causes
     ));

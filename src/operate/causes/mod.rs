@@ -19,7 +19,7 @@ use crate::mail::codes::{PASSED_ON, RefusalCode};
 use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::sorting::StableSort;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// The kind of problem. The response is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -53,7 +53,7 @@ const DEAD: [&str; 2] = ["pipeline", "recipient"];
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
     let Context { world, config, .. } = context;
-    let (database, now) = (world.database(), world.clock().now());
+    let (database, now) = (world.database(), world.now());
     let (groups, refused) = try_join(causes(database, now), refusals::list_recent(database, now)).await?;
     let mut items = Vec::from_iter(groups.into_iter().map(|group| group_entry(group, config)));
     items.extend(refused.into_iter().map(refusal_entry));

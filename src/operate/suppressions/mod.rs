@@ -23,7 +23,7 @@ use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, World};
+use crate::ports::World;
 
 /// Every family.
 const ALL_FAMILIES: &str = "*";
@@ -48,7 +48,7 @@ pub(crate) async fn list<W: World>(
     };
     // A `Subject` identifies one suppression.
     let after = (at, Subject { recipient_hash, family });
-    let now = world.clock().now();
+    let now = world.now();
     let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
     Ok(page.respond(
         &entries,
@@ -149,7 +149,7 @@ pub(super) fn known_family<'a>(config: &Config, family: Option<&'a str>) -> Resu
 
 pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
-    let now = world.clock().now();
+    let now = world.now();
     let arguments: SuppressArguments = context.request.json_body()?;
     let recipient_hash = recipient_hash_of(config, arguments.address, arguments.recipient_hash)?;
     let family = known_family(config, arguments.family.as_deref())?;
@@ -182,7 +182,7 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
 
 /// Ends a suppression. With `createdAt`, it fails if a newer suppression has replaced the one that the operator saw.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
-    let now = context.world.clock().now();
+    let now = context.world.now();
     let arguments: LiftArguments = context.request.json_body()?;
     let recipient_hash = recipient_hash_of(context.config, arguments.address, arguments.recipient_hash)?;
     let created_at = optional_time(arguments.created_at.as_deref(), || {
@@ -215,7 +215,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
 pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipient, Failure> {
     let arguments: RecipientArguments = context.request.json_body()?;
     let hash = recipient_hash_of(context.config, arguments.address, arguments.recipient_hash)?;
-    let now = context.world.clock().now();
+    let now = context.world.now();
     let database = context.world.database();
     let ((entries, history, mails), refused) = try_join(
         suppressions::look_up(database, &hash),
