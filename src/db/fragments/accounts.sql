@@ -1,8 +1,8 @@
--- Used when delivery events arrive from a mail provider. An event may be about a mail that was sent through an earlier
--- account at that provider, and the index of message ids can only be searched with an account.
+-- Finding a mail by the provider's message id requires our account at that provider, because the index is on (provider,
+-- account, message id). The account may have changed since the mail was sent, so all are tried.
 --
--- This defines the recursive table `account`, which lists every account (`scope`) that has sent a mail, for each
--- provider in the table `event` (the incoming events).
+-- This defines the table `account`: every account (`scope`) that has sent a mail. It covers the providers that the
+-- including statement lists in a table named `event`.
 account (provider, scope) AS MATERIALIZED (
   -- Start with '', which sorts before every account.
   SELECT DISTINCT provider, ''

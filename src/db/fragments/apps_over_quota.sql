@@ -1,13 +1,12 @@
--- Subquery: the apps that have mails waiting because their daily quota is used up. Each row has the `seq` (row number)
--- of the app's next mail, `sample`.
+-- Subquery: the apps that have mails waiting because their daily quota is used up. The view `outbox_over_limit` lists
+-- those mails. Each result row has:
 --
--- The view `outbox_over_limit` lists those mails. Its `owner` is the app's name joined with the ids of its API tokens,
--- so an app appears once for each set of tokens.
---
--- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- - `app`: the app's name.
+-- - `name`: the view's `owner`, which is that name plus the app's API token ids. Each set of tokens gets a row.
+-- - `seq`: the row number of the first mail in line (`sample`).
 (
   WITH RECURSIVE held (name) AS (
-    -- Steps from one owner to the next in the index, without reading all their mails.
+    -- Step from one owner to the next without reading all their mails. `> ''` only makes SQLite use the index.
     SELECT *
     FROM (SELECT owner FROM outbox_over_limit WHERE owner > '' ORDER BY owner LIMIT 1)
     UNION ALL

@@ -1,10 +1,9 @@
--- The columns that the Resend-compatible API (`/emails`) shows for the mail `o`. Most come from `reported`, which is
--- `o` itself or the mail that an operator sent in its place.
---
--- - `receipts` holds the events that providers report, and `news` is their type, such as 'bounced'.
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- The columns that the Resend-compatible API (`/emails`) shows for the mail `o`. If `o` failed and an operator sent
+-- another mail in its place, the app sees the id of `o` with the state of that other mail, `reported`. Otherwise
+-- `reported` is `o` itself.
 o.id, reported.family, reported.template, reported.template_version, reported.revision,
--- As at Resend, a recipient who bounced is still shown, even if the mail server refused them at once.
+-- The recipients to hide: those who were excluded from the mail (`left_out` lists their positions). As at Resend, one
+-- who bounced is still shown, even if the mail server refused them at once.
 (
   SELECT json_group_array(j.value)
   -- `j.value` is the position of an excluded recipient, and `addressee` is that recipient.
@@ -13,7 +12,7 @@ o.id, reported.family, reported.template, reported.template_version, reported.re
     SELECT 1
     FROM outbox_recipients addressee
     CROSS JOIN receipts r
-      -- `is_exact` means that the event reliably names the affected recipient.
+      -- `r` is the provider's report of a bounce, and reliably names the affected recipient (`is_exact`).
       ON r.outbox_id = reported.id AND r.recipient_hash = addressee.recipient_hash AND r.news = 'bounced' AND r.is_exact
     WHERE addressee.outbox_id = reported.id AND addressee.position = j.value
   )

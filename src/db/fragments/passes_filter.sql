@@ -1,12 +1,11 @@
 -- Condition: the mail `o` passes the filters of an operator's search, and is older than the page cursor :before. A
 -- filter that is NULL matches every mail.
---
--- `left_out` lists the positions of the recipients who are excluded from the mail.
 (
   o.seq < :before
   AND (:family IS NULL OR o.family = :family)
   AND (:apps IS NULL OR o.app IN (SELECT value FROM json_each(:apps)))
-  -- In a search for a person, a mail whose state can differ by recipient always passes. Rust filters it afterwards.
+  -- The filter by state has an exception. A mail may have bounced for Ann but reached Bob, so in a search for one
+  -- person, a mail with several recipients or excluded ones (`left_out`) passes here, and Rust filters it afterwards.
   AND (
     :state IS NULL
     -- {state} is the state that operators see, such as 'waiting' or 'bounced'.

@@ -1,8 +1,12 @@
 -- Schedules new mail events for posting to the apps' webhooks, with a row in `outbox_deliveries` for each. It covers
 -- the next :window rows of `events` after the cursor `webhook_after`, which the single row `feed` stores.
 --
--- :endpoints lists the apps that have a webhook of their own, and '' if there is a common one. An event goes to its
--- app's webhook, or else to the common one, or nowhere. The isolated apps in :kept_apart never use the common one.
+-- :endpoints lists the apps that have a webhook of their own, and '' if there is a common one. For each event, the
+-- first rule that fits applies:
+--
+-- 1. Its app has its own webhook: the event goes there.
+-- 2. Its app is isolated, which keeps its events private (:kept_apart lists such apps): the event is skipped.
+-- 3. It goes to the common webhook, if there is one.
 INSERT INTO outbox_deliveries (event_seq, endpoint, since, next_try_at)
 -- A `next_try_at` of 0 is due at once, ahead of all retries.
 SELECT seq, endpoint, :now, 0

@@ -1,11 +1,11 @@
--- Reads the states of the mails :ids, from which a Worker decides to acknowledge or retry their queue messages. A claim
--- is a Worker's temporary lock on a mail, and :token identifies this Worker's claim.
+-- Reads the states of the mails :ids, from which a Worker decides to acknowledge or retry their queue messages. For
+-- each mail, the Worker needs to know:
 --
--- `is_poison` means that a mail must run in isolation, because a Worker may have crashed on it: its claim expired
--- without a result, or it is already marked as `suspect`.
+-- - Whether it is claimed (locked for sending), by this Worker (:token) or another, and until when.
+-- - When it is due.
+-- - Whether it must run in isolation (`is_poison`), because a Worker may have crashed on it.
 --
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
--- - `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.
+-- The signs of such a crash are a claim that expired without a result, or the mark `suspect`.
 WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
   -- A batch request is sent as a whole: it is due when all its unfinished mails are, and isolated if one has to be.
   SELECT
@@ -14,6 +14,7 @@ WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
     max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
     max(m.suspect = 1 OR coalesce(m.claim_expires_at <= :now, 0))
   FROM outbox m
+  -- Only unfinished mails have `relay_at`.
   WHERE m.relay_at IS NOT NULL
     AND m.request_id IN (
       SELECT o.request_id
@@ -25,6 +26,7 @@ WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
 )
 SELECT
   o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
+  -- `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.
   o.status = 'sent' AND o.first_copy_provider IS NOT NULL AS is_sent_twice,
   -- The later of the two times, or whichever is set: max() is NULL if either argument is.
   coalesce(max(o.claim_expires_at, r.claim_expires_at), o.claim_expires_at, r.claim_expires_at) AS claim_expires_at,

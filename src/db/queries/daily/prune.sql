@@ -1,15 +1,11 @@
--- Deletes obsolete rows from the bookkeeping of the apps' daily mail quotas, before mails that wait for quota are
--- released. :day is today (UTC), in days since 1970.
---
--- A row's `kind` is 'app' for an app's total, 'mail' for a mail that has been charged, or 'released' for quota that is
--- reserved for a mail about to be sent. For the last two, `name` is the mail's id.
---
--- `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- Cleans up the bookkeeping of the apps' daily mail quotas, before mails that wait for quota are released. It deletes
+-- old counts, and frees quota that is reserved for a mail which does not need it. For example, a mail was released and
+-- then canceled, so another mail can have its share.
 DELETE FROM outbox_daily_counts
 WHERE (kind, day, name) IN (
   SELECT kind, day, name
   FROM (
-    -- The counts from before yesterday.
+    -- The counts for apps and single mails from before yesterday. :day is today (UTC), in days since 1970.
     SELECT *
     FROM (
       SELECT kind, day, name
@@ -18,8 +14,8 @@ WHERE (kind, day, name) IN (
       LIMIT :rows_max
     )
     UNION ALL
-    -- Obsolete reservations. The subquery finds the mail that still needs one: it is unfinished, not yet charged, and
-    -- not waiting on purpose. :kept_back lists the reason codes (`cause`) of such intentional waits.
+    -- A reservation has the kind 'released', and its mail's id as `name`. It stays only if that mail passes all the
+    -- tests below.
     SELECT kind, day, name
     FROM outbox_daily_counts reservation
     WHERE kind = 'released'
@@ -27,9 +23,11 @@ WHERE (kind, day, name) IN (
         SELECT 1
         FROM outbox o
         WHERE o.id = reservation.name
+          -- The mail is waiting or being sent.
           AND o.relay_at IS NOT NULL
+          -- It is free to go: :kept_back lists the reasons for holding a mail back on purpose.
           AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
-          -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
+          -- It has yet to be charged to today's quota.
           AND {daily_used_before} IS NULL
           -- A bulk mail's `cause` shows no such wait before it is queued, so check its family (kind of mail) instead.
           -- The family must be enabled for sending (0 in the JSON object :held_families), and must not be paused.

@@ -1,8 +1,5 @@
--- Lists the active alarms, with the details that their messages need. `told_at` is when an alarm was last reported.
--- `unheard` is 0 if nothing is left to post to ALARM_URL, 1 if the last post failed, and 2 if the alarm has not been
--- posted yet.
---
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- Lists the active alarms, with the details that their messages need. For example, the alarm 'sending_paused' comes
+-- with the reason for the pause, and the mail whose failure began it.
 WITH paused AS (
   -- The system's pauses, each with the code of its alarm. `is_for_rate` marks a pause for bounces or complaints.
   SELECT
@@ -10,13 +7,15 @@ WITH paused AS (
     -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
     reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_rate
   FROM pauses
+  -- `strikes` is 0 once an operator has lifted the pause.
   WHERE set_by = 'system' AND strikes > 0
 )
 SELECT
-  -- `figure` is the measured value, such as a count or a delay.
+  -- `figure` is the measured value, such as a count or a delay. `told_at` is when the alarm was last reported.
   code, figure, since, told_at,
   -- Whether the alarm is to be reported by this run.
   coalesce(told_at = :now, 0) AS is_new,
+  -- The state of the post to ALARM_URL: 0 if nothing is left to post, 1 if it failed, and 2 if it is yet to be made.
   unheard,
   -- {apps_over_quota} lists the apps that have mails waiting for their daily quota.
   iif(code = 'app_limit', (SELECT replace(group_concat(DISTINCT app), ',', ', ') FROM {apps_over_quota}), apps) AS apps,

@@ -1,16 +1,14 @@
--- Reads the queue statistics for operators. Each count reads at most :rows_max or :others_max rows of one index. The
--- dashboard passes 0 for :others_max, to skip counts that it does not show.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
+-- Reads the queue statistics for operators, as one row. To stay cheap, each count stops at :rows_max or :others_max.
+-- The dashboard passes 0 for :others_max, to skip counts that it does not show.
 SELECT
+  -- The counts of the three subqueries in the FROM below.
   open.*, dead.*, suppressed.*,
   -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
   {earliest_due_at} AS oldest_owed_at,
   -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
   (SELECT count(*) FROM ({unresolved_mails} LIMIT :rows_max)) AS unknown,
-  -- Entries from the outbox are dead letters (unsent mails that wait for an operator), which are counted below.
+  -- Unreadable input that waits in the quarantine (`parking`). Entries from 'outbox' stand for dead letters (unsent
+  -- mails that wait for an operator), which are counted below.
   (
     SELECT count(*)
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT :rows_max)
@@ -23,7 +21,7 @@ SELECT
   ) AS unreached,
   (
     SELECT count(*)
-    -- Events that match no mail yet. `received_at > 0` only makes SQLite use an index.
+    -- Providers' reports, such as bounces, that match no mail yet. `received_at > 0` only makes SQLite use an index.
     FROM (SELECT 1 FROM receipts WHERE outbox_id IS NULL AND received_at > 0 LIMIT :others_max)
   ) AS provider_events_waiting
 FROM

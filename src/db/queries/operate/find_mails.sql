@@ -1,10 +1,9 @@
--- Finds the mails that an operator's search term identifies exactly, the newest first. The term may be an address, a
--- mail id, a provider's message id or an app's deduplication key. The caller passes it in each of these forms:
--- :recipient_hash, :ids, :texts and :keys.
+-- Finds the mails that an operator's search term identifies exactly, the newest first. The term may be an address
+-- (:recipient_hash), a mail id (:ids), a provider's message id (:texts) or an app's deduplication key (:keys).
 --
--- - A family is a kind of mail, such as a password reset.
--- - {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only
---   be looked up together with an account.
+-- The WITH serves only the search by message id, whose index also needs our account at the provider. {accounts} is a
+-- recursive query that lists all accounts in the table `account`. It takes the providers from a table that must be
+-- named `event`, although no events are involved here.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
 -- {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
@@ -43,7 +42,7 @@ WHERE
       ON o.provider = account.provider AND o.provider_scope = account.scope AND o.provider_message_id = j.value
     UNION ALL
     -- By key. An app may derive a key from a one-time code, so a match could confirm a guess. A key therefore finds
-    -- only mails without a secret, in families that are not sensitive (:readable).
+    -- only mails without such a code, and only the kinds of mail that operators may read (:readable).
     SELECT o.seq
     FROM json_each(:keys) k
     CROSS JOIN intent_keys known ON known.key = k.value

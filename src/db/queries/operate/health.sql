@@ -1,11 +1,8 @@
 -- Reads the figures for the endpoint `/health`, as one row. To stay cheap, it uses only indexes and single rows, and
 -- its counts of mails and input stop at 1000.
 --
--- - A family is a kind of mail, such as a password reset.
--- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - {bulk_families} defines the table `waiting`: the families with bulk mails (mass mailings) waiting to be queued.
+-- {bulk_families} is a recursive query for `bulk_due_at` below. It defines the table `waiting`: the families (kinds of
+-- mail) with bulk mails, such as newsletters, waiting to be queued.
 WITH RECURSIVE {bulk_families}
 SELECT
   (SELECT max(version) FROM schema_migrations) AS schema_version,
@@ -25,14 +22,14 @@ SELECT
   -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
   {oldest_due} AS oldest_due_at,
   (
-    -- When the longest-waiting bulk mail became due.
+    -- When the longest-waiting bulk mail became due for queueing (`relay_at`).
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting
   ) AS bulk_due_at,
   -- {bulk_by_domain} selects the bulk mails that wait to be queued.
   -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
-  -- The pause of all mail ('*'), if one is in force.
+  -- The pause of all mail ('*'), if one is in force. `strikes` is 0 once an operator has lifted it.
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
   -- Whether one of :causes delays a mail of an :urgent family by more than :held_ms_max.
@@ -51,7 +48,7 @@ SELECT
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_at,
   (
     SELECT count(*)
-    -- Entries from 'outbox' stand for unsent mails, not for input.
+    -- Unreadable input that waits in the quarantine (`parking`). Entries from 'outbox' stand for unsent mails instead.
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)
   ) AS quarantined,
   -- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.

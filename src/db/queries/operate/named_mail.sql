@@ -1,18 +1,20 @@
--- Finds the mail that one of :texts identifies, and reads it with its content (`letters`). Each text is tried as our
--- mail id, and as a message id at each of :providers.
+-- Reads one mail with its content (`letters`), given :texts that may each be our id for the mail or a provider's.
 --
--- {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only be
--- looked up together with an account.
+-- Searching by a provider's id also requires our account at that provider, so the WITH lists every account that has
+-- sent a mail. {accounts} expands to the recursive query that builds this list, `account (provider, scope)`. It takes
+-- the providers from a table that must be named `event`, although no events are involved here.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 SELECT {stored_mail}, l.body AS content
 FROM outbox o
 LEFT JOIN letters l ON l.outbox_id = o.id
 WHERE o.seq IN (
+  -- By our id. Each of these two searches has its own `o`, and returns only row numbers (`seq`) to the outer query.
   SELECT o.seq
   FROM json_each(:texts) j
   CROSS JOIN outbox o ON o.id = j.value
   UNION ALL
+  -- By the provider's id, under each account.
   SELECT o.seq
   FROM json_each(:texts) j
   CROSS JOIN account

@@ -1,8 +1,7 @@
--- Runs an operator's text search: returns the newest mails from :lowest_seq on whose search text contains all :words. A
--- mail without a usable search text is returned with its content, for Rust to check. :words is a JSON object that maps
--- each word to its alternative spelling.
+-- Runs an operator's text search over the mails from :lowest_seq on, the newest first. It returns two sorts of mail:
 --
--- `letters` holds each mail's content, and `pruned_at` is set once that has been deleted.
+-- - Matches (`is_match`): the mail's cached `search_text` contains all :words.
+-- - Mails without a valid cached text. These come with their content, so that Rust can search it.
 SELECT
   -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
   {stored_mail}, o.seq,
@@ -12,6 +11,7 @@ SELECT
   {has_search_text} AS is_match
 FROM outbox o
 WHERE o.seq >= :lowest_seq
+  -- Skip mails whose content (in `letters`) has been deleted.
   AND o.pruned_at IS NULL
   -- {passes_filter} applies the operator's filters (kind of mail, app, state and time) and the page cursor :before.
   AND {passes_filter}
@@ -21,6 +21,7 @@ WHERE o.seq >= :lowest_seq
     -- rows. If neither occurs, the CASE is NULL and the mail is left out.
     WHEN instr(o.search_text, :longest) OR (:respelled <> :longest AND instr(o.search_text, :respelled))
       THEN NOT EXISTS (
+        -- Look for a word that is missing in both spellings. :words maps each word to its alternative spelling.
         SELECT 1
         FROM json_each(:words) word
         WHERE instr(o.search_text, word.key) = 0 AND instr(o.search_text, word.value) = 0

@@ -1,13 +1,9 @@
--- Logs that an operator suppresses a recipient (blocks mail to their address) until :until. The log's column `result`
--- holds the family (kind of mail) that is blocked. Nothing is logged if the suppression in force lasts at least as
--- long, because nothing changes then.
---
--- - From `spares_from` on, a suppression allows mail that the person asks for, such as password resets.
--- - `was` records the state before the operation.
--- - 9223372036854775807, the largest integer, stands for "no end".
+-- Logs that an operator blocks (suppresses) a kind of mail (:family) to a recipient until :until. Nothing is logged if
+-- that changes nothing: for example, if the new block ends on Friday and an existing one on Sunday.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT
   :now, :operator, :action, :recipient_hash,
+  -- `was`: the reason of the existing block, if any.
   (
     SELECT reason
     FROM suppressions
@@ -21,6 +17,7 @@ WHERE NOT EXISTS (
   WHERE recipient_hash = :recipient_hash
     AND family = :family
     AND {suppression_in_force}
-    -- The left side is when the existing suppression stops blocking everything.
+    -- The existing block stops everything until it begins to allow mail such as password resets (`spares_from`), or
+    -- else until its end. The largest integer stands for "no end".
     AND coalesce(spares_from, until, 9223372036854775807) >= coalesce(:until, 9223372036854775807)
 )

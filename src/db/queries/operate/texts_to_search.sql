@@ -1,16 +1,13 @@
--- Reads the next page of texts that may mention a person, up to :bytes_max. This is a step of `sealpost forget`, which
--- erases one person's data. Rust does the exact matching; this only drops texts that cannot contain the address.
---
--- - `letters` holds each mail's content.
--- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `letterbox` is a table in which apps insert mail requests (`intent`).
+-- `sealpost forget` erases one person's data, and must also find their address outside their own mails. This statement
+-- reads the next page of texts that may contain it, up to :bytes_max. Rust does the exact matching.
 WITH texts (kind, id, edits, body) AS (
-  -- Quarantined input. `edits` counts the changes to a letterbox row, and is 0 for every other kind of text.
+  -- Unreadable input that waits in the quarantine (`parking`).
   SELECT 'parked', hash, 0, body
   FROM parking
   WHERE state = 'parked' AND body <> ''
   UNION ALL
-  -- Letterbox rows: the refused ones, then the waiting ones.
+  -- Mail requests (`intent`) that apps inserted into `letterbox`: the refused ones, then the waiting ones. `edits`
+  -- counts the changes to such a row, and is 0 for every other kind of text.
   SELECT 'refused', b.id, b.edits, b.intent
   FROM parking p
   CROSS JOIN letterbox b ON b.id = p.origin
@@ -21,7 +18,7 @@ WITH texts (kind, id, edits, body) AS (
   -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
   WHERE closed_at IS NULL AND seq > 0
   UNION ALL
-  -- Notifications to the site's team about a submitted form, which name its sender.
+  -- The content (`letters`) of notifications to the site's team about a submitted form, which name its sender.
   SELECT 'team', o.id, 0, body
   FROM outbox o
   CROSS JOIN letters ON letters.outbox_id = o.id

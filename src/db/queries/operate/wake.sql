@@ -1,12 +1,10 @@
 -- Resumes paused mails, by making them due, once no pause holds them any more. It runs every minute, and in each
 -- transaction that can end a pause.
 --
--- A pause's scope is a family (kind of mail), or '*' for all mail. :lifted is the scope that an operator has just
--- lifted, or NULL. An automatic pause that expires keeps its row until a probe (a test send) succeeds.
+-- Example: an operator lifts the pause of the family (kind of mail) 'newsletter', which is passed as :lifted.
+-- Newsletters resume, unless all mail ('*') is paused too. If :lifted is '*' or NULL, every family is checked.
 --
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
---
--- {paused_families} defines a table of that name: the families that have paused mails, and a final NULL.
+-- {paused_families} is a recursive query that lists the families with paused mails, and a final NULL.
 WITH RECURSIVE {paused_families},
 resumed_families (family) AS MATERIALIZED (
   -- The families among them that no full pause holds, the most urgent first.
@@ -21,8 +19,8 @@ resumed_families (family) AS MATERIALIZED (
 )
 UPDATE outbox
 SET
-  -- Record why the mail resumes. In order: an operator has just lifted its pause; a pause has expired but still needs a
-  -- probe; or no pause is left.
+  -- Record why the mail resumes. In order: an operator has just lifted its pause; a pause has expired, but keeps its
+  -- row until a test send succeeds; or no pause is left.
   cause = CASE
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope = :lifted AND p.until = :now) THEN 'pause_lifted'
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope IN ('*', outbox.family)) THEN 'pause_ran_out'
@@ -42,6 +40,7 @@ WHERE seq IN (
     AND EXISTS (
       SELECT 1
       FROM pauses p, resumed_families
+      -- `strikes` is 0 once an operator has lifted the pause.
       WHERE p.scope IN ('*', resumed_families.family) AND p.reason LIKE '%quota' AND p.strikes > 0
     ),
     :probes_max, :rows_max

@@ -1,9 +1,8 @@
--- Logs that an operator acknowledges the mails that the daily consistency check (reconciliation) found missing, so that
--- they raise no alarm. `recorded` counts the mails ever recorded, `counted` those that exist or were deleted on
--- purpose, and `accepted` the missing ones that are already acknowledged. This runs before accept_missing.sql updates
--- `accepted`, and logs nothing unless more mails are missing.
+-- Logs that an operator acknowledges the mails that the daily consistency check found missing, so that they raise no
+-- alarm. It runs before accept_missing.sql stores their number in `accepted`.
 --
--- `was` records the state before the operation.
+-- Example: 100 mails were ever `recorded`, and the check `counted` 97 that exist or were deleted on purpose. The log
+-- gets "3 missing", unless 3 or more are already acknowledged.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT
   :now, :operator, :action, :subject,

@@ -1,23 +1,19 @@
--- Computes the daily consistency check (reconciliation) for the day from :day to :end: no recorded mail may be missing,
--- and sent mails should have provider events. No other regular statement reads every mail, and this one does so through
--- the narrowest index.
---
--- `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted on purpose. `heard` counts
--- the day's sent mails that have an event or expect none, `strays` its events without a mail, and `owed` the due mails
--- that were still unsent or unknown. :without_reports lists the providers that send no events.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `pruned_at` is set once a mail's content and history have been deleted.
+-- Computes the daily consistency check for the day from :day to :end. No stored mail may have vanished, and the
+-- provider should have reported an event, such as a delivery, for each sent mail.
 SELECT
   :day AS day, :now AS at,
+  -- The mails ever stored.
   coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
+  -- The mails that exist or were deleted on purpose, which should be as many. No other regular statement reads every
+  -- mail, and this one does so through the narrowest index.
   (SELECT count(*) FROM outbox) + coalesce((SELECT deleted FROM outbox_deletion WHERE id = 1), 0) AS counted,
+  -- The day's sent mails, except those whose content and history have been deleted (`pruned_at`).
   (
     SELECT count(*)
     FROM outbox
     WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL AND status = 'sent'
   ) AS sent,
+  -- Those among them that have an event, or whose provider sends none (:without_reports).
   (
     SELECT count(*)
     FROM outbox
@@ -27,7 +23,9 @@ SELECT
       AND status = 'sent'
       AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:without_reports)))
   ) AS heard,
+  -- The day's events that match no mail.
   (SELECT count(*) FROM receipts WHERE outbox_id IS NULL AND received_at >= :day AND received_at < :end) AS strays,
+  -- The mails that were due by :end, and are still unfinished (`relay_at` is set) or have an unknown outcome.
   (
     SELECT count(*)
     FROM (

@@ -1,25 +1,19 @@
 -- Marks a mail as `sent` when a new provider event proves that it was accepted. For example, the call timed out and the
--- mail waits for a retry, but then 'delivered' arrives. This applies in any state, even while a Worker holds the mail
--- (`claim_token`).
+-- mail waits for a retry, but then 'delivered' arrives. This applies in any state, even while a Worker is sending it.
 --
 -- OR IGNORE skips a mail whose message id belongs to another mail; prove_conflict.sql handles that case.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `lone_deaths` counts the Worker crashes that a mail has caused.
 UPDATE OR IGNORE outbox
 SET
   status = 'sent',
   cause = iif(proof.is_early, 'accepted', 'proved_by_receipt'),
   -- `is_early` (see below) is 1 if an attempt is still running, and so has not been counted yet.
   attempt_count = attempt_count + proof.is_early, provider_message_id = proof.message_id,
-  -- For a mail that was sent twice, the event determines which provider the id belongs to.
+  -- Keep the stored provider. But a mail that was sent twice on purpose (`first_copy_provider` is set) may have used
+  -- two, so the event's provider wins.
   provider = coalesce(iif(first_copy_provider IS NULL, outbox.provider, NULL), proof.provider),
   provider_scope = coalesce(outbox.provider_scope, proof.provider_scope),
   settled_at = coalesce(settled_at, :now),
-  -- {stop_sending} clears any Worker's lock on the mail, and the times at which it would be sent or queued.
+  -- Clear the mail's errors, its lock and schedule ({stop_sending}), and its count of Worker crashes (`lone_deaths`).
   dead_class = NULL, last_error = NULL, {stop_sending}, lone_deaths = 0, updated_at = :now
 FROM (
   SELECT
@@ -39,8 +33,10 @@ FROM (
         AND a.outcome IS NULL
         AND a.ruled_out_at IS NULL
         AND o.claim_expires_at > :now
+        -- Exactly one attempt has an unknown outcome.
         AND o.doubts = 1
     ) AS is_early
+  -- The new provider events, which this transaction is processing.
   FROM receipts r
   WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
   GROUP BY r.outbox_id

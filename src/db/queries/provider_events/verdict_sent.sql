@@ -3,19 +3,18 @@
 --
 -- A unique index refuses a message id that another mail has. That index includes the provider and our account there
 -- (`provider_scope`), so both are set.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 UPDATE outbox
 SET
   status = 'sent', cause = 'verdict_sent', provider_message_id = :message_id,
-  -- For a mail that was sent twice, the provider is that of an event with this id, or else that of the last attempt
-  -- that may have been accepted.
+  -- Normally keep the stored provider, or use :provider if there is none. But a mail that was sent twice on purpose
+  -- (`first_copy_provider` is set) may have used two. Then take the first of these that exists:
   provider = coalesce(
     iif(
       first_copy_provider IS NULL, NULL,
       coalesce(
+        -- The provider that has reported an event with this message id.
         (SELECT r.provider FROM receipts r WHERE r.outbox_id IS NULL AND r.message_id = :message_id),
+        -- The provider of the last attempt that may have been accepted.
         (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = :id ORDER BY a.opened_at DESC LIMIT 1),
         first_copy_provider
       )

@@ -2,12 +2,8 @@
 -- broken template. Such mails wait as 'dead_letter' with the class 'pipeline' (a fault on our side). This runs every
 -- minute.
 --
--- Each item `k` of :known_templates has a `family` (kind of mail), `template` and `version` of the running deployment.
--- A mail's `template_version` is the version that failed.
---
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
--- - `request_sha256` is NULL until the mail has been rendered into a request to the provider.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- Example: a mail failed with version 3 of its template (`template_version`). :known_templates, which lists the
+-- deployed templates `k`, has version 4, so the mail becomes due at once.
 UPDATE outbox
 SET
   -- Setting `claims_before` keeps the earlier failures to render from lengthening the retry delay.
@@ -23,15 +19,16 @@ WHERE seq IN (
       AND o.dead_class = 'pipeline'
       AND o.family = k.value ->> 'family'
       AND o.template IS k.value ->> 'template'
+      -- The mail has yet to be rendered into a request to the provider.
       AND o.request_sha256 IS NULL
       -- Skip mails that kept crashing Workers, or that an operator has resent to some of their recipients.
       AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
       AND (o.template_version IS NULL OR o.template_version <> k.value ->> 'version')
-      -- A mail without a template is retried only if its family was unknown ('outbox_id_unclaimed').
+      -- A mail without a template is retried only if its `family` (kind of mail) was unknown, which is this cause.
       AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
       -- The mail must have waited a while, or two deployments running side by side would retry it every minute.
       AND o.updated_at <= :dead_since
-  -- This skips the join in the usual case that there are no such dead letters.
+  -- Skip the join in the usual case that there are no such mails. `> ''` only makes SQLite use an index.
   WHERE EXISTS (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '')
   LIMIT :rows_max
 )

@@ -1,22 +1,18 @@
--- Deletes the events of old mails. This is a step of pruning, which removes the personal data of mails that ended by
--- :settled_until.
---
--- - In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
--- - The feed is the part of `events` that apps can still fetch: the rows after `kept_after`.
+-- Deletes the history (`events`) of mails that ended by :settled_until, as a step of removing their personal data
+-- (pruning). Three sorts of event stay, because they are still needed.
 DELETE FROM events
 WHERE
   -- {mails_to_prune} lists the ids of the oldest such mails that are not pruned yet, up to :rows_max.
   outbox_id IN {mails_to_prune}
-  -- The last change of state stays, because it records the final state.
+  -- 1. The last change of state, which records the final state. Changes of state are the events whose `news` is NULL.
   AND seq < (
     SELECT max(later.seq)
     FROM events later
     WHERE later.outbox_id = events.outbox_id AND later.news IS NULL
   )
-  -- Events that the delivery statistics have not counted stay.
-  -- {counted_events} is the `seq` of the last event that the delivery statistics have counted.
+  -- 2. Events that the delivery statistics have yet to count: those after {counted_events}.
   AND seq <= {counted_events}
-  -- Events that are still in the feed or wait for the webhook stay.
+  -- 3. Events that apps can still fetch (those after `kept_after`), or that wait to be posted to an app's webhook.
   AND NOT EXISTS (
     SELECT 1
     FROM events e, outbox_feed feed

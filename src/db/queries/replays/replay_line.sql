@@ -1,16 +1,13 @@
--- Stores the counts for one request of a replay, after its mails are inserted. In a replay, an app submits a backlog of
--- mails in several requests under one name (`batch`). Its `mode` is 'send', or 'backfill' if another system has already
--- sent them.
+-- An app can submit a backlog of mails (a replay) in several requests under one name, :batch. This statement stores the
+-- counts for one such request, after its mails are inserted. :mode is 'send', or 'backfill' if another system has
+-- already sent them.
 --
--- `replays` has a row for each request. `fresh` counts new mails, `known` duplicates, and `changed` those that reuse a
--- deduplication key with different content.
---
--- Each item `j` of the JSON list :intents is one requested mail. Its `id` is generated beforehand, so a mail `o` has
--- that id only if `j` was new. `copies` counts its further repetitions within the request.
---
--- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- Example: of 10 mails, 7 are new (`fresh`), 2 are duplicates (`known`), and 1 reuses a deduplication key with
+-- different content (`changed`).
 INSERT INTO replays (request, batch, mode, fresh, known, changed, at)
 WITH item AS MATERIALIZED (
+  -- A row for each requested mail `j`. Its `id` is generated beforehand, so a stored mail `o` has that id only if `j`
+  -- was new. `copies` counts its further repetitions within the request.
   SELECT
     o.id IS NOT NULL AS is_new, j.value ->> 'copies' AS copies,
     -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
@@ -26,5 +23,6 @@ SELECT
   -- A changed item counts together with its copies.
   sum(iif(item.changed, item.copies + 1, 0)), :now
 FROM item
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
 ON CONFLICT (request) DO NOTHING
