@@ -9,9 +9,9 @@
 // other apps. It leaves a placeholder: the same name and rules, with a hash that no token has (`isUsable` is false).
 // `token remove shop.removed` deletes that too.
 //
-// Settings in wrangler.toml can refer to a token by name, and its `namedIn` lists them. PRODUCER_RULES replaces an
-// app's rules, OPERATOR_RULES can lower an operator's role, and BINDING_APPS lets an app send without a token
-// (`isBound`).
+// wrangler.toml takes precedence over the rules stored with a token: PRODUCER_RULES replaces an app's rules, and
+// OPERATOR_RULES can lower an operator's role. A token's `ownRules` are the stored ones, and its `rules` those in
+// force.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedRules, parseSettings } from '../../lib/parser.mjs';
@@ -59,27 +59,27 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
   const fault = requestedRules?.trim() && rulesFault(requestedRules);
   if (fault) throw new Failure(`--rules ${fault}.`);
   const store = await storeOf(env);
-  const secrets = await store.secretNames();
+  const secretNames = await store.secretNames();
   const kind = role ? 'operator' : 'app';
-  const rules = role ? `role=${role}` : await rulesForAppToken(store, secrets, name, requestedRules);
+  const rules = role ? `role=${role}` : await rulesForAppToken(store, secretNames, name, requestedRules);
   const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
   const hash = sha256(token);
-  const secret = secretStem(kind, name) + idOf(hash).toUpperCase();
+  const secretName = secretStem(kind, name) + idOf(hash).toUpperCase();
   const value = `${name}:${hash} ${rules}`.trimEnd();
-  await store.put(secret, value);
+  await store.put(secretName, value);
 
   report(
     `Added to ${store.title}: the ${kind} token "${name}" (id ${idOf(hash)}${rules && `, ${rules}`}). It is shown only now:`,
   );
   say(token);
   // Work out which rules the Worker will apply, since wrangler.toml may override those just stored.
-  const preview = listingFrom(store.vars, { [secret]: value });
+  const preview = listingFrom(store.vars, { [secretName]: value });
   const effectiveRules = typeof preview === 'string' ? undefined : preview.items[0]?.rules;
   if (effectiveRules && effectiveRules !== rules)
     report(
       `${PREFIX[kind]}_RULES in wrangler.toml gives it "${effectiveRules}"${env ? ', once that is deployed' : ''}.`,
     );
-  if (env && rules.includes('resend=') && !secrets.includes('RESEND_ACCOUNT_KEY'))
+  if (env && rules.includes('resend=') && !secretNames.includes('RESEND_ACCOUNT_KEY'))
     report(
       'The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.',
     );
@@ -113,7 +113,7 @@ function supportRoleNotice(): string {
 /** Returns the rules for a new token of an app. All tokens with one name must have the same rules. */
 async function rulesForAppToken(
   store: TokenStore,
-  secrets: string[],
+  secretNames: string[],
   name: string,
   requestedRules: string | undefined,
 ): Promise<string> {
@@ -123,7 +123,7 @@ async function rulesForAppToken(
   if (typeof listing === 'string') {
     // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
     // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
-    const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && requestedRules !== undefined);
+    const isTaken = hasOwnSecret(secretNames, 'app', name) || (name === 'app' && requestedRules !== undefined);
     if (isTaken) throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
     if (requestedRules)
       report(
@@ -158,16 +158,16 @@ export async function listTokens({ env }: Options): Promise<void> {
     if (dropped.length > 0) report(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
   for (const { name, rules } of items.filter((token) => !isUsable(token)))
     report(`${name}${REMOVED} admits nobody, and keeps the name of a removed token${rules && ` with ${rules}`}.`);
-  for (const secret of broken)
+  for (const secretName of broken)
     report(
-      `The secret ${secret} cannot be read, and admits nobody: \`${store.command(`token remove ${secret}`)}\` removes it.`,
+      `The secret ${secretName} cannot be read, and admits nobody: \`${store.command(`token remove ${secretName}`)}\` removes it.`,
     );
 }
 
 /** `name` is a token's name or id, or the name of a secret that the Worker cannot read (`broken`). */
 export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
   const store = await storeOf(env);
-  const secrets = await store.secretNames();
+  const secretNames = await store.secretNames();
   const { items, broken } = await listingOf(store);
   if (broken.includes(name)) {
     await store.remove(name, []);
@@ -178,21 +178,22 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   // The same token may be stored in several secrets.
   const removedEntries = items
     .filter(({ hash }) => hash === token.hash)
-    // The local Worker (no `env`) ignores settings that name a missing token, so these need no placeholder.
+    // `namedIn` lists the settings that name the token. The local Worker (no `env`) ignores a name without a token, so
+    // the list is cleared there, except for an app that also sends over a service binding (`isBound`).
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
-  for (const each of removedEntries) checkRemovable(store, each, remainingTokens, secrets);
+  for (const each of removedEntries) checkRemovable(store, each, remainingTokens, secretNames);
 
   // A token that still matters becomes a placeholder. If it is one already, it is removed with a warning.
   const entriesThatMatter = removedEntries.filter((each) => needsPlaceholder(each, remainingTokens));
   const placeholders = entriesThatMatter.filter(isUsable).map(placeholderOf);
   for (const each of entriesThatMatter) if (!isUsable(each)) report(placeholderWarning(store, each, remainingTokens));
-  for (const secret of new Set(removedEntries.map((each) => each.secret))) {
-    const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secret);
+  for (const secretName of new Set(removedEntries.map((each) => each.secret))) {
+    const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secretName);
     // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
-    const [placeholder] = isList(secret) ? [] : others;
+    const [placeholder] = isList(secretName) ? [] : others;
     if (placeholder)
-      await store.put(secret, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
-    else await store.remove(secret, others);
+      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+    else await store.remove(secretName, others);
   }
   store.forget?.(token.hash);
 
@@ -274,8 +275,8 @@ function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
 }
 
 /** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
-function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secrets: string[]): void {
-  const { name, namedIn, secret } = token;
+function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secretNames: string[]): void {
+  const { name, namedIn, secret: secretName } = token;
   const isAdmin = (each: Token): boolean => each.kind === 'operator' && isUsable(each) && each.rules === 'role=admin';
   if (isAdmin(token) && !remainingTokens.some(isAdmin))
     throw new Failure(
@@ -285,9 +286,9 @@ function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[
     throw new Failure(
       `${name} has no token any more, and is still named in ${namedIn.join(' and ')}. Take it out of wrangler.toml and deploy first.`,
     );
-  if (!secrets.includes(secret))
+  if (!secretNames.includes(secretName))
     throw new Failure(
-      `The token is in ${secret}, which is no secret of ${store.title}. If wrangler.toml has it as a variable, change it there and deploy.`,
+      `The token is in ${secretName}, which is no secret of ${store.title}. If wrangler.toml has it as a variable, change it there and deploy.`,
     );
 }
 

@@ -11,9 +11,9 @@ import type { Storage } from 'cloudflare:workers';
 import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';
 
-/** A batch ends after this many rows, or with the row that exceeds `OLD_BYTES_MAX`. */
-const OLD_CONTENTS_MAX = 200;
-const OLD_BYTES_MAX = 250_000;
+/** A batch ends after this many rows, or with the row that exceeds `BATCH_BYTES_MAX`. */
+const BATCH_ROWS_MAX = 200;
+const BATCH_BYTES_MAX = 250_000;
 
 /**
  * Compression uses only this prefix of the database's random mark. The whole mark would make the triggers of
@@ -25,7 +25,7 @@ export class StoredContents {
   readonly #storage: Storage;
   readonly #mark: string;
   readonly #compression: Compression;
-  #hasOld = true;
+  #hasUnexaminedRows = true;
 
   constructor(storage: Storage, mark: string) {
     this.#storage = storage;
@@ -53,18 +53,18 @@ export class StoredContents {
 
   /** Compresses the next batch of old contents, even in a full database. Returns false if none were left to examine. */
   compressOld(): boolean {
-    if (!this.#hasOld) return false;
+    if (!this.#hasUnexaminedRows) return false;
     const { sql } = this.#storage;
     // From the inside out: take the rows after the saved position, add a running total of their sizes, and cut the
     // batch off by that total. `place` is the rowid. `body` is NULL if it is too short or already compressed.
     const nextBatch = `SELECT place, iif(bytes >= ${CONTENT_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
       FROM (SELECT place, bytes, sum(bytes) OVER (ORDER BY place) - bytes AS bytes_before
         FROM (SELECT rowid AS place, octet_length(body) AS bytes FROM letters
-          WHERE rowid > coalesce((SELECT CAST(mark AS INTEGER) FROM object_mark WHERE rowid = 2), 0) ORDER BY rowid LIMIT ${OLD_CONTENTS_MAX}))
-      CROSS JOIN letters ON letters.rowid = place WHERE bytes_before < ${OLD_BYTES_MAX} ORDER BY place`;
+          WHERE rowid > coalesce((SELECT CAST(mark AS INTEGER) FROM object_mark WHERE rowid = 2), 0) ORDER BY rowid LIMIT ${BATCH_ROWS_MAX}))
+      CROSS JOIN letters ON letters.rowid = place WHERE bytes_before < ${BATCH_BYTES_MAX} ORDER BY place`;
     const rows = sql.exec(nextBatch, this.#mark).toArray() as { place: number; body: string | null }[];
-    this.#hasOld = rows.length > 0;
-    if (!this.#hasOld) return false;
+    this.#hasUnexaminedRows = rows.length > 0;
+    if (!this.#hasUnexaminedRows) return false;
     const changed = rows
       .map((row) => ({ ...row, stored: row.body && this.#compression.compressed(row.body) }))
       .filter(({ body, stored }) => stored !== body);
