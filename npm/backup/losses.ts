@@ -16,11 +16,13 @@ import type { Cell, Rows, Worker } from './worker.ts';
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
     return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
-  // As in src/db/queries/backup/doubt_mails.sql, these may have been sent since: dead letters, which an operator can
-  // retry, and waiting mails (`relay_at`) that are due, or that the `/emails` API can reschedule (`via_emails`).
-  const [unknown] = file.column(`SELECT count(*) FROM outbox
+  // Count the backup's mails that may have been sent since, as src/db/queries/backup/doubt_mails.sql does:
+  // - dead letters, because an operator may have retried them;
+  // - waiting mails (they have a `relay_at`) that are due by now;
+  // - waiting mails from the `/emails` API, because the app may have moved them to an earlier time.
+  const [maybeSentCount] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
-  const unknownNotice = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
+  const unknownNotice = `${counted(Number(maybeSentCount), 'mail')} of the backup would become unknown, and sending would be paused.`;
   return [
     await describeDroppedMails(worker, state, file),
     unknownNotice,

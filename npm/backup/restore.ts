@@ -48,9 +48,10 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const { isClosed, holdsData, mayReopen: isIntact, move: replacementDatabase, isInUse: hasOwnMails } = state;
 
   // If the mails have moved to another database, opening this one too would send some of them twice. A Worker of 0.4.0
-  // cannot report a move, so any closed database with data is suspect, unless it `awaits` a backup.
-  if (replacementDatabase === undefined && isClosed && holdsData && !state.awaits)
-    throw new Refusal(upgradeFirst(commands));
+  // cannot report a move, so a closed database with data may be the source of one. A database that waits for a backup
+  // is the destination, and is safe.
+  const cannotReportMove = replacementDatabase === undefined;
+  if (cannotReportMove && isClosed && holdsData && !state.awaits) throw new Refusal(upgradeFirst(commands));
   const unchangedNotice = `Nothing was changed.${isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
   const wouldReopenWithoutMails = reopen === 'true' && isIntact === false;
   // `hasOwnMails`: the Worker refuses mail because it waits for a backup, but that would overwrite live data.

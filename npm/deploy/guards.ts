@@ -1,9 +1,8 @@
-// The checks that keep an upload from destroying something: another project's Worker, the Durable Object that holds
-// the mails, or the access to their attachments.
+// An upload replaces whichever Worker has the same name, so a mistake in wrangler.toml can destroy another project's
+// Worker, delete the Durable Object that holds the mails, or cut mails off from their attachments.
 //
-// `environment` is the part of wrangler.toml to deploy, `running` is the deployed version, and `saved` is this
-// machine's record of its last deployment. `turso` describes the database in wrangler.toml, if that is at Turso.
-// `awaited` names the backup that the new version waits for, and `flag` is `--leave-mails` or `--await-backup`.
+// To prevent that, `deploy` compares wrangler.toml (`environment`) with the deployed version (`running`). For example,
+// it refuses to switch to another R2 bucket while stored mails have attachments in the present one.
 import { Failure } from '../lib/say.mjs';
 import { isReservation, isSealpost } from './api.ts';
 import { OBJECT_CLASS } from './environment.ts';
@@ -50,6 +49,7 @@ ${remedy}`);
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
 export function checkObjectStays({ environment, running, turso }: Facts, { awaited }: DatabasePlan): void {
   if (!running) return;
+  // If the database at Turso is empty and a backup is awaited, the mails have not arrived there yet.
   const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
   if (running.database === environment.database && isTursoReady) return;
   const { migrations = [], exports = {} } = environment.config;
@@ -75,9 +75,11 @@ export function checkFilesStay(
 ): boolean {
   const keepsDatabase = running?.database === environment.database;
   const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
-  // If the database stays, the Worker's report is needed only for a Durable Object, since Turso is read directly. If it
-  // changes, the files come along with the mails, unless a flag abandons them.
-  const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
+  // A database at Turso is read directly (`turso`). The Worker's report is needed only in the next two cases.
+  const keepsObject = keepsDatabase && !turso;
+  // With a `flag` (`--leave-mails` or `--await-backup`), the old database's mails are abandoned instead of moved.
+  const movesMails = !keepsDatabase && !flag;
+  const inheritsFiles = runningHasFiles && (keepsObject || movesMails);
   if (!turso?.hasFiles && !inheritsFiles) return false;
   const currentLocation = running?.filesAt ?? saved.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;

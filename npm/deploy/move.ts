@@ -6,15 +6,12 @@
 // a Durable Object to the hosted Turso) is a move, and takes three commands:
 //
 // 1. `backup --close` closes A, and saves it as the backup `bkp_1`.
-// 2. `deploy` plans `{ epoch, retire: { backup: 'bkp_1' }, awaited: 'bkp_1' }`. It retires A, which no earlier version
-//    can then reopen, and uploads a version with B that refuses mail until it has `bkp_1`.
+// 2. `deploy` retires A, which means that no earlier version can reopen it. It then uploads a version with B that
+//    refuses mail until it has `bkp_1`.
 // 3. `restore` loads `bkp_1`, and opens B.
 //
 // Without step 1, `deploy` refuses, unless A is empty or a `flag` abandons it: `--leave-mails` starts without its
 // mails, and `--await-backup` waits for any backup.
-//
-// Below, `running` is the deployed version, and `running.state` its report on A, if it responded. `environment` is
-// wrangler.toml, `turso` describes B if that is at Turso, and `saved` is this machine's record of its last deployment.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
@@ -93,8 +90,11 @@ const ON_CHANGE: Record<Phase, (change: DatabaseChange) => DatabasePlan> = {
   unknown: refuse,
 };
 
+/** Compares the database of the deployed version (`running`) with the one in wrangler.toml (`environment`). */
 export function planDatabase(facts: Facts): DatabasePlan {
   const { environment, running, flag, turso } = facts;
+  // `running.state` is the deployed Worker's report, if it responded. `turso` describes the database in wrangler.toml,
+  // and is undefined for a Durable Object.
   const situation = situationOf(facts);
   const phase = phaseOf(running?.state);
   const keepsDatabase = running?.database === environment.database;

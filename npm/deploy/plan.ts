@@ -1,12 +1,10 @@
 // Plans `sealpost deploy`: turns the facts that facts.ts has read into a list of steps, or throws if deploying is
 // unsafe. It changes nothing, so `--dry-run` ends here, and steps.ts carries the steps out.
 //
-// An ordinary update has the steps `secrets`, `upload` and `events`. A first deployment adds `address`, `reserve` and
-// `queues`. The others concern the database, or an app that is deployed together with Sealpost.
-//
-// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, and `shell` holds the environment
-// variables. `turso` describes the configured database, if that is hosted at Turso and not in a Durable Object. `flag`
-// is `--leave-mails` or `--await-backup`, either of which abandons the running version's database.
+// The plan compares wrangler.toml (`environment`) with the deployed version (`running`). An ordinary update saves the
+// secrets, uploads the Worker and connects the providers' events. A first deployment also reserves the Worker's name
+// and creates its queues. Other steps prepare the database, which is a Durable Object or hosted at Turso, or deploy the
+// user's app.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation } from './api.ts';
@@ -109,6 +107,7 @@ function takeoverWarnings(
     warnings.push(
       'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
     );
+  // `flag` is `--leave-mails` or `--await-backup`. Either one abandons the deployed version's database.
   if (running && running.name !== environment.workerName)
     warnings.push(`the Worker ${running.name} goes on running until you delete it`);
   else if (flag && running?.state?.move)

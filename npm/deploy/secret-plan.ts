@@ -160,12 +160,10 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
     const deployedHash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
     const localList = passedList ?? saved[APP_WEBHOOK];
-    // A list that was edited in the file counts as confirmed if the Worker still has this machine's last upload.
-    const isConfirmed =
-      localList &&
-      deployedHash &&
-      (deployedHash === sha256(localList) || (!passedList && deployedHash === saved.appWebhookSha256));
-    const isSafeToReplace = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
+    const matchesWorker = localList && deployedHash === sha256(localList);
+    // The user may have edited the list in the file. That is safe if the Worker still has this machine's last upload.
+    const isEditOfLastUpload = localList && !passedList && deployedHash && deployedHash === saved.appWebhookSha256;
+    const isSafeToReplace = !this.has(APP_WEBHOOK) || Boolean(matchesWorker || isEditOfLastUpload);
 
     // `withSecrets` generates an entry for each endpoint that has none.
     const completeList = withSecrets(endpoints, localList);
@@ -178,8 +176,8 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
 
     this.hasSigningSecrets = Boolean(passedList) || isSafeToReplace;
     if (this.hasSigningSecrets) {
-      const isUnchanged = this.has(APP_WEBHOOK) && sha256(completeList) === deployedHash;
-      if (completeList && (passedList || !isUnchanged)) this.#set(APP_WEBHOOK, completeList);
+      const differsFromWorker = !this.has(APP_WEBHOOK) || sha256(completeList) !== deployedHash;
+      if (completeList && (passedList || differsFromWorker)) this.#set(APP_WEBHOOK, completeList);
       return;
     }
     // The file's list may be outdated, so it is not uploaded. Warn if that skips a change.

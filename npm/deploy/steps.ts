@@ -1,12 +1,8 @@
 // The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
 // be run again, so the comment on a step describes the state that it leaves.
 //
-// `running` is the version that was deployed before, and `saved` is this machine's `.sealpost/deployed.json`.
-// `databasePlan` is the plan for the database:
-//
-// - `retire`: the old database is closed for good, because the mails move to another. It then accepts and sends none.
-// - `awaited`: the backup that must be restored before the new version accepts mail, or `none_…` to start empty.
-// - `epoch`: a number that grows with each change of database, so that a rollback is recognised.
+// For example, generated secrets are written to this machine's `.sealpost/deployed.json` (`saved`) before the upload,
+// so that a second run uses the same values. In every step, `running` is the previous version of the Worker.
 import { randomUUID } from 'node:crypto';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -45,9 +41,9 @@ export interface Deploying extends Facts, Plan {
 export type Step = keyof typeof STEPS;
 
 export const STEPS = {
-  // Proves that a changed DATABASE_URL leads to the same database, and not to a copy: a value that is written through
-  // the new URL must be visible to the running Worker. The value is a made-up id of the backup in progress (`reading`),
-  // because the Worker serves `/v1/backup/page` only for that id. After a crash, the id expires by itself.
+  // Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a made-up backup id
+  // through the new URL, and requests a page of that backup, of an arbitrary table, from the running Worker. The
+  // request succeeds only if the Worker finds the id in its own database. After a crash, the id expires by itself.
   async verify({ environment, running, secrets: { saved }, now }) {
     const backup = `bkp_${randomUUID().replaceAll('-', '')}`;
     const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
@@ -87,8 +83,9 @@ ${copyAdvice(environment.deployCommand)}`);
 
   queues: createQueues,
 
-  // Closes the old database of a move, so no mail is accepted until the new one opens. The destination is recorded too,
-  // so that any machine can finish the move.
+  // When the mails move to another database, closes the old one, which then accepts and sends no mail. So that any
+  // machine can finish the move, it also records the destination, the backup to restore there (`awaited`), and a number
+  // that grows with each change of database (`epoch`).
   async retire({ environment, running, databasePlan: { epoch, awaited = null, retire }, saved }) {
     const request = {
       deployment: running?.state?.deployment,
@@ -117,6 +114,7 @@ ${copyAdvice(environment.deployCommand)}`);
     // Wait for the new version to respond, whatever problems it reports.
     await pollHealth(deploying);
     const { awaited } = databasePlan;
+    // A new `awaited` of the form `none_…` means that this version starts without the earlier mails.
     const startsEmpty = awaited && !awaitsBackup(awaited) && awaited !== running?.vars.AWAITED_BACKUP;
     // The database may still be closed from an earlier use. The Worker reopens it only if it is really empty.
     if (startsEmpty)

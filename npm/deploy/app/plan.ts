@@ -4,12 +4,7 @@
 // Cloudflare refuses a binding to a Worker that does not exist. So the first time, Sealpost is uploaded without its
 // binding, then the app is deployed, and then Sealpost again. A missing entrypoint fails only when it is called.
 //
-// Here, a sender is a binding from the app to Sealpost, and a handler is one from Sealpost to the app. In `Facts`:
-//
-// - `environment` is the part of Sealpost's wrangler.toml to deploy. Its `title` is its name, such as "production".
-// - `bindings` are those of the Sealpost that is deployed already.
-// - `app.local` is the app's source on this machine, or an error message.
-// - `app.workers` has the deployed Workers by name: null if Cloudflare has none, undefined if it was not looked up.
+// The app's bindings to Sealpost are called senders here, and Sealpost's bindings to the app are called handlers.
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
@@ -45,8 +40,11 @@ export interface AppPlan {
   warnings: string[];
 }
 
+/** Checks the app against `environment`, the part of Sealpost's wrangler.toml that is being deployed. */
 export function planApp(facts: Facts): AppPlan {
   const { environment } = facts;
+  // `local` is the app's source on this machine, or an error message. In `workers`, null marks a Worker that does not
+  // exist at Cloudflare.
   const { local, workers } = facts.app;
   const app = typeof local === 'object' ? local : undefined;
   const config = app && configFor(environment, app);
@@ -89,8 +87,8 @@ function appFaults(
   const senders = sendersOf(config);
   const ourSenders = senders.filter(({ service }) => service === name);
   const app = `The app ${config.name} (${file})`;
-  // There is nothing to check unless the app has a sender, and one side expects a binding between the two.
-  if (!senders[0] || !(ourSenders[0] || environment.usesBindings)) return [];
+  const shouldSendThroughUs = ourSenders.length > 0 || environment.usesBindings;
+  if (!senders[0] || !shouldSendThroughUs) return [];
   if (!ourSenders[0])
     return [
       `${app} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`,
@@ -123,6 +121,7 @@ export function findPendingApp({ environment, shell, app }: Facts): PendingApp |
   const deployed = app.workers[worker];
   const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
+  // Undefined means that the app was not looked up at Cloudflare, and null that it does not exist there.
   if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
   const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
   if (!why) return undefined;

@@ -5,13 +5,10 @@
 // limit of 1,000 MB, 850 MB used and 60 MB reserved, an ordinary mail is refused (above 90 %), while an urgent one is
 // accepted (below 95 %).
 //
-// Each request goes through three methods:
-// 1. `prepare` updates the limit. Cloudflare does not report it, so it is measured with trial writes. `state.reach` is
-//    the size that they have confirmed, and its `isLimit` says whether they hit the limit.
-// 2. `run` executes the transaction, and rolls it back if its new mails do not fit, or if it leaves less free space
-//    than the Worker demands. The second rule stops sending when the outcomes could not be stored.
-// 3. `report` tells the Worker how full the database is. After mails were refused (`state.refusal`), it counts as full
-//    until they would fit, or for an hour at most.
+// For each request, the object calls `prepare` to update the limit, `run` to execute the SQL, and `report` to describe
+// how full the database is.
+//
+// Cloudflare does not report its size limit, so the limit is measured with trial writes (see size-limit.ts).
 import type { Storage } from 'cloudflare:workers';
 import { CleanUp } from './clean-up.ts';
 import type { Engine } from './engine.ts';
@@ -80,10 +77,10 @@ export class Capacity {
     this.#confirmHeadroom(bytesBefore, request.length);
     // During an upgrade the caller can still be release 0.5.0, which passes no `freeBytesMin`. Near the limit it must
     // not claim a mail (lock it for sending), because there might be no space to store the outcome.
-    const mayClaim = freeBytesMin !== undefined || this.#limit.freeBytes >= MEASURE_BYTES_MAX;
-    const claimsBefore = mayClaim ? 0 : countClaimed(this.#storage.sql);
+    const forbidsClaims = freeBytesMin === undefined && this.#limit.freeBytes < MEASURE_BYTES_MAX;
+    const claimsBefore = forbidsClaims ? countClaimed(this.#storage.sql) : 0;
     return this.runLeaving(request, freeBytesMin, () => {
-      if (!mayClaim && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
+      if (forbidsClaims && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
       this.#admitNewMails(bytesBefore);
     });
   }
@@ -114,6 +111,7 @@ export class Capacity {
     const state = this.#state;
     const now = { at: Date.now(), bytes: this.#limit.usedBytes };
     const limitBytes = this.#limit.bytes;
+    // After a refused request, the database counts as full until that request would fit, or for an hour at most.
     if (state.refusal) {
       const { at, bytes } = state.refusal;
       const wouldFit = (waiting: Waiting) => now.bytes + reserveBytes(waiting) + bytes <= limitBytes;

@@ -1,9 +1,14 @@
-// Finds out how large the Durable Object's database may grow. The limit is the setting `DATABASE_LIMIT_MB`, or the
-// platform's real limit if that is lower. The runtime does not report the real limit, so it is learned in two ways:
-// - Trial writes confirm some free space (headroom) or hit the limit. The result is `state.reach`.
-// - Cloudflare refuses a commit because of the account's plan. The size at that time is `state.planLimit`.
+// Finds out how large the Durable Object's database may grow: to the setting `DATABASE_LIMIT_MB`, or to Cloudflare's
+// real limit if that is lower.
+//
+// Cloudflare does not report its limit, so it is measured with trial writes. Suppose that 100 MB are used, and 16 MB
+// more are tried. If all fit, `state.reach` records 116 MB, and the limit is still unknown. If only 5 MB fit, it
+// records 105 MB with `isLimit`.
+//
+// Cloudflare may also refuse a commit because of the account's plan. The size at that moment (`state.planLimit`) then
+// replaces the trial writes for a day, or until the setting is raised above it.
 import type { Storage } from 'cloudflare:workers';
-import { freeBytes } from './free-space.ts';
+import { freeBytes as tryWriting } from './free-space.ts';
 import { DAY_MS, MINUTE_MS } from './growth.ts';
 import type { State } from './saved-state.ts';
 
@@ -66,7 +71,7 @@ export class SizeLimit {
   /** Updates `reach` with trial writes of up to `bytesMax`, or from `planLimit` if that is set. */
   measure(bytesMax = MEASURE_BYTES_MAX): void {
     const planBytes = this.#state.planLimit?.bytes ?? 0;
-    const free = planBytes ? planBytes - this.usedBytes : freeBytes(this.#storage, bytesMax);
+    const free = planBytes ? planBytes - this.usedBytes : tryWriting(this.#storage, bytesMax);
     this.#state.reach = { at: Date.now(), bytes: this.usedBytes + free, isLimit: planBytes > 0 || free < bytesMax };
   }
 
