@@ -62,11 +62,12 @@ export async function createInApp(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
-  // An app's dev server may serve any file in the app, so the secrets get an "outer home" in ~/.local/state/sealpost/.
-  // They stay in the project only if the app uses Cloudflare's Vite plugin, and has or is about to get Sealpost's
-  // (`isGuarded`), which hides them. In a monorepo that is not enough: every Vite server serves the whole workspace.
-  const isGuarded = app.hasPlugin || changes.files.has(app.viteConfig ?? '');
-  if (!app.hasCloudflarePlugin || !isGuarded || workspaceAround(app.folder)) giveOuterHome(folder);
+  // An app's dev server may serve any file in the app, including Sealpost's secrets. Sealpost's Vite plugin prevents
+  // that, except in a monorepo, where the other apps' Vite servers serve the whole workspace too. Wherever the secrets
+  // would be exposed, `giveOuterHome` has them stored in ~/.local/state/sealpost/ instead.
+  const hasSealpostPlugin = app.hasPlugin || changes.files.has(app.viteConfig ?? '');
+  const areSecretsHidden = app.hasCloudflarePlugin && hasSealpostPlugin && !workspaceAround(app.folder);
+  if (!areSecretsHidden) giveOuterHome(folder);
   writeProject(folder, text, choices);
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
   if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)

@@ -32,21 +32,22 @@ export async function init({
   env,
   ...flagChoices
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
-  const here = process.cwd();
+  const currentFolder = process.cwd();
   const extendsProject = (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig);
   const enclosingApp = extendsProject ? appAround(dirname(project)) : undefined;
   // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
   const isConnected = extendsProject && readWrangler(projectConfig).vars?.BINDING_APPS && enclosingApp;
-  const app = inApp === 'true' || isConnected ? openApp(enclosingApp ?? here) : undefined;
+  const app = inApp === 'true' || isConnected ? openApp(enclosingApp ?? currentFolder) : undefined;
   const fault = flagChoices.from && senderFault(flagChoices.from);
   if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
 
   const changes = new Changes();
-  // `project` is the current folder, unless a project was found elsewhere or SEALPOST_PROJECT names another folder.
-  const folder = extendsProject || project !== here ? project : join(here, MAIL_FOLDER);
+  // The project's folder. A new project in an app goes into mail/. An existing project, or a folder named by
+  // SEALPOST_PROJECT, takes precedence: `project` has that path, and otherwise equals the current folder.
+  const folder = extendsProject || project !== currentFolder ? project : join(currentFolder, MAIL_FOLDER);
   if (extendsProject) extendProject(env, flagChoices, app, changes);
   else if (app) await createInApp(folder, env, flagChoices, app, changes);
-  else await createStandalone(here, env, flagChoices);
+  else await createStandalone(currentFolder, env, flagChoices);
   if (app) {
     addSetupSteps(app, changes);
     // This writes the changes, and runs the app's formatters on them.

@@ -16,17 +16,20 @@ interface Runtime {
   name: string;
   folder: string;
   version: string;
-  oldest: string;
+  minimumVersion: string;
   /** For a transitive dependency: the package that depends on it, such as a framework's adapter. */
   parent?: string;
 }
 
 /** Returns the app's own copy, and the copies that its dependencies bring along. */
 export function runtimesOf(app: string): Runtime[] {
+  // Of the packages in `OLDEST_VERSIONS`, finds the first that is among `names`, as installed for the folder `from`.
   const findRuntime = (names: string[], from: string, parent?: string): Runtime[] => {
-    const [name, oldest = ''] = Object.entries(OLDEST_VERSIONS).find(([each]) => names.includes(each)) ?? [];
+    const [name, minimumVersion = ''] = Object.entries(OLDEST_VERSIONS).find(([each]) => names.includes(each)) ?? [];
     const folder = name && installedFor(from, name);
-    return folder ? [{ name, folder, version: manifestIn(folder).version ?? oldest, oldest, parent }] : [];
+    return folder
+      ? [{ name, folder, version: manifestIn(folder).version ?? minimumVersion, minimumVersion, parent }]
+      : [];
   };
   const dependencies = dependenciesIn(app);
   const direct = findRuntime([...dependencies, 'wrangler'], app);
@@ -51,14 +54,14 @@ export function defaultRegistryOf(folder: string): string | undefined {
 /** Returns upgrade instructions for each copy that is too old. */
 export function upgradesFor(app: string): string[] {
   return runtimesOf(app)
-    .filter(({ version, oldest }) => oldest.localeCompare(version, 'en', { numeric: true }) > 0)
+    .filter(({ version, minimumVersion }) => minimumVersion.localeCompare(version, 'en', { numeric: true }) > 0)
     .map((old) => {
-      const problem = `needs ${old.name} ${old.oldest} or later, and ${old.parent ?? 'the app'} has ${old.version}`;
+      const problem = `needs ${old.name} ${old.minimumVersion} or later, and ${old.parent ?? 'the app'} has ${old.version}`;
       return `On this machine, the binding SEALPOST ${problem}. ${upgradeAdvice(old, app)}`;
     });
 }
 
-function upgradeAdvice({ name, oldest, parent }: Runtime, app: string): string {
+function upgradeAdvice({ name, minimumVersion, parent }: Runtime, app: string): string {
   const manager = packageManager(app);
   if (!parent) {
     const packages = [...new Set([name, 'wrangler'])].map((each) => `${each}@latest`);
@@ -78,6 +81,6 @@ function upgradeAdvice({ name, oldest, parent }: Runtime, app: string): string {
   const install =
     manager === 'npm' ? [`npm remove ${parent}`, `npm add${flag} ${parent}@${version}`] : [`${manager} install`];
   const prefix = relative('', root) && ` --prefix "${relative('', root)}"`;
-  const lines = [`npm pkg set "${keys[manager]}=^${oldest}"${prefix}`, ...install];
+  const lines = [`npm pkg set "${keys[manager]}=^${minimumVersion}"${prefix}`, ...install];
   return `Upgrade that package, or override its ${name}:\n  ${lines.join('\n  ')}`;
 }

@@ -1,8 +1,9 @@
-// An endpoint is a webhook at which an app receives Sealpost's events. This file reads the endpoints from
+// Sealpost posts events, such as bounces, to the webhook endpoints of apps. This file reads the endpoints from
 // wrangler.toml, creates their signing secrets, and redirects them to localhost for `sealpost dev`.
 //
-// Settings list one value for each endpoint. In `APP_WEBHOOK_URL = "https://a.example,shop:https://b.example"`, the
-// second URL belongs to the app `shop`. The first is the common endpoint, whose name is ''.
+// Each webhook setting is a list whose items may begin with an app's name. For example, `APP_WEBHOOK_URL =
+// "https://a.example,shop:https://b.example"` defines two endpoints. The second has the name `shop`. The first, the
+// common endpoint, is not tied to one app, and has the name ''.
 import { bindingsAsSettings, parseSettings } from './parser.mjs';
 import { Failure } from './say.mjs';
 import { newSigningSecret } from './secrets.mjs';
@@ -79,11 +80,11 @@ export function localEndpoints(config, appPort, overrideUrl, apps = []) {
  * @param {Endpoint[]} [handlers] The `onEvent` endpoints, whose event types must be kept too.
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
-  // Let the Worker's parser assign the event types to these endpoints, which drops the types of all others. The
-  // handlers get a placeholder URL for this step only.
-  const APP_WEBHOOK_URL = formatSetting([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
-  const subscriptions = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((endpoint) =>
-    endpoint.types.map((type) => [endpoint.name, type]),
+  // Reduce APP_WEBHOOK_EVENTS to the given endpoints and handlers, as pairs of name and event type. The Worker's parser
+  // returns event types for each name in APP_WEBHOOK_URL, so it gets a temporary list that includes the handlers.
+  const temporaryUrls = formatSetting([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
+  const subscriptions = parseSettings({ APP_WEBHOOK_URL: temporaryUrls, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap(
+    (endpoint) => endpoint.types.map((type) => [endpoint.name, type]),
   );
   return {
     // The common endpoint's event types have no name prefix, so they must come first in the list.

@@ -1,8 +1,11 @@
-// Makes the service bindings between an app's dev server and the local Sealpost (the "stack") work, for both `sealpost
-// dev` and the Vite plugin. Local Workers find each other through a dev registry, a folder with one file for each
-// Worker. This file locates the registries that the app may use, and registry.ts keeps them in sync.
+// Lets an app's dev server and the local Sealpost (the "stack") call each other through service bindings.
 //
-// `project` is the folder with Sealpost's wrangler.toml, and `app` is the app's folder, which may contain it.
+// A local Worker finds only the Workers in its dev registry, a folder with one file for each. The stack has a private
+// registry, so the app would not find it. This file locates the folders in which the app may look, and registry.ts
+// copies the files between them. Both `sealpost dev` and the Vite plugin use it.
+//
+// Three folders recur as parameters: `app` (shop/), `project` with Sealpost's wrangler.toml (shop/mail/), and `home`
+// with the stack's data (usually shop/mail/.sealpost/).
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';

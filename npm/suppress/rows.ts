@@ -9,6 +9,13 @@ const DELIMITERS = [',', ';', '\t', '|'];
 /** How many lines one quoted field may span. */
 const RECORD_LINES_MAX = 100;
 
+/** A line without any letter, digit or "@" is blank or decoration, such as "-----". */
+const HAS_CONTENT = /[\p{L}\d@]/u;
+/** A line that begins with "#" or "//". */
+const COMMENT = /^\s*(#|\/\/)/;
+/** The start of a ZIP or .xlsx file ("PK" and a control character), or of PDF, RTF, XML or HTML. */
+const UNSUPPORTED_FILE = /^(PK[^\P{Cc}\s]|%PDF|\{\\rtf|<(\?xml|!doctype|html>))/iu;
+
 export const ADDRESSES_MAX = 1_000_000;
 
 export function refuseTooMany(addresses: number): void {
@@ -44,8 +51,7 @@ export function decodeFile(bytes: Buffer): string {
   if (first === 0xff || second === 0) encoding = 'utf-16le';
   if (first === 0xfe || first === 0) encoding = 'utf-16be';
   const text = new TextDecoder(encoding).decode(bytes);
-  // Refuse ZIP (which includes .xlsx), PDF, RTF, XML and HTML by their first characters.
-  if (text.includes('\0') || /^(PK[^\P{Cc}\s]|%PDF|\{\\rtf|<(\?xml|!doctype|html>))/iu.test(text))
+  if (text.includes('\0') || UNSUPPORTED_FILE.test(text))
     throw new WrongArguments(
       'The file is not plain text, or has NUL bytes. Unpack it if it is an archive, or save it as CSV if it is a spreadsheet or a document.',
     );
@@ -96,14 +102,22 @@ function entriesOf(page: unknown): unknown[] {
 /** Counts the records with an address without parsing them, which would take a minute for a million. */
 function recordsWithAddress(lines: string[]): number {
   let records = 0;
-  let quotedUntil = -1;
+  // The index of the line in which a quoted field was left open. It counts as closed after `RECORD_LINES_MAX` lines.
+  let quoteOpenedAt: number | undefined;
   for (const [index, line] of lines.entries()) {
-    const isQuoted = index <= quotedUntil;
+    const isQuoted = quoteOpenedAt !== undefined && index <= quoteOpenedAt + RECORD_LINES_MAX;
     if (!isQuoted && line.includes('@')) records += 1;
     // An odd number of quotation marks opens or closes a field that spans lines.
-    if (line.split('"').length % 2 === 0) quotedUntil = isQuoted ? index : index + RECORD_LINES_MAX;
+    const quotationMarks = line.split('"').length - 1;
+    if (quotationMarks % 2 === 1) quoteOpenedAt = isQuoted ? undefined : index;
   }
   return records;
+}
+
+/** How to read the rows below one header. */
+interface Format {
+  names: string[];
+  delimiters: string[];
 }
 
 /** Parses CSV or plain text. The file may hold several exports in a row, each with its own header and delimiter. */
@@ -113,37 +127,44 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   const declaredDelimiter = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
   const possibleDelimiters = declaredDelimiter ? [declaredDelimiter] : DELIMITERS;
   const firstHeaderIndex = lines.findIndex((line) => headerOf(line, possibleDelimiters));
-  // The current header determines the column names and the delimiter.
-  let names: string[] = [];
-  let delimiters = possibleDelimiters;
-  let hasRows = false;
-  for (let index = declaredDelimiter ? 1 : 0; index < lines.length; index += 1) {
-    const line = lines[index] ?? '';
+  const headerless: Format = { names: [], delimiters: possibleDelimiters };
+  let format = headerless;
+  // The number of the line in which the previous row ended, or 0 before the first row.
+  let previousRowEnd = 0;
+  for (const [index, line] of lines.entries()) {
     const at = index + 1;
-    const hasContent = /[\p{L}\d@]/u.test(line);
-    if (!hasContent) continue;
-    const isComment = /^\s*(#|\/\/)/.test(line);
-    const header = headerOf(line, possibleDelimiters);
+    const isAlreadyRead = at <= previousRowEnd || (at === 1 && declaredDelimiter);
+    if (isAlreadyRead || !HAS_CONTENT.test(line)) continue;
+
     // A broken row with a word such as "Recipient" also looks like a header. So after the first row, a header must
     // mostly consist of known names, or repeat the current one.
-    if (header && (!hasRows || header.isCertain || String(header.names) === String(names))) {
+    const header = headerOf(line, possibleDelimiters);
+    if (header && (previousRowEnd === 0 || header.isCertain || String(header.names) === String(format.names))) {
       // A lone title such as "Email" reveals no delimiter, so the lines below it are read as if they had no header.
       const isLoneTitle = header.names.length === 1 && COLUMNS.address.test(String(header.names));
-      names = isLoneTitle ? [] : header.names;
-      delimiters = isLoneTitle ? possibleDelimiters : [header.delimiter];
-    } else if (index < firstHeaderIndex || isComment) {
+      format = isLoneTitle ? headerless : { names: header.names, delimiters: [header.delimiter] };
+    } else if (index < firstHeaderIndex || COMMENT.test(line)) {
       if (line.includes('@')) yield { at, why: 'it is a comment, or stands above the header' };
     } else {
-      hasRows = true;
-      const { cells, continuationLines } = recordAt(lines, index, delimiters);
-      yield cells ? { at, names, cells } : { at, why: 'a quotation mark is not closed' };
-      for (const continuation of continuationLines) {
-        index += 1;
-        if (isSwallowedRow(continuation, delimiters, cells))
-          yield { at: index + 1, why: `it is inside a quotation that begins in line ${at}` };
-      }
+      const { row, swallowedRows, lastLine } = rowAt(lines, index, format);
+      yield row;
+      yield* swallowedRows;
+      previousRowEnd = lastLine;
     }
   }
+}
+
+/** Reads the row that begins at `index`. A quoted field may continue on later lines, up to line `lastLine`. */
+function rowAt(lines: string[], index: number, { names, delimiters }: Format) {
+  const at = index + 1;
+  const { cells, continuationLines } = recordAt(lines, index, delimiters);
+  const row: Row | LeftOut = cells ? { at, names, cells } : { at, why: 'a quotation mark is not closed' };
+  const swallowedRows = continuationLines.flatMap((line, offset) =>
+    isSwallowedRow(line, delimiters, cells)
+      ? { at: at + 1 + offset, why: `it is inside a quotation that begins in line ${at}` }
+      : [],
+  );
+  return { row, swallowedRows, lastLine: at + continuationLines.length };
 }
 
 /**

@@ -96,7 +96,11 @@ export class Stack {
       .catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
   }
 
-  /** Keeps a stack running until `#setTarget` replaces this target. */
+  /**
+   * Keeps a stack running until `#setTarget` replaces this target. Each pass uses one stack until it ends: one that is
+   * running already, or else a new child. If the child exits by itself, the next pass waits until the user edits the
+   * project or starts a stack.
+   */
   async #run(target: Target): Promise<void> {
     const { project, home } = target;
     const isReplaced = (): boolean => this.#target !== target;
@@ -108,7 +112,7 @@ export class Stack {
         await this.#announce(home);
         await until(() => isReplaced() || stackPidOf(home) !== existingPid || !isRunning(Number(existingPid)));
       } else if (!isReplaced()) {
-        const sources = await this.#runChild(target);
+        const fingerprint = await this.#runChild(target);
         if (isReplaced()) return;
         // The child may have exited because another stack started at the same time.
         if (await isUp(home)) continue;
@@ -116,17 +120,17 @@ export class Stack {
         this.#giveUp(
           `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
         );
-        await until(() => isReplaced() || sourcesStamp(project) !== sources || Boolean(stackPidOf(home)));
+        await until(() => isReplaced() || sourcesStamp(project) !== fingerprint || Boolean(stackPidOf(home)));
       }
     }
   }
 
   /**
-   * Runs `sealpost dev` until it exits. Returns the `sourcesStamp` of the last sources that it can have read, so that
-   * the caller can wait for an edit before it retries.
+   * Runs `sealpost dev` until it exits. Returns a fingerprint of the project's files, with which the caller detects the
+   * next edit. If the start failed, it dates from before the start, so that a fix saved in the meantime counts.
    */
   async #runChild({ project, home, appPort }: Target): Promise<string> {
-    const sources = sourcesStamp(project);
+    const fingerprint = sourcesStamp(project);
     this.#logger.info('Sealpost is starting; requests wait for it.');
     const env = {
       SEALPOST_APP_PORT: String(appPort),
@@ -160,7 +164,7 @@ export class Stack {
     });
     await ended;
     this.#child = undefined;
-    return isReady ? sourcesStamp(project) : sources;
+    return isReady ? sourcesStamp(project) : fingerprint;
   }
 
   async #print(input: Readable | null, level: 'info' | 'error'): Promise<void> {

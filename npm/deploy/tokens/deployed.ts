@@ -64,15 +64,16 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
 Set that variable. Your login at Cloudflare is enough to make such a token:
   ${command('token add NAME --role admin')}`;
     },
-    put: (secret, value) => account.putSecret(secret, value),
-    remove(secret, others) {
-      // A secret holds either one token, or a list that is rewritten with the `others`.
-      if (!isList(secret)) return account.deleteSecret(secret);
-      // An empty list is stored as ",", because `deploy` would refill a missing one with a token that some machine has
-      // saved. A token whose name is merely its id was stored without a name.
+    put: (secretName, value) => account.putSecret(secretName, value),
+    remove(secretName, remainingTokens) {
+      // A secret holds either one token, or a list that is rewritten with its remaining tokens.
+      if (!isList(secretName)) return account.deleteSecret(secretName);
+      // An empty list is stored as ",". If the secret were deleted, the next `deploy` would recreate it from a token
+      // saved on that machine, which could be the removed one.
+      // A list item is `name:hash`, or only the hash. The Worker reports such a nameless token under its short id.
       return account.putSecret(
-        secret,
-        others.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',
+        secretName,
+        remainingTokens.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',
       );
     },
     // Deletes this machine's saved copy of a removed token.

@@ -33,7 +33,7 @@ interface SettingWithNames {
   kind: Kind;
   namesIn(parsed: Parsed): string[];
   /** The effect of a name that has no token. */
-  meanwhile: string;
+  effectWithoutToken: string;
 }
 
 const SETTINGS_WITH_NAMES: SettingWithNames[] = [
@@ -41,19 +41,19 @@ const SETTINGS_WITH_NAMES: SettingWithNames[] = [
     setting: 'PRODUCER_RULES',
     kind: 'app',
     namesIn: ({ apps }) => apps.map(({ name }) => name),
-    meanwhile: 'its rules bind nobody',
+    effectWithoutToken: 'its rules bind nobody',
   },
   {
     setting: 'APP_WEBHOOK_URL',
     kind: 'app',
     namesIn: ({ endpoints }) => endpoints.flatMap(({ name }) => name || []),
-    meanwhile: 'its endpoint gets no events about new mails',
+    effectWithoutToken: 'its endpoint gets no events about new mails',
   },
   {
     setting: 'OPERATOR_RULES',
     kind: 'operator',
     namesIn: ({ operators }) => operators.flatMap(({ name, isToken }) => (isToken ? name : [])),
-    meanwhile: 'a token that was added by hand without a role may be refused',
+    effectWithoutToken: 'a token that was added by hand without a role may be refused',
   },
 ];
 
@@ -87,7 +87,8 @@ function namesInSecrets(secretNames: string[], kind: Kind): string[] {
   return secretNames.flatMap((secret) => pattern.exec(secret)?.[1]?.toLowerCase() ?? []);
 }
 
-function checkNamesHaveTokens(review: Review, { setting, kind, namesIn, meanwhile }: SettingWithNames): void {
+/** Warns of each name in the setting that has no token. Refuses the deployment if a new name is probably a mistake. */
+function checkNamesHaveTokens(review: Review, { setting, kind, namesIn, effectWithoutToken }: SettingWithNames): void {
   const { before, after, runningVars, secretNames, listing, title, refusals, warnings } = review;
   // All tokens are known if the Worker has listed them, or if there is no Worker yet.
   const knowsAllTokens = Boolean(listing) || !runningVars;
@@ -106,11 +107,12 @@ function checkNamesHaveTokens(review: Review, { setting, kind, namesIn, meanwhil
   ];
   for (const name of names) {
     if (tokenNames.includes(name)) continue;
-    // Without a listing, a secret's name is the only evidence. It does not show the token's exact spelling, so it
-    // counts only for a name in the usual lower case that has not just been respelt.
+    // If the Worker could not list its tokens, go by the names of its secrets. PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`,
+    // `my_shop` and `My-Shop` alike. So accept only a lower-case name, unless it replaces another of these spellings.
     const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
     if (hasSecret && name === name.toLowerCase() && !includesSimilar(removedNames, name)) continue;
     const isNew = !oldNames.includes(name);
+    // A name that is already deployed is reported only if its token is certainly missing.
     if (!isNew && !knowsAllTokens) continue;
     const intendedName = nearestName(name, typoCandidates) ?? (hasSecret ? undefined : removedNames[0]);
     const problem = `${setting} names ${name}, which has no token${knowsAllTokens ? '' : ' as far as the names of the secrets tell'}`;
@@ -119,6 +121,6 @@ function checkNamesHaveTokens(review: Review, { setting, kind, namesIn, meanwhil
     // A new name is refused if it looks like a typo, or the Worker has confirmed that it has no token.
     if (isNew && (intendedName || listing))
       refusals.push(`${problem}${intendedName ? `, and ${intendedName} would have no entry there` : ''}. ${remedy}`);
-    else warnings.push(`${problem}. Until it has one, ${meanwhile}, and /health reports it. ${remedy}`);
+    else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
   }
 }

@@ -1,8 +1,7 @@
 // The store behind `sealpost token` without `--env`. It edits the files of the local development stack (in
 // `stackHome`), so the stack need not be running.
 //
-// A deployment keeps each added token in a Worker secret. Below, `secret` is the name of that secret, and locally the
-// name of the token's file.
+// A deployment keeps each added token's hash in a Worker secret. Locally, a file of the same name replaces the secret.
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stackHome } from '../../lib/paths.mjs';
@@ -32,25 +31,28 @@ export function localStore(): TokenStore {
     command: (words) => `npx sealpost ${words}`,
     secretNames: async () => Object.keys(secrets),
     list: async () => listingFrom(vars, secrets),
-    async put(secret, value) {
-      writeAtomically(join(tokensFolder(stackHome), secret), value);
+    async put(secretName, value) {
+      writeAtomically(join(tokensFolder(stackHome), secretName), value);
       // Drop any old line, end the text with a line break, and append the new line.
-      changeDevVariables((text) => `${removeLine(secret, text).replace(/[^\n]$/, '$&\n')}${secret}='${value}'\n`);
+      changeDevVariables(
+        (text) => `${removeLine(secretName, text).replace(/[^\n]$/, '$&\n')}${secretName}='${value}'\n`,
+      );
     },
-    async remove(secret) {
+    async remove(secretName) {
       const path = relative(process.cwd(), join(stackHome, 'secrets.json'));
       // `isList` matches PRODUCER_TOKENS and OPERATOR_TOKENS, which hold the two built-in tokens.
-      if (isList(secret))
+      if (isList(secretName))
         throw new Failure(
           `The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`,
         );
-      rmSync(join(tokensFolder(stackHome), secret));
-      changeDevVariables((text) => removeLine(secret, text));
+      rmSync(join(tokensFolder(stackHome), secretName));
+      changeDevVariables((text) => removeLine(secretName, text));
     },
   };
 }
 
-const removeLine = (secret: string, text: string): string => text.replace(new RegExp(`^${secret}=.*\\r?\\n?`, 'm'), '');
+const removeLine = (secretName: string, text: string): string =>
+  text.replace(new RegExp(`^${secretName}=.*\\r?\\n?`, 'm'), '');
 
 /** Applies the change to `.dev.vars` too, because a plain `wrangler dev` reads that file. */
 function changeDevVariables(change: (text: string) => string): void {

@@ -1,7 +1,10 @@
 // Types and helpers for the tokens of apps and operators, shared by `sealpost token` and `deploy`.
 //
-// The Worker stores only a token's hash, with a name and rules. A token has a secret of its own, such as
-// PRODUCER_TOKEN_SHOP_1A2B3C4D, or is an entry in one of the lists PRODUCER_TOKENS (apps) and OPERATOR_TOKENS.
+// The Worker's secrets hold only a token's hash, with its name and rules. The token `shop` has a secret of its own,
+// such as PRODUCER_TOKEN_SHOP_1A2B3C4D, or is an item in the list PRODUCER_TOKENS (for operators, OPERATOR_TOKENS).
+//
+// Rules in wrangler.toml replace those in the secret completely. If the secret has `per_day=100` (`ownRules`) and
+// PRODUCER_RULES has `shop: mails=own`, then only `mails=own` applies (`rules`), and the daily limit is `dropped`.
 import { hash as digest, randomBytes } from 'node:crypto';
 import { parseSettings } from '../../lib/parser.mjs';
 
@@ -49,9 +52,9 @@ export interface TokenStore {
   secretNames(): Promise<string[]>;
   /** Its tokens, or why they are not known. */
   list(): Promise<Listing | string>;
-  put(secret: string, value: string): Promise<void>;
+  put(secretName: string, value: string): Promise<void>;
   /** Takes a token out of its secret, and keeps the `others` that are in it. */
-  remove(secret: string, others: Token[]): Promise<void>;
+  remove(secretName: string, others: Token[]): Promise<void>;
   /** Drops this machine's copy of a token that was removed. */
   forget?(hash: string): void;
 }
@@ -66,7 +69,7 @@ export const sha256 = (text: string): string => digest('sha256', text);
 
 export const idOf = (hash: string): string => hash.slice(0, 8);
 
-export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secret);
+export const isList = (secretName: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secretName);
 
 /** Whether its app also sends through a service binding. */
 export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');

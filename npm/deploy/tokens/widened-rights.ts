@@ -21,6 +21,7 @@ export function checkNewBoundApps({ before, after, runningVars, secretNames, lis
   const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
   const possibleFormerNames = existingApps.filter((name) => !after.boundApps.includes(name));
+  // Nothing can have been renamed on a first deployment, or if all apps are known and each is in the new list.
   if (!runningVars || (listing && possibleFormerNames.length === 0)) return;
   for (const name of after.boundApps) {
     const isKnown = existingApps.includes(name) || (!listing && hasOwnSecret(secretNames, 'app', name));
@@ -117,14 +118,16 @@ function checkRemovedEntry(
 }
 
 /**
- * Tokens without a role are admins, but the Worker locks them out while an entry names a missing token, in case it was
- * meant for them. Returns those that removing such an entry would let in.
+ * Returns the tokens that would become admins if a mistyped entry were simply deleted.
+ *
+ * Suppose that the token `ada` has no role of its own, and her entry is mistyped as `aad: role=support`. She would be
+ * an admin by default, so the Worker refuses all tokens without a role for as long as an entry matches no token.
  */
 function lockedOutTokens(operators: Token[], after: Parsed): Token[] {
-  const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
+  const firstInList = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
   return operators.filter((token) => {
     // The token that the first deployment creates is exempt. It has no name, and so is listed under its id.
-    if (token === first && token.name === idOf(token.hash)) return false;
+    if (token === firstInList && token.name === idOf(token.hash)) return false;
     return (
       isUsable(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !operatorEntry(after, token.name)
     );

@@ -1,6 +1,8 @@
-// Imitates an SMTP server and Amazon SES for local development. Both are adapters in front of the provider model, a
-// local imitation of Resend's API: a MIME message is converted to a Resend request, and the response is converted back.
-// So all providers share one inbox and one set of injected faults. This module is loaded only if SMTP or SES is in use.
+// Imitates an SMTP server and Amazon SES for local development, and is loaded only if one of them is in use.
+//
+// A local imitation of Resend's API, called the model, already has an inbox and can fail on purpose. To reuse both,
+// each SMTP or SES mail is converted to a `POST /emails` for the model. The response is converted back: for example,
+// HTTP 429 becomes the SMTP reply 454.
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Change } from '../inbox/store.ts';
@@ -103,7 +105,10 @@ export class MimeProviders {
     return { status, isTaken, id, name, message };
   }
 
-  /** If a permanent fault rule refuses all SMTP mail, returns its refusal, obtained by submitting an empty mail. */
+  /**
+   * Lets the SMTP server refuse before it has received a mail, as a real one does during an outage. If the model is set
+   * to fail every SMTP mail indefinitely, this submits an empty mail and returns the resulting error.
+   */
   async #smtpOutage(): Promise<Outcome | undefined> {
     const { rules } = (await this.#callModel('GET', '/_/faults')).json as { rules: Rule[] };
     const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>
