@@ -67,7 +67,7 @@ export class Capacity {
 
   /**
    * Runs a transaction, and returns its response. It is rolled back with `SQLITE_FULL` if its new mails do not fit, or
-   * if it leaves less than `freeBytesMin` free.
+   * if it leaves less than `freeBytesMin` free. The second rule stops sending when outcomes could not be stored.
    */
   run(request: string, freeBytesMin: number | undefined): string {
     const state = this.#state;
