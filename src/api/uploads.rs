@@ -39,8 +39,10 @@ const POLL: Duration = Duration::from_millis(50);
 /// Elapsed time is counted in these steps instead of being read from the clock, so that an upload is not blamed for
 /// time in which other requests kept the isolate busy.
 const STEP: Duration = Duration::from_millis(250);
-/// The minimum speeds of an upload that holds a share, depending on who waits for that share. At the highest, the
-/// largest request arrives before the waiting one times out.
+/// The minimum speeds of an upload that holds a share: 16 KiB in 10 s always, 16 KiB in 2 s while another request waits
+/// for the memory, and 1 MiB in 2 s if that request is another app's.
+///
+/// At the highest speed, the largest request arrives before the waiting one times out.
 const SPEED_CHECKS: [SpeedCheck; 3] = [
     SpeedCheck::new(Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
     SpeedCheck::new(Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),

@@ -114,6 +114,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let mut endpoints = webhook_endpoints(lookup, webhooks)?;
     for Handler { name, binding } in &handlers {
         let mut types = types_of(&type_list, name);
+        // An app's own list of event types wins. Without one, its handler uses the shared endpoint's list if both have
+        // the same service binding, and otherwise gets all types.
         let also_serves_shared = handlers
             .iter()
             .any(|other| other.name == SHARED && other.binding == *binding);
@@ -141,7 +143,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     if forwards {
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
         let target = forwarding_target(&mut endpoints, apps).ok_or(SettingError::invalid(FORWARD, rule))?;
-        // A name that no app has may be a misspelling of an isolated app's, so nothing is forwarded to it.
+        // Forward only to the shared endpoint or to a known app. An unknown name such as `shpo` may be a typo for
+        // `shop`, which may be restricted to its own mails.
         target.gets_forwarded = target.name == SHARED || producers.has_name(&target.name);
     }
     Ok(endpoints)

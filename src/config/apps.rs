@@ -1,8 +1,9 @@
 //! Parses `PRODUCER_RULES`, which restricts the apps ("producers") that submit mails. For example, `shop:
 //! families=receipt per_day=5000` limits the app `shop` to one family (kind of mail) and a daily quota.
 //!
-//! An app is identified by the name of its token or service binding. Its rules can also be stored in the secret that
-//! holds its token. The methods of `Config` that apply an app's rules are here too.
+//! An app is identified by the name of its token or service binding. Rules can also be stored in the secret that holds
+//! a token. If an app has both, its entry in `PRODUCER_RULES` replaces the token's rules entirely. The methods of
+//! `Config` that apply an app's rules are here too.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -49,7 +50,8 @@ impl App {
         self.families.as_deref()
     }
 
-    /// Returns the restrictions of this app that `other` removes or loosens.
+    /// Returns the restrictions that would be removed or loosened if the rules of `other` replaced this app's. For
+    /// `per_day=5` replaced by `per_day=6`, that is `per_day=5`.
     pub(super) fn dropped_by(&self, other: &Self) -> Vec<String> {
         let mut dropped = Vec::new();
         if self.has_own_mails && !other.has_own_mails {

@@ -89,8 +89,10 @@ fn value_or_report<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) ->
 /// Parses the structured settings, such as rules and token lists, from a possibly incomplete configuration.
 ///
 /// No setting is required, and the names of families (kinds of mail) are not checked. An invalid setting counts as
-/// empty, and is reported in `faults`. `list_tokens` builds the member `tokens` from the apps' tokens, their rules, the
-/// names of the event endpoints, and the operators.
+/// empty, and is reported in `faults`.
+///
+/// The caller decides how tokens are listed: the result's `tokens` is whatever `list_tokens` returns for the apps'
+/// tokens, the apps' rules, the names of their webhooks, and the operators.
 pub fn parse<T: serde::Serialize>(
     settings: &ToolSettings,
     list_tokens: fn(&TokenList, &[App], &[&str], &Operators) -> T,

@@ -66,8 +66,9 @@ pub fn default_key(default_language: &str, has_files: impl Fn(&String) -> bool) 
 
 /// Names the compiled table that maps files to their translations, such as `layout.html` to `layout.de.html`.
 ///
-/// A language can need two tables. For Bokmål (`nb`), an English template falls back to Nynorsk's `layout.nn.html`,
-/// whereas one whose default files are in Bokmål keeps `layout.html`.
+/// The name ends in " own" for templates whose default files are in this language, because they choose differently.
+/// Suppose that Bokmål (`nb`) has no layout, but the related Nynorsk does. An English template then uses
+/// `layout.nn.html` (table `nb`), whereas a Bokmål template keeps `layout.html` (table `nb own`).
 pub fn table_name(key: &str, is_default_language: bool) -> String {
     format!("{key}{}", if is_default_language { " own" } else { "" })
 }

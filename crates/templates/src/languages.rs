@@ -56,8 +56,8 @@ pub(crate) fn check_translations(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LanguageUse> {
     let folder = format!("{}/", template.name);
-    // A key is a language tag, or "" for the untranslated files. Those are never used if the template has a translation
-    // into the default language.
+    // `part_features` is keyed by language tag, with "" for the untranslated files. Those count as the default
+    // language, unless it has a translation: with English as the default, `body.en.html` wins and "" is skipped.
     let key_of_default_language = default_key(default_language, |key| template.languages.contains_key(key));
     let mut language_uses = Vec::new();
     for (key, parts) in &template.part_features {

@@ -127,6 +127,7 @@ impl<'a> Template<'a> {
         // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
         secret.members.retain(|_, member| member.kind != Kind::Tested);
         for (name, member) in &mut data.members {
+            // The Worker supplies these values, so the app may omit them.
             member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
         }
         Self {
@@ -165,8 +166,8 @@ impl<'a> Template<'a> {
         file_errors
     }
 
-    /// Whether the template prints secrets only by name, as in `secret.code`. One that uses `secret` as a whole, as in
-    /// a loop, may print any.
+    /// Whether the template prints secrets only by name, as in `secret.code`. `secret` itself then keeps the initial
+    /// kind, `Tested`. Using it as a whole, as in a loop, changes its kind, and may print any secret.
     fn names_its_secrets(&self) -> bool {
         self.secret.kind == Kind::Tested
     }

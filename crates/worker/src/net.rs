@@ -121,10 +121,9 @@ impl ProviderMailer {
 
     /// Makes a call once, without retries. A call that could not be built (`None`) is reported as `Disconnected`.
     ///
-    /// `body` is the mail's stored request together with its files. Each kind of call uses it differently:
-    ///
-    /// - `Http` and `Binding` send it unchanged.
-    /// - `Post` and `Smtp` bring their own data, which the provider's adapter has derived from it.
+    /// `body` is the mail's stored request together with its files. `Call::Http` and `Call::Binding` send it unchanged.
+    /// `Call::Post` and `Call::Smtp` already contain the mail in the provider's own format, and send that instead.
+    /// `bytes_max` limits the size of an HTTP response.
     async fn execute(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, extra_headers, derived_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
@@ -151,7 +150,7 @@ impl ProviderMailer {
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) =
             match (derived_body, body.filter(Assembled::has_files)) {
-                // A mail without files is sent as one string: the stored body, or else the derived one.
+                // A mail without files is sent as one string. A derived body takes precedence over the stored one.
                 (None, None) => return send(body.map(|body| JsValue::from(&*body.whole()))).await,
                 (Some((_, pieces)), None) => return send(Some(pieces.collect::<String>().into())).await,
                 // With files it may be large, so its pieces are streamed. That needs their total size in advance.

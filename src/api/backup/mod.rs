@@ -5,9 +5,9 @@
 //! - A backup is `begin`, `page` through each table, `changes` until none is left, and `end`.
 //! - A restore is `begin-restore`, `clear` and `insert` for each table, and `finish`. Beforehand, `mails`, `canceled`
 //!   and `erasures` list what it would lose.
-//! - A move takes the mails to another database. Its backup also calls `close`, after which the old database accepts no
-//!   mail, and `deploy` calls `retire`, which keeps it closed even after a rollback. `reopen` and `unretire` undo
-//!   these.
+//! - A move takes the mails to another database. Its backup also calls `close`, so the old database accepts no mail.
+//! - `deploy` then calls `retire`, which keeps the old database closed even if the Worker is rolled back.
+//! - `reopen` undoes `close`, and `unretire` undoes `retire`.
 //!
 //! Each command first reads `state`, to decide what is safe.
 

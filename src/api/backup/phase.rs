@@ -106,7 +106,8 @@ impl DatabaseView<'_> {
         !self.state.holds_data && !self.is_restoring() && self.awaited_backup().is_none()
     }
 
-    /// Whether the newest backup is the one that closed this very database, which therefore has all its data.
+    /// Whether this closed database is still up to date. If a backup is awaited, it must be the one that closed this
+    /// database. Otherwise it is enough that no other database has been in use since.
     fn has_newest_data(&self) -> bool {
         match self.awaited_backup() {
             Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
@@ -148,8 +149,10 @@ impl DatabaseView<'_> {
         self.state.closed_by.as_ref()
     }
 
-    /// Whether the Worker has left this database and come back. The *epoch* grows with every change of database, so
-    /// that is the case if this version's epoch has reached that of a move away from here.
+    /// Whether the Worker has left this database and come back.
+    ///
+    /// The *epoch* grows with every change of database. Suppose the move away from here had epoch 5. A version with
+    /// epoch 4 dates from before that move, whereas one with epoch 6 has returned.
     fn has_moved_back(&self) -> bool {
         self.state
             .moves
@@ -163,10 +166,10 @@ impl DatabaseView<'_> {
         latest.filter(|away| away.epoch > self.config.database_epoch)
     }
 
-    /// This version's marker, if the database has not stored it yet.
+    /// The `none_…` id that `deploy --leave-mails` gave this version, as long as the database lacks it.
     ///
-    /// An open database stores the marker before it closes. So one that is closed without it was closed before
-    /// `deploy --leave-mails`, and must not reopen: another may have sent its mails meanwhile.
+    /// A backup stores this id before it closes the database. So a closed database that lacks the id was closed before
+    /// that deployment. It must stay closed, because another database may have sent its mails meanwhile.
     pub(super) fn unstored_marker(&self) -> Option<&String> {
         self.config
             .leave_mails_marker

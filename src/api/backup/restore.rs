@@ -1,8 +1,10 @@
 //! The Worker's side of `sealpost restore`. The command calls `begin_restore`, which closes the database to new mail,
 //! then `clear` and `insert` for each table, and `finish`, which opens it again.
 //!
-//! A `Step` is one such request. `Step::unmoved_view` reads the database's state, but fails if the mails have moved to
-//! another database.
+//! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
+//! not go out again after Wednesday's restore. `finish` prevents that.
+//!
+//! Each `Step` is one request. Its `unmoved_view` reads the database's state, and fails if another has replaced it.
 
 use serde_json::{Value as Json, json};
 
@@ -123,7 +125,8 @@ impl<D: Database> Step<'_, D> {
 
     /// Opens the database, and writes `result` to the operator log.
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
-        // Once mail is accepted again, every backup known so far is outdated. The database stores their ids.
+        // Once mail is accepted again, every backup known so far is outdated. Store their ids, including the id in the
+        // setting `AWAITED_BACKUP` (a backup's, or a marker for "no backup"), so that the setting counts as fulfilled.
         let mut outdated_ids = view.state.outdated_backups.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
         outdated_ids.extend(view.unstored_marker().cloned());

@@ -145,8 +145,8 @@ impl KeyedRequest {
         let mut found = Vec::new();
         let mut earliest = 0;
         for (number, row) in rows.into_iter().enumerate() {
-            // The rows are in the order of the request. So a mail comes after the previous one, and is furthest from
-            // its number if all the mails that were left out came before it.
+            // The rows are in the order of the request, so a mail's position is after the previous mail's, and at most
+            // its number plus the mails left out. If 2 were left out, number 1 is at position 1, 2 or 3.
             let latest = number.saturating_add(left_out_count);
             let position = if self.has_fingerprint(config, &row, NO_POSITION) {
                 // Either the whole request was recorded, or an earlier release recorded a part of it.

@@ -1,9 +1,12 @@
 //! Proxies an app's requests for contacts, domains and the like to Resend, and returns Resend's response. An app can
 //! thus point its whole Resend SDK at Sealpost. Neither request nor response is stored.
 //!
-//! These requests share Resend's rate limit with mails. So each first reserves a *slot*, a time at which it may call,
-//! in two buckets: one for proxied requests only, and the one that mails use. A crash before the call only wastes the
-//! slots. After a crash later on, the app gets no response, as if its own connection to Resend had broken.
+//! These requests share Resend's rate limit with mails, and must not crowd them out. So each waits for its turn (a
+//! *slot*) twice: first among the proxied requests, at half the rate, and then together with the mails. If mails may
+//! use 10 calls a second, proxied requests get 5 of them. Each of the two schedules is a *bucket* in the database.
+//!
+//! A crash before the call only wastes the slots. After a later crash, the app gets no response, as if its own
+//! connection to Resend had broken.
 
 use core::time::Duration;
 

@@ -233,7 +233,8 @@ async fn record_or_find_earlier<W: World>(
         Err(IntakeError::Request(problem)) => Some(problem),
         Err(error) => return Err(error),
     };
-    // Nothing was recorded now. An earlier request with this key takes precedence over the refusal.
+    // Nothing was recorded now. Return an earlier request's ids instead of the refusal if that request recorded all the
+    // mails or, for a permissive batch, at least one.
     let earlier = keyed_request.recorded_earlier(world, config, &recipient_hashes).await?;
     let was_accepted = earlier.len() == keyed_request.mail_count || (is_permissive && !earlier.is_empty());
     match refusal {

@@ -11,9 +11,9 @@
 //! 3. A finishes. Its *result* (the mail's id, or the response body of a batch) is stored under the key.
 //! 4. C arrives and finishes as a *replay*: it gets that result, and sends nothing.
 //!
-//! A test can inject a *fault*. Some faults end the request on arrival. The others let the mail through, and then
-//! change the response or its delivery (`Wire`). `Hold` delays the second step, and `HoldAccepted` the response, until
-//! the test *releases* the request.
+//! A test can inject a fault. A refused connection, for example, ends the request in `arrive`. With a lost response,
+//! `finish` still accepts the mail, and its outcome's `wire` instructs the server to close the connection. Two faults
+//! wait until the test calls `POST /_/release`: `Hold` before the mail is accepted, and `HoldAccepted` after.
 
 use std::collections::BTreeMap;
 

@@ -1,16 +1,16 @@
 //! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
 //! file names in `extends`, `include` and `import`.
 //!
-//! The analysis infers whether each value of a mail's data may be missing (`Use`), and which type it must have (`Kind`;
-//! `Tested` and `Any` allow every type). A macro is analysed anew at each call:
+//! Whether a macro's argument is required, and which type it must have, depends on the macro's body. So the body is
+//! analysed anew at each call:
 //!
 //! ```jinja
 //! {% macro button(url) %}{{ url|link }}{% endmacro %}
 //! {{ button(offer.page) }}
 //! ```
 //!
-//! The argument is only `Forwarded`, which requires nothing yet. But the parameter `url` now stands for `offer.page`
-//! (its `Referent`), so the macro's body makes `offer.page` a required link.
+//! Passing `offer.page` requires nothing yet (`Use::Forwarded`), and allows every type (`Kind::Tested`). But in the
+//! body, `url` refers to `offer.page`, which thereby becomes a required link.
 
 use std::mem::replace;
 

@@ -11,8 +11,8 @@
 //! | `{{ offer.title }}`   | `Data(offer.title)` | `Required` | `Printable` | `_needed`      |
 //! | `{{ price * 2 }}`     | `Data(price)`       | `Required` | `Number`    | `_number`      |
 //!
-//! Kinds are ordered from `Tested` and `Any` through `Printable` to specific types. Of a value's uses, the highest
-//! wins.
+//! If a value has several uses, the most specific type wins: `Tested < Any < Printable < Number`, for example. So a
+//! value that is both printed and multiplied must be a number.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
@@ -60,7 +60,8 @@ impl<'a> Usage<'a, '_> {
         self.record_use(&referent, usage, kind);
         // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
-        // Testing a value or converting it to a string cannot fail.
+        // A required value fails if it is missing. An optional one fails only by having the wrong type, and every type
+        // can be tested or printed.
         let may_fail = usage.is_required() || !matches!(kind, Kind::Tested | Kind::Printable);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::UntracedData) {
             // The Worker defines these filters. `_seen` rejects nothing, and only records the value for error reports.

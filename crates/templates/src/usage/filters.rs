@@ -1,8 +1,8 @@
-//! The part of the build-time template analysis that handles filters. A filter reveals the type (`Kind`) of its input:
-//! `{{ due|date }}` means that `due` must be a time.
+//! Infers at build time what a template's filters demand of the mail's data.
 //!
-//! A `Use` states whether a value may be missing. A `Referent` is what an expression stands for: a path in the mail's
-//! data, data whose path cannot be traced, or a value that the template computed.
+//! `{{ due|date }}` means that `due` must be present (`Use::Required`) and must be a time (`Kind::Time`). In `{{
+//! name|default("you") }}`, `name` may be missing. Most filters make a new value (`Referent::Computed`), so what
+//! happens to their result demands nothing more of the data.
 
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter, Spanned};
 

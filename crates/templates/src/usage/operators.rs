@@ -1,8 +1,8 @@
-//! The part of the build-time template analysis that handles operators. An operator decides whether its operands are
-//! required (`Use`) and which type they must have (`Kind`): `{{ price * 2 }}` makes `price` a required number.
+//! Infers at build time what a template's operators demand of the mail's data.
 //!
-//! `visit_expression` records that for an operand, and inserts a run-time *check* after it: a filter such as
-//! `|_needed`. The returned `Referent` is what the operand stands for, such as a path in the mail's data.
+//! `{{ price * 2 }}` means that `price` must be present (`Use::Required`) and must be a number (`Kind::Number`).
+//! `visit_expression` records that, and appends a filter to `price` in the source, which checks the value when a mail
+//! is rendered. The comments below write such a filter as `|check`.
 
 use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
 
@@ -49,6 +49,7 @@ impl<'a> Usage<'a, '_> {
     ) -> Referent<'a> {
         let (left, right) = (&operation.left, &operation.right);
         let ([left_use, right_use], kind) = match operation.op {
+            // The short-circuiting `or` and `and`. The left side may be missing.
             BinOpKind::ScOr | BinOpKind::ScAnd => {
                 let is_or = matches!(operation.op, BinOpKind::ScOr);
                 self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
@@ -77,6 +78,7 @@ impl<'a> Usage<'a, '_> {
             // `count < 2` would be true, so the smaller side is required.
             BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Optional], Kind::Printable),
             BinOpKind::Gt | BinOpKind::Gte => ([Use::Optional, Use::Required], Kind::Printable),
+            // After a string literal, `%` formats values, as in `"%s of %s" % (page, pages)`.
             BinOpKind::Rem if literal_text(left).is_some() => {
                 self.format_with_filter(operation);
                 let items = match right {
@@ -89,6 +91,7 @@ impl<'a> Usage<'a, '_> {
                 return Referent::Computed;
             }
             BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
+            // `+` joins texts as well as adding numbers, so its operands' type depends on the context.
             BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Any),
             BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
             BinOpKind::Add => ([Use::Required; 2], Kind::Summand),

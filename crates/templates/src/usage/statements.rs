@@ -5,7 +5,7 @@
 //! item. It leaves `unit` optional, because the list may be empty. Code that may not run is therefore visited with
 //! `visit_branch`, which returns the values that the code needs. They stay optional unless the caller adds them.
 //!
-//! A `Kind` is the type that a value must have. A `Referent` is what a name stands for, such as a path in the data.
+//! A value that is only tested, as in `{% if paid %}`, may be missing and may have any type (`Kind::Tested`).
 
 use std::mem::replace;
 
@@ -90,6 +90,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::Do(action) => drop(self.call(&action.call)),
             Stmt::CallBlock(call) => {
                 self.call(&call.call);
+                // The macro may never run the body of this `{% call %}`, so the body's values stay optional.
                 let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
                 let scope = names.map(|name| (name, Referent::UntracedData)).collect();
                 self.visit_branch(|walk| walk.with_scope(scope, |walk| walk.statements(&call.macro_decl.body)));
@@ -129,7 +130,8 @@ impl<'a> Usage<'a, '_> {
     fn if_statement(&mut self, choice: &'a IfCond<'a>) {
         self.visit_condition(&choice.expr);
         let then = self.visit_branch(|walk| {
-            // Inside `{% if a == "x" %}` or `{% if a in list %}`, `a` is known to be present.
+            // The branch of `{% if a == "x" %}` or `{% if a in list %}` runs only if `a` is present, so count `a` among
+            // the values that this branch needs.
             if let Expr::BinOp(test) = &choice.expr
                 && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
             {

@@ -79,7 +79,8 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     // Content that is sent together with a template is passed on too, so that validation sees the conflict.
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
     let mut content = ContentRequest {
-        // `|_| true` leaves this `head` empty. Sender, reply addresses and headers go into the intent's own, below.
+        // The content has optional sender, reply and header fields (`head`), but this request sets those at the top
+        // level, below. `|_| true` treats every field as omitted, which leaves them empty here.
         head: HeadRequest::take(&mut root.members(|_| true)),
         subject: Member::new(mail.subject.place.clone(), None),
         html,
