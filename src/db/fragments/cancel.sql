@@ -1,9 +1,8 @@
 -- Cancels the mails that the including statement lists in the table `mail`, if they are waiting to be sent or are dead
--- letters (unsent mails that wait for an operator). A mail that the provider may have accepted becomes `unknown`
--- instead of `canceled`.
+-- letters (unsent mails that wait for an operator).
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- A mail that may have gone out must not be reported as canceled. For example, after an attempt that timed out, the
+-- mail stops but becomes `unknown`. `doubts` counts such attempts.
 UPDATE outbox
 SET
   status = iif(doubts > 0, 'unknown', 'canceled'),
@@ -20,6 +19,6 @@ WHERE id IN (
     -- Several mails can share one batch request to the provider. {may_end_alone} is false if such a request may have
     -- been accepted. Otherwise this mail can be canceled, and the others get a new request.
     {may_end_alone}
-    -- A mail that a Worker has locked for sending (until `claim_expires_at`) is left to that Worker.
+    -- An unfinished mail (`relay_at` is set) is canceled only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
 )

@@ -1,4 +1,4 @@
--- The columns that the Resend-compatible API (`/emails`) shows for the mail `o`. If `o` failed and an operator sent
+-- The columns that the Resend-compatible API (`/emails`) shows for the mail `o`. If an operator has sent
 -- another mail in its place, the app sees the id of `o` with the state of that other mail, `reported`. Otherwise
 -- `reported` is `o` itself.
 o.id, reported.family, reported.template, reported.template_version, reported.revision,

@@ -1,5 +1,6 @@
--- Runs when the event feed, the list of mail events that apps can fetch, is first used. From then on, triggers copy
--- provider events and unsubscriptions into `events`, with their type in `news`. This statement copies the earlier ones.
+-- Apps can fetch a feed of what happened to their mails, which is read from `events`. Triggers copy providers' reports
+-- and unsubscriptions into that table, but only once the feed has been used. This statement runs at that first use and
+-- copies the earlier ones, so that the feed also shows, for example, a bounce from an hour ago.
 WITH started (at) AS MATERIALIZED (
   -- The time of the feed's first event (the one after `kept_after`), less a minute because clocks differ.
   SELECT (SELECT at - 60000 FROM events WHERE seq > kept_after ORDER BY seq LIMIT 1)
@@ -11,7 +12,7 @@ INSERT INTO events (outbox_id, from_status, to_status, cause, at, news, receipt_
 -- These events do not change the mail's status, so it is both the old and the new one.
 SELECT o.id, o.status, o.status, earlier.cause, earlier.at, earlier.news, earlier.receipt_id
 FROM (
-  -- Provider events, except those that only confirm that the mail was accepted.
+  -- Providers' reports, except those whose type (`news`) only confirms that the mail was accepted.
   SELECT outbox_id, coalesce(detail, news) AS cause, processed_at AS at, news, event_id AS receipt_id
   FROM receipts
   WHERE received_at >= (SELECT at FROM started) AND processed_at IS NOT NULL AND news NOT IN ('scheduled', 'sent')

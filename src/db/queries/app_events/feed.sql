@@ -13,8 +13,8 @@ found AS MATERIALIZED (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- :owner is a JSON list of the app's names if the caller may see only its own mails. With JSON null, it gets the
-    -- events of all apps except the isolated ones in :kept_apart.
+    -- Whose events the caller gets. If :owner is a JSON list of one app's names, only that app's. If it is JSON null,
+    -- those of all apps except the isolated ones (:kept_apart), which keep their events private.
     AND iif(
       :owner = 'null',
       -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.

@@ -1,15 +1,13 @@
 -- Reads the database's state, which is checked before the steps of a backup, a restore, or a move to another database.
---
--- - `closed_by` is the backup that made the database refuse new mail.
--- - `loading` is the backup being restored, and `triggers` has the triggers that were dropped for that.
--- - `restored` lists the backups that are outdated, and `moves` the moves away from this database.
--- - {holds_data} is true if there is any mail, mail request, blocked address, form or unsubscribe link.
 SELECT
+  -- In order: the backup that made the database refuse new mail; the backup being restored; the backups that are
+  -- outdated; the triggers that were dropped for the restore; and the moves away from this database.
   closed_by, loading, restored, triggers, moves,
   (SELECT max(version) FROM schema_migrations) AS version,
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
   -- `serves_from` has the special value :closed while the database refuses new mail.
   (SELECT serves_from FROM schema_migrations WHERE version = 1) = :closed AS is_closed,
+  -- Whether there is any mail, mail request, blocked address, form or unsubscribe link.
   {holds_data} AS holds_data,
   -- Whether any attachment is kept in the file store (R2).
   EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL) AS holds_files,

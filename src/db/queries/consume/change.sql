@@ -1,9 +1,8 @@
--- Stores the new state of mails that a Worker claimed (locked for sending), but that were postponed, stopped or not
--- accepted by the provider. It also releases the claim. Each item `c` of :changes is the Worker's decision for one
--- mail, and applies only if its claim, :token, still holds that mail.
+-- Stores the new state of mails that a Worker claimed (locked for sending) but did not get accepted, and releases the
+-- claim. For example, the provider was unavailable, so a mail becomes 'retry' with the time of its next attempt.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- Each item `c` of :changes is the Worker's decision for one mail. It applies only if the Worker's claim, :token, still
+-- holds that mail.
 UPDATE outbox
 SET
   status = change.status, cause = change.cause,
@@ -11,6 +10,7 @@ SET
   -- A dead letter waits for an operator. `dead_class` is whether our side or the recipient's was at fault.
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
+  -- When to send the mail again, and when to queue it again.
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
   attempt_count = attempt_count + change.counts_as_try,
@@ -30,8 +30,8 @@ SET
 FROM (
   SELECT
     o.id,
-    -- A mail that may have been accepted must not be reported as unsent. Unless it is retried, it becomes 'unknown',
-    -- which means that it may or may not have gone out.
+    -- If an attempt may have been accepted (`doubts`), the mail must not be reported as unsent. So every decision
+    -- except 'retry' becomes 'unknown', which means that it may or may not have gone out.
     iif(o.doubts > 0 AND c.value ->> 'status' <> 'retry', 'unknown', c.value ->> 'status') AS status,
     c.value ->> 'cause' AS cause,
     c.value ->> 'error' AS error,

@@ -1,10 +1,10 @@
 -- Blocks all further mail ('*') to addresses that an SMTP server has refused as nonexistent, as a hard bounce would. It
 -- runs when a Worker saves its results.
 --
--- Each item `c` of :changes is the result for one mail. Its `bounces` are the refused addresses, with
--- `is_unknown` set if the mailbox does not exist. `fact_at` is when the cause of a suppression occurred, and `news_at`
--- is the time of the latest report about it.
+-- Example: the server refuses Ann with "no such user", and Bob with "mailbox full". The mail's result `c` lists both in
+-- `bounces`, but only Ann has `is_unknown` set, so only she is blocked.
 INSERT INTO suppressions (recipient_hash, family, reason, created_at, fact_at, news_at, outbox_id)
+-- The block's creation, its cause (`fact_at`) and the latest report about it (`news_at`) are all dated now.
 SELECT bounce.value ->> 'hash', '*', 'bounced', :now, :now, :now, c.value ->> 'id'
 FROM json_each(:changes) c
 CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'

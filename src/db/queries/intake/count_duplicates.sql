@@ -1,5 +1,9 @@
 -- Updates the metrics counters (`tallies`) after a request's new mails are inserted. For each family (kind of mail), it
--- counts duplicates, and mails in shadow mode (a dry run: stored but never sent) that would not have gone out anyway.
+-- counts two things:
+--
+-- - Duplicates. If a request has the same mail three times, that is 2 if the mail is new, and 3 if it was stored
+--   before.
+-- - Shadow mails, which are stored as a dry run and never sent, that a real run would have stopped too.
 --
 -- Each item `j` of the JSON list :intents is one requested mail. Its `id` is generated beforehand, so a mail `o` with
 -- that id exists only if `j` was new. The first item's id also identifies the request.

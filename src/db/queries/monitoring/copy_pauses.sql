@@ -1,8 +1,8 @@
--- Saves the operators' pauses of :families, just before pause_bouncing.sql may overwrite them with an automatic pause
--- for too many bounces. drop_pause_copies.sql then deletes the copies that were not needed.
+-- Keeps an operator's pause from being lost when pause_bouncing.sql, which runs next, overwrites it.
 --
--- - A family is a kind of mail, such as a password reset.
--- - `pauses_behind` holds operators' pauses that take over when the pause in force is lifted.
+-- Example: an operator has paused the newsletter (one of :families) until Friday, and now it is paused for too many
+-- bounces. The operator's pause is copied to `pauses_behind`, and applies again if the new one is lifted before Friday.
+-- drop_pause_copies.sql deletes the copies that were not needed.
 INSERT OR REPLACE INTO pauses_behind (scope, reason, until, created_at)
 SELECT scope, reason, until, created_at
 FROM pauses

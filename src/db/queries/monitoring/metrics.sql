@@ -1,8 +1,7 @@
 -- Reads the gauges for a monitoring system. Each reads at most :rows_max rows.
 --
--- - A family is a kind of mail, such as a password reset.
--- - The view `bulk_waiting` has the bulk mails that wait to be queued, each due at `relay_at`.
--- - {bulk_families} defines the table `waiting`: the families with bulk mails (mass mailings) waiting to be queued.
+-- {bulk_families} is a recursive query for the last column. It defines the table `waiting`: the families (kinds of
+-- mail) with bulk mails, such as newsletters, waiting to be queued.
 WITH RECURSIVE {bulk_families}
 SELECT
   -- The number of mails ever recorded.
@@ -12,8 +11,8 @@ SELECT
   (SELECT count(*) FROM ({unresolved_mails} LIMIT :rows_max)) AS quarantine,
   -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
   {earliest_due_at} AS waiting_since,
-  -- When the longest-waiting bulk mail became due. Families whose sending is switched off (1 in :held_families) are
-  -- ignored.
+  -- When the longest-waiting bulk mail became due for queueing (`relay_at`). Families whose sending is switched off (1
+  -- in :held_families) are ignored.
   (
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting

@@ -1,9 +1,8 @@
 -- Counts by family (kind of mail) the mails that are due and not being sent, for the queue statistics. It considers
--- only the first :rows_max unfinished mails (`open_mails`).
+-- only the :rows_max unfinished mails (`open_mails`) that are next in line.
 --
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `owed_since` is when a mail became due.
--- - `due_since` is when its next attempt is due, which is later after a failure.
+-- Example: a mail became due at 09:00 (`owed_at`), failed, and has its next attempt at 09:05 (`due_at`). From 09:05 on
+-- it counts as `ready`, and as waiting `since` 09:00.
 SELECT family, count(*) AS ready, min(owed_at) AS since
 FROM (
   SELECT family, status, owed_since AS owed_at, due_since AS due_at

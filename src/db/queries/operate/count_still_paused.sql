@@ -1,9 +1,8 @@
--- Tells an operator who has lifted the pause of :scope (a family, or '*' for all mail) how many of its mails have yet
--- to be resumed, up to :rows_max. Mails that another pause holds are not counted.
+-- After an operator lifts a pause, a large backlog resumes in several steps. This statement counts the mails that have
+-- yet to resume, up to :rows_max, except those that another pause holds. :scope is what was paused: one family (kind of
+-- mail), or '*' for all mail.
 --
--- A family is a kind of mail, such as a password reset.
---
--- {paused_families} defines a table of that name: the families that have paused mails, and a final NULL.
+-- {paused_families} is a recursive query that lists the families with paused mails, and a final NULL.
 WITH RECURSIVE {paused_families}
 SELECT count(*) AS remaining
 FROM (

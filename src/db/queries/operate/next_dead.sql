@@ -5,7 +5,8 @@
 -- :known_templates lists the deployed templates `k`. :class filters by where the fault lay: 'pipeline' or 'recipient'.
 SELECT
   id, seq,
-  -- A mail is unsendable if it has yet to be rendered (it has no `request_sha256`), and rendering cannot succeed.
+  -- A mail is unsendable if it has yet to be rendered (it has no `request_sha256`), and fails one of the three tests
+  -- below.
   request_sha256 IS NULL
   AND NOT EXISTS (
     SELECT 1
@@ -16,7 +17,8 @@ SELECT
       -- Second, the mail's content is still stored.
       AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = dead.id)
       AND (
-        -- Third, the last error is not one that always recurs (:lasting_causes), or the template has changed since.
+        -- Third, rendering may go differently this time. The errors in :lasting_causes recur until the template
+        -- changes.
         dead.cause NOT IN (SELECT value FROM json_each(:lasting_causes))
         OR (dead.template IS NOT NULL AND dead.template_version IS NOT k.value ->> 'version')
       )

@@ -1,15 +1,11 @@
 -- Prepares a purge: an operator's cancellation of many mails. It returns the first :rows_max mails to cancel, each with
--- the total number of matches and of those scheduled for later. The flags :waiting and :dead say whether to include
--- waiting mails and dead letters (unsent mails that wait for an operator).
+-- the total number of matches and of those scheduled for later.
 --
--- The four parts apply the same test: the mail matches the operator's filters, is not being sent, and cannot have been
--- accepted. They are separate so that each can use its own index. Each stops at :counted_max.
---
--- - A family is a kind of mail, such as a password reset.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
+-- The operator chooses :waiting mails, :dead letters (unsent mails that wait for an operator) or both, and may name one
+-- :family (kind of mail). The four parts apply the same test, and are separate only so that each can use its own index.
 WITH matching AS MATERIALIZED (
   SELECT *
-  -- Waiting mails, if no family is given.
+  -- Waiting mails, if no family is given. Only unfinished mails have a `relay_at`, the time of their next check.
   FROM (
     SELECT id, seq, relay_at, not_before
     FROM outbox o

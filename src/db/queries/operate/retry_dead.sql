@@ -2,19 +2,17 @@
 -- that an operator canceled en masse. A mail keeps its stored provider request, and shows its last error until the next
 -- attempt.
 --
--- Each item `d` of :decisions has a mail's `id`, the status in which it was read (`was`), its new `status` and the
--- cause for that (`why`). The new status is 'retry', a final one such as 'expired', or NULL to leave the mail alone.
---
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `suspect` marks a mail that may have crashed a Worker.
+-- Rust has decided about each mail, in an item `d` of :decisions. For example, a mail that `was` 'failed' gets the
+-- `status` 'retry', or 'expired' if its deadline has passed. A NULL status leaves the mail alone.
 UPDATE outbox
 SET
   status = decided.status, cause = decided.cause, dead_class = NULL, updated_at = :now,
   last_error = iif(decided.status = 'retry', last_error, decided.cause),
   settled_at = iif(decided.status = 'retry', NULL, :now),
+  -- Send and queue (`relay_at`) the mail as soon as its schedule allows.
   next_attempt_at = iif(decided.status = 'retry', max(:now, coalesce(not_before, 0)), NULL),
   relay_at = iif(decided.status = 'retry', max(:now, coalesce(not_before, 0)), NULL),
-  -- The mail's attempts, backoff (`claims_before`) and count of crashes (`lone_deaths`) start again.
+  -- Reset the mail's attempts, its backoff (`claims_before`), and its record of crashing Workers (the last two).
   attempt_count = 0,
   claims_before = claim_count, lone_deaths = 0, suspect = 0
 FROM (

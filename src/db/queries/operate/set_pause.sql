@@ -1,11 +1,10 @@
--- Sets an operator's pause of :scope (a family, or '*' for all mail), unless a longer pause is in force. A `strikes`
--- above 0 marks a pause as not lifted.
+-- Sets an operator's pause of :scope, which is one kind of mail or '*' for all mail. If the scope is paused already,
+-- the pause that ends later wins.
 --
--- `probe_token` is set while a test call checks whether an automatic pause can end. Such a pause is always replaced,
--- and the token is cleared, so that a successful test cannot lift the operator's pause.
---
--- A family is a kind of mail, such as a password reset.
+-- The exception is a pause for which a test call is checking whether sending works again (`probe_token` is set). It is
+-- always replaced, and the token is cleared, so that a successful test cannot lift the operator's pause.
 INSERT INTO pauses (scope, reason, until, strikes, set_by, created_at)
+-- A `strikes` of 1 puts the pause in force, while 0 would mean "lifted".
 VALUES (:scope, :reason, :until, 1, 'operator', :now)
 ON CONFLICT (scope) DO UPDATE
 SET

@@ -1,13 +1,13 @@
 -- Blocks (suppresses) the kinds of mail :families to the recipients :hashes, for an operator or an imported list. A
--- NULL :until means for good, and is compared as the largest integer.
+-- NULL :until means for good. With :spares, mail that the person asks for, such as a password reset, is exempt.
 --
--- With :spares, mail that the person asks for, such as a password reset, is exempt. `spares_from` is when the exemption
--- begins (0 for at once), and `complained_about` lists the kinds that stay blocked anyway ('' for none).
---
--- `fact_at` is when the cause of the suppression occurred. :ground identifies the import, so that it can be undone.
+-- A block in force is never shortened. For example, if an address is blocked until Friday, a new block until Sunday
+-- replaces that one, and a new block until Thursday does not.
 INSERT INTO suppressions (
   recipient_hash, family, reason, until, created_at, fact_at, spares_from, complained_about, grounds
 )
+-- The last four values: the block's cause is dated now; any exemption begins at once (0); it has no exceptions ('');
+-- and :ground identifies the import, so that it can be undone.
 SELECT h.value, f.value, :reason, :until, :now, :now, iif(:spares, 0, NULL), iif(:spares, '', NULL), :ground
 FROM json_each(:hashes) h
 CROSS JOIN json_each(:families) f

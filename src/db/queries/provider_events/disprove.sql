@@ -1,10 +1,7 @@
--- Corrects an operator's mistake when provider events arrive.
+-- Corrects an operator's mistake when a provider reports events, such as deliveries.
 --
 -- Example: the outcome of mail A was unknown, and an operator marked it as sent ('verdict_sent') with the message id X.
 -- A new event (`proof`) shows that X belongs to mail B, so A goes back to `unknown`.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 UPDATE outbox
 SET
   status = 'unknown', cause = 'verdict_disproved', last_error = 'verdict_disproved', provider_message_id = NULL,
@@ -19,6 +16,7 @@ FROM (
     min(coalesce(o.provider_scope, r.provider_scope)) AS provider_scope
   FROM receipts r
   CROSS JOIN outbox o ON o.id = r.outbox_id
+  -- The new events, which this transaction is processing.
   WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
   GROUP BY r.outbox_id
 ) AS proof

@@ -1,13 +1,11 @@
 -- Keeps a mail that was sent twice from counting as failed when a provider drops only one copy.
 --
 -- Example: a call to provider A times out, so the mail is sent again through B, which accepts it. A then reports
--- 'failed'. That event is rewritten as a harmless 'sent', and dated back so that every other event takes precedence.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- 'failed'. The type (`news`) of that report is rewritten as a harmless 'sent', and the report is dated back so that
+-- every other one takes precedence.
 UPDATE receipts
 SET news = 'sent', at = (SELECT created_at FROM outbox WHERE id = receipts.outbox_id)
+-- Only new reports, which this transaction is processing.
 WHERE outbox_id IS NOT NULL
   AND processed_at IS NULL
   AND news IN ('failed', 'suppressed')
@@ -15,6 +13,7 @@ WHERE outbox_id IS NOT NULL
     SELECT 1
     FROM outbox o
     WHERE o.id = receipts.outbox_id
+      -- The mail was sent twice on purpose (the setting `at_least_once`).
       AND o.first_copy_provider IS NOT NULL
       AND (
         -- The mail's current request was accepted under another message id.

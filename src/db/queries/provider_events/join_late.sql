@@ -1,7 +1,5 @@
--- Tries again to link the newest unmatched provider events to their mails, which may have got their message ids since.
--- It runs every minute.
---
--- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- A provider's event, such as a delivery, can arrive before its mail's message id is stored. It then waits in
+-- `receipts` without a mail. This statement runs every minute, and tries again to link the newest such events.
 WITH RECURSIVE event AS MATERIALIZED (
   SELECT *
   FROM receipts
@@ -9,8 +7,7 @@ WITH RECURSIVE event AS MATERIALIZED (
   ORDER BY received_at DESC
   LIMIT :rows_max
 ),
--- {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only be
--- looked up together with an account.
+-- {accounts} is a recursive query that lists our accounts at the providers, in which {mail_of_event} below searches.
 {accounts}
 UPDATE receipts
 SET outbox_id = found.outbox_id

@@ -1,10 +1,7 @@
--- Handles a provider event whose message id already belongs to another mail. It runs right after prove.sql, which gives
--- each mail the message id from its new events (`proof`), so a mail that still has none has such a conflict.
+-- Handles a provider event whose message id already belongs to another mail.
 --
--- The mail becomes `unknown`: an operator must decide whether it was sent.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
+-- Example: an event gives mail A the message id X, but mail B has X already. prove.sql, which has just run, therefore
+-- left A without an id. A becomes `unknown`: an operator must decide whether it was sent.
 UPDATE outbox
 -- {message_id_conflict} sets the status `unknown` with this cause, and keeps Workers from sending the mail.
 SET {message_id_conflict}

@@ -1,12 +1,8 @@
--- Runs when the results of sends are recorded. An SMTP server can refuse some recipients and accept the mail for the
--- rest; this statement stores a bounce event for each refused recipient.
+-- An SMTP server can refuse some recipients and accept the mail for the rest. When the results of sends (:changes) are
+-- saved, this statement stores each refusal in `receipts`, as if a provider had reported a bounce.
 --
--- Each item `c` of :changes is the result for one mail. Each item of its `bounces` has a recipient's `hash` and
--- the server's `reply`. If the server's final response was lost, the event has no message id, and so proves no
--- acceptance.
---
--- - `letters` holds each mail's content.
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
+-- Example: the server accepts Ann and refuses Bob. The mail's result `c` has Bob and the server's `reply` in `bounces`.
+-- If the server's final response was lost, his bounce has no message id, and so proves no acceptance.
 INSERT INTO receipts (
   event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id, recipient_hash,
   is_exact, is_refusal, outbox_id, details
@@ -21,7 +17,7 @@ SELECT
   :now + 1,
   -- `1, 1`: the event is certainly about this recipient (`is_exact`), and is no out-of-office reply (`is_refusal`).
   :now, o.provider, o.provider_scope, o.provider_message_id, o.id, bounce.value ->> 'hash', 1, 1, o.id,
-  -- The server's text is personal data, so it is stored only while the content exists.
+  -- The server's text is personal data, so it is stored only while the mail's content (in `letters`) exists.
   (SELECT json_object('message', bounce.value ->> 'reply') FROM letters WHERE outbox_id = o.id)
 FROM json_each(:changes) c
 CROSS JOIN outbox o ON o.id = c.value ->> 'id'

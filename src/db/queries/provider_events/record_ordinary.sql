@@ -1,11 +1,11 @@
--- The fast path for provider events that suppress nobody, such as deliveries. It stores an event as already processed
--- if its mail is recorded as accepted under the same message id. Other events are left to record_event.sql.
+-- The fast path for storing routine reports from a provider, such as deliveries, which block no address. If the mail is
+-- recorded as accepted under the same message id, the event goes into `receipts` as already processed. Other events are
+-- left to record_event.sql.
 --
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
--- - {new_events} unpacks the incoming JSON into the table `event`, whose columns are those below up to `is_refusal`.
---   `of_the_row` and `is_exact` say how an event identifies its recipient.
+-- {new_events} unpacks the incoming JSON into the table `event`.
 WITH {new_events}
 INSERT INTO receipts (
+  -- All but the last three columns are copied from `event`. new_events.sql describes them.
   event_id, news, detail, at, provider, provider_scope, message_id, tagged_id, recipient_hash, of_the_row, is_exact,
   is_refusal, received_at, outbox_id, processed_at
 )

@@ -1,17 +1,15 @@
--- Records the event 'duplicate_seen', once, if a provider event has a different message id than its mail, which means
--- that the mail was sent twice. If that was intended, only a third id counts.
---
--- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
--- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- Notes in a mail's history, once, that it went out twice ('duplicate_seen'). For example, the mail is stored with the
+-- message id X, and the provider's report `r` about it has the id Y.
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT DISTINCT o.id, o.status, o.status, 'duplicate_seen', :now
 FROM receipts r
 JOIN outbox o ON o.id = r.outbox_id
+-- Only new reports, which this transaction is processing.
 WHERE r.outbox_id IS NOT NULL
   AND r.processed_at IS NULL
   AND o.provider_message_id <> r.message_id
   AND (
+    -- If the mail was sent twice on purpose, this column is set and two ids are expected, so only a third counts.
     o.first_copy_provider IS NULL
     OR EXISTS (
       SELECT 1

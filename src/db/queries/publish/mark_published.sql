@@ -1,8 +1,8 @@
--- Marks mails as `enqueued` after the queue has accepted their messages. Each item `r` of :reservations has a mail's
--- `id`, the time at which its message is due (`due_at`), and how often the mail had been queued (`publish_count`) and
--- picked up by a Worker (`claim_count`). If either count has changed since, the mail is skipped.
+-- Marks mails as `enqueued` after the queue has accepted their messages. Each item `r` of :reservations describes a
+-- mail as it was before that, with the time at which its message is due (`due_at`).
 --
--- `doubts` counts the attempts that the provider may have accepted.
+-- A Worker may receive the message before this statement runs, and its result must not be overwritten. So a mail is
+-- skipped if it has since been picked up (`claim_count`) or queued again (`publish_count`).
 UPDATE outbox
 SET
   status = 'enqueued', cause = 'published',
@@ -17,7 +17,7 @@ SET
   -- events yet, that write is saved: a view derives this event from `published_at`.
   published_at = iif(EXISTS (SELECT 1 FROM events WHERE outbox_id = outbox.id), published_at, :now),
   -- Bulk mail waits for the rate limit on purpose, so monitoring measures its delay only from `kept_until`, the end of
-  -- that wait. A mail that the provider may have accepted is monitored all along.
+  -- that wait. A mail with attempts that the provider may have accepted (`doubts`) is monitored all along.
   kept_until = iif(bulk = 1 AND doubts = 0, max(:now, r.value ->> 'due_at'), kept_until)
 FROM json_each(:reservations) r
 WHERE outbox.id = r.value ->> 'id'

@@ -9,7 +9,7 @@ WHERE o.first_copy_provider IS NOT NULL
   OR (
     -- The mail was sent, or only an operator's judgment says that it was not.
     (o.status = 'sent' OR o.cause = 'verdict_not_sent')
-    -- Skip a mail that is known to have had no such link. That is recorded by copying the start of its provider
-    -- request's hash into `standalone_request`. With NULL or another request's hash there, it may have had one.
+    -- Its links may need the row. Only one case rules that out: a mail that was rendered without such a link has the
+    -- start of its provider request's hash in `standalone_request`.
     AND (o.standalone_request = substr(o.request_sha256, 1, 8)) IS NOT TRUE
   )

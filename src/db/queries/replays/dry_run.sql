@@ -11,13 +11,12 @@ SELECT
 FROM json_each(:intents) j
 LEFT JOIN outbox o
   ON o.id = coalesce(
-    -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-    -- {mail_by_shared_key} finds the mail for `j` by the hash that its key had while the app shared keys with other
-    -- apps.
+    -- The first match wins. First, by deduplication key: its current hashes, then those from when the app shared its
+    -- keys with other apps.
     {mail_by_key}, {mail_by_shared_key},
-    -- {mail_by_send_id} is the oldest unfinished mail with the same `send_id` as `j`, a label that merges requests.
+    -- Then an unfinished mail with the same `send_id`, a label such as "digest" that merges requests.
     {mail_by_send_id},
-    -- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.
+    -- Finally the same, by the hash that the label had before the app's name or settings changed.
     ({mail_by_former_send_id})
   )
 ORDER BY j.key

@@ -1,11 +1,9 @@
--- Runs during a backfill, in which an app lists mails that another system has already sent. If our own mail for one of
--- them is still waiting or is a dead letter (an unsent mail that waits for an operator), it ends as `external`, so that
--- it is not sent too.
+-- Keeps us from sending a mail that another system has already sent. For example, an app reports in a backfill that
+-- `order-7` went out elsewhere. If our mail with that key still waits to be sent, or waits for an operator
+-- ('dead_letter'), it ends as `external`.
 --
--- - {known_mails} defines the table `mail`: our mails with the same deduplication keys as the listed ones, and any
---   mails that operators sent in their place.
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- {known_mails} is a recursive query that defines the table `mail`: our mails with the reported keys, and any that
+-- operators sent in their place.
 WITH RECURSIVE {known_mails}
 UPDATE outbox
 SET
@@ -17,8 +15,9 @@ WHERE id IN (
   SELECT o.id
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
+  -- Skip a mail with attempts that the provider may have accepted.
   WHERE o.doubts = 0
-    -- Skip a mail that a Worker has locked for sending (until `claim_expires_at`).
+    -- An unfinished mail (`relay_at` is set) ends only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
     -- Several mails `m` can share one batch request to the provider. Skip the mail if that request is being sent or may
     -- have been accepted. Otherwise the next Worker builds a new request without this mail.

@@ -1,11 +1,9 @@
--- Ends a recipient's waiting mails of a family (kind of mail) when they unsubscribe from it. A mail becomes
--- `suppressed`, or `unknown` if it may have been accepted. Only their newest :rows_max mails are checked, and a mail
--- that a Worker is sending is left to that Worker.
---
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- Ends a recipient's waiting mails of a family (kind of mail) when they unsubscribe from it. For example, Ann
+-- unsubscribes from the newsletter, and tomorrow's issue to her becomes `suppressed`. Only her newest :rows_max mails
+-- are checked.
 UPDATE outbox
 SET
+  -- After attempts that the provider may have accepted (`doubts`), the mail cannot be reported as unsent.
   status = iif(doubts > 0, 'unknown', 'suppressed'),
   cause = 'unsubscribed', last_error = 'unsubscribed',
   settled_at = iif(doubts = 0, :now, NULL),
@@ -26,6 +24,7 @@ WHERE id IN (
       LIMIT :rows_max
     )
   WHERE o.family = subscriber.family
+    -- The mail is unfinished, and no Worker has it locked for sending.
     AND o.relay_at IS NOT NULL
     AND coalesce(o.claim_expires_at, 0) <= :now
     -- Skip a non-bulk mail in a batch request (its `request_id` is not its own key) that may have been accepted. The
