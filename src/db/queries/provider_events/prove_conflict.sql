@@ -8,6 +8,7 @@ SET {message_id_conflict}
 FROM (
   SELECT r.outbox_id AS id
   FROM receipts r
+  -- The new provider events, which this transaction is processing.
   WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
   GROUP BY r.outbox_id
 ) AS proof
