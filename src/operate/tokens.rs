@@ -1,9 +1,13 @@
-//! `GET /v1/tokens`: lists the API tokens that the Worker accepts, by name and hash, with their rules (permissions,
-//! such as `role=support`). The hashes are stored in Worker secrets, which Cloudflare never returns, so `sealpost
-//! token` has to get the list from here.
+//! `GET /v1/tokens`: lists the API tokens that the Worker accepts, with their rules (permissions). Cloudflare never
+//! returns the Worker secrets that hold the tokens' hashes, so the command line has to get the list from here.
 //!
-//! A token's *own* rules are stored beside its hash. Settings such as `PRODUCER_RULES` (a producer is an app) may
-//! override them.
+//! Rules can be stored with a token (`own_rules`) and in a setting. The `rules` in effect are decided like this:
+//!
+//! - An app gets its entry in `PRODUCER_RULES`, or else the rules of the first of its tokens that has any.
+//! - An operator gets the lower of the token's role and the role in `OPERATOR_RULES`, or `admin` if neither is set.
+//!
+//! For example, a token is stored with `per_day=100`, but `PRODUCER_RULES` gives its app `per_day=500`. The app may
+//! then send 500 mails a day, and `dropped` lists `per_day=100` as a restriction that has no effect.
 
 use super::handler::{Context, Failure};
 use crate::config::{App, Operators, Token, TokenList, inspect};
@@ -19,7 +23,8 @@ pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> 
     Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
 }
 
-/// Lets the `sealpost` command parse Worker settings locally, and get their tokens in this endpoint's format.
+/// Parses Worker settings locally for the `sealpost` command. The parser calls `listing` to build the result's `tokens`
+/// member, so that it has the same format as this endpoint's response.
 pub fn parse_settings(given: &inspect::ToolSettings) -> serde_json::Value {
     inspect::parse(given, listing)
 }
@@ -74,6 +79,7 @@ fn listed_token(kind: &'static str, token: &Token, rules: String) -> ListedToken
         rules,
         own_rules: token.own_rules().to_owned(),
         dropped: Vec::new(),
+        // This is the name of the Worker secret that holds the hash, not a secret value.
         secret: token.secret.clone(),
         named_in: Vec::new(),
     }

@@ -1,15 +1,16 @@
-//! Admission control: decides which bulk mails the relay (the job that runs every minute) puts into the queue now.
+//! Decides which bulk mails, such as a newsletter, are put into the queue (admitted) now.
 //!
 //! The queue has no priorities, so a password reset would wait behind a whole newsletter. Bulk mails therefore wait in
-//! the database, and each run of the relay (a *tick*) admits only as many as can be sent in two ticks. At 10 mails a
-//! second that is 1,200, minus those still *in flight* (admitted, but not sent yet).
+//! the database. Once a minute (a *tick*), a job called the relay admits as many as can be sent in two minutes. At 10
+//! mails a second that is 1,200, minus those that are queued and not sent yet.
 //!
-//! A provider, a family (a kind of mail) and a recipient domain can each have a rate limit, called a *bucket*. A mail
-//! occupies a bucket for some time, 100 ms in the example. Its *slot* is the time at which all its buckets are free.
+//! To find these mails, the rate limits of the provider, the family (kind of mail) and the recipient's domain are
+//! simulated. At 10 a second, each mail occupies that limit's `bucket` for 100 ms, so the 51st mail's `slot`, its
+//! expected sending time, is 5 s from now.
 //!
-//! Queue messages are delayed so that mails with nearby slots reach the consumer together, as a *burst*. With bursts of
-//! 5 s, all mails with slots from 12:00:05 until 12:00:10 arrive at 12:00:04. So queue batches are well filled, a slow
-//! family or domain delays no other, and an urgent mail waits for one burst at most.
+//! Each queue message is delayed until shortly before its slot, in bursts: for example, all mails with slots from
+//! 12:00:05 until 12:00:10 arrive at 12:00:04. So queue batches are well filled, a slow family or domain delays no
+//! other, and an urgent mail waits for one burst at most.
 
 use std::collections::BTreeMap;
 

@@ -1,9 +1,8 @@
 //! Publishes mails, that is, puts their ids into the queue. No other module writes to the queue.
 //!
-//! There are two publishers: the *intake* (the API request that records a mail), and the *relay* (the job that runs
-//! every minute and publishes due mails page by page). Both first *reserve* a mail: they raise its `publish_count`, and
-//! set a time until which the relay skips it. Bulk mails are the exception: the relay keeps finding them until step 2
-//! below has marked them.
+//! A mail is published by the API request that records it (`Intake`), or by a job that runs every minute (`Relay`). So
+//! that they do not both queue it, the caller has already *reserved* the mail in the database: the relay skips it for a
+//! while, and its `publish_count` is raised. A bulk mail is skipped only once step 2 below has marked it.
 //!
 //! The IO steps, and what a crash leaves behind:
 //!

@@ -1,9 +1,9 @@
 //! Group commit: lets concurrent invocations in one Worker instance share a database transaction, which saves round
 //! trips.
 //!
-//! A *call* is one invocation's write, and calls of the same kind use one *lane*. If the lane is idle, a call runs at
-//! once. Otherwise it joins the lane's open *group* and waits. The first member to notice that the group is due becomes
-//! its *leader*: it runs the transaction for all members, and stores the outcome for them.
+//! While one transaction runs, further writes of the same kind (each a `Call`) collect in a `Group`. There is no
+//! background task, so one of the waiting invocations, the *leader*, runs the group's transaction for all members. Each
+//! kind of write has its own sequence of groups, a `Lane`.
 //!
 //! For example, A finds the lane idle and runs alone. B and C arrive during A's transaction, and form the next group.
 //! When A is done, the lane briefly waits for a third member, because A's client will probably send another request.
@@ -235,6 +235,7 @@ impl Member {
     /// Waits until this member becomes the leader or the group has ended. A leader must call [`Self::lead`] before any
     /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
+        // Whether the last wait ran out with neither a wake-up nor a new heartbeat from a leader.
         let mut timed_out_in_silence = false;
         loop {
             let until_due = self.lane.borrow().due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);

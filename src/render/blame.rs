@@ -184,7 +184,8 @@ impl Search<'_> {
         } else {
             type_verdict
         };
-        // Blame the invalid operands, or else those that may be invalid, or else a zero divisor.
+        // Blame the invalid operands, or else those that may be invalid. Starting the fold at `Unknown` leaves no
+        // suspect if all are valid, and then only a zero divisor can be at fault.
         let worst = suspects
             .iter()
             .copied()

@@ -1,9 +1,9 @@
-//! Step 3 of the consumer: calls the provider for a group of requests (a *round*) whose attempts are already recorded.
+//! Makes the queue consumer's calls to the mail provider, for one group of requests (a round). Their attempts are
+//! already recorded. The result is each mail's new state (a `Change`), which the caller stores.
 //!
-//! Calls run concurrently, and each starts at its *slot*, the time that the rate limits allow. Urgent and ordinary
-//! mails have separate shares of the rate limit, called *lanes*. If a call cannot be made after all, its mails are
-//! *released*: the consumer gives up its lease (the *claim*) without counting an attempt. Either way, the result for
-//! each mail is a `Change`, the new state that the caller stores.
+//! Calls overlap, but each waits for its slot: the start time that the rate limits allow. Much can change during that
+//! wait, so each call is checked again just before it starts. For example, if the first response asks us to wait five
+//! seconds, the calls that have not started are skipped. `release` reschedules their mails without counting an attempt.
 
 use core::cell::{Cell, RefCell};
 use core::pin::pin;
@@ -39,10 +39,13 @@ const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
+    /// The consumer's lease on the mails. A call must end before the lease does.
     claim: &'a Claim,
     breaker: RefCell<&'a mut Breaker<'claim>>,
+    /// Lets concurrent SMTP calls share the transaction that each needs before it submits its mail.
     handovers: Handovers,
-    /// The earliest time of each provider's next call in each lane. It keeps calls apart even if earlier ones were late.
+    /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
+    /// It keeps calls apart even if earlier ones were late.
     next_call_at: RefCell<BTreeMap<(&'static str, Lane), Millis>>,
 }
 
@@ -145,8 +148,8 @@ impl<W: World> CallRound<'_, '_, W> {
             idempotency_key: &request.id,
             batch: request.batch_size.is_some(),
         };
-        // Only SMTP uses the dialogue. Just before the server can accept the mail, it records that in a *handover*
-        // transaction, and aborts the call if that fails or too little of the claim remains.
+        // A `Dialogue` is used only for SMTP. Just before the message's last bytes are written, it records that the
+        // mail may now go out. It aborts the call if that write fails, or if the lease is about to end.
         let dialogue = Dialogue {
             world,
             timing,

@@ -1,9 +1,11 @@
-//! Computes the `Change` (new state, cause and retry time) that the queue consumer stores for each mail it has claimed
-//! (leased). It does no IO. The *relay*, a job that runs every minute, queues waiting mails again.
+//! Computes the new state and retry time (a `Change`) of each mail that the queue consumer has claimed, that is,
+//! leased. It does no IO.
 //!
-//! `after_response` handles mails for which the provider was called, and `not_called` all others. A *frozen* request is
-//! one whose exact bytes are stored for retries. A request is *in doubt* if the provider may have accepted an earlier
-//! call. Its `History` sums up its earlier attempts, and also carries the current time and a random number.
+//! `after_response` handles a mail for which the provider was called, and `not_called` any other. For example, if our
+//! rate limit allows no call for a minute, the mail becomes `Retry`, and no attempt is counted.
+//!
+//! A retry normally resends the stored (*frozen*) bytes of the provider request. They can be discarded to render the
+//! mail again, but that risks a duplicate if the request is *in doubt*: the provider may have accepted an earlier call.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -30,8 +32,8 @@ use crate::provider::summary::MailSummary;
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
-/// The longest wait of a mail whose family (kind of mail) is on hold, or whose provider account has changed. A person
-/// has to act, and the relay wakes the mail once they have.
+/// The longest wait of a mail whose family (kind of mail) is on hold, or whose provider account has changed. Once a
+/// person has acted, the relay (the job that queues due mails every minute) wakes the mail sooner.
 const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Why no call is made for a claimed mail.
@@ -74,7 +76,7 @@ pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: M
     }
 }
 
-/// The changes that end the claim on a request's mails without a call.
+/// Applies `not_called` to all mails of a request. `history` has its earlier attempts, and the current time.
 pub(super) fn release(request: &ProviderRequest, reason: NotCalled, history: &History, config: &Config) -> Vec<Change> {
     let timing = config.timing_of(request.provider);
     let change = |claimed| not_called(claimed, reason, history, &timing);
@@ -188,6 +190,7 @@ fn case(
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
     Case {
         history,
+        // `Former` means that the provider is no longer configured for this kind of mail.
         role: match providers
             .candidates_for(&mail.family)
             .position(|candidate| candidate == name)
@@ -201,10 +204,12 @@ fn case(
         recipients: if addresses.len() < 2 {
             Recipients::One
         } else if claimed.copies().all(|at| claimed.left_out.contains(&at)) {
+            // There are several `to` recipients, and no `cc` or `bcc` (copies) remain in the request.
             Recipients::Several
         } else {
             Recipients::WithCopies
         },
+        // A probe is a call that tests whether paused sending works again.
         is_probe: breaker.probed_by(mail, name).next().is_some(),
         is_last_attempt: claimed.is_last_attempt(),
         was_refused: refused_at.is_some(),
@@ -234,6 +239,7 @@ fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailS
     if sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_configured) {
         Sender::Usual
     } else if !claimed.own_sender {
+        // The app named no sender, so this one came from settings that have changed since.
         Sender::Former
     } else if provider.authorises_each_sender() {
         Sender::CustomAddress

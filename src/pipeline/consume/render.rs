@@ -87,7 +87,8 @@ fn render(
     claimed.template_version = template.and_then(|name| config.policy.version_of(name));
     // Only the unsubscribe links of older releases need a database row to identify their recipient.
     claimed.link_needs_row = false;
-    // Omit the recipients who are suppressed (blocked), and those whom an earlier attempt has left out.
+    // Omit the recipients who are suppressed (blocked), and those whom an earlier attempt has left out. The resulting
+    // `left_out` also includes anybody outside `ALLOWED_RECIPIENTS`.
     let mut omitted = conditions.suppressed_positions(&claimed.mail, now);
     omitted.extend(&claimed.left_out);
     let (body, left_out) = build_body(claimed, stored, &omitted, provider, config, now)?;

@@ -94,6 +94,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
     let mut requests: Vec<ProviderRequest> = Vec::new();
     for mail in read.mails.drain(..) {
         let id = mail.request_id.as_ref().unwrap_or(&mail.idempotency_key).clone();
+        // A frozen request is in one provider's format, so the mail stays with that provider.
         let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
         let provider = config.providers.of_mail(&mail.family, frozen_for);
         let content = contents.remove(&mail.id);
@@ -109,6 +110,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             size: 0,
             left_out: mail.left_out.clone(),
             template_version: None,
+            // Assume an old link, until `render.rs` renders the mail anew and clears this.
             link_needs_row: true,
             place: None,
             mail,

@@ -1,12 +1,12 @@
-//! Step 1 of the queue consumer: *claims* (leases) the mails of a queue batch. They are then sent, and *settled* by
-//! storing the results.
+//! Runs the queue consumer on one batch of mail ids: it leases the mails in the database (`claim`), sends them, and
+//! stores the results (settles them).
 //!
-//! A mail whose previous claim expired without a stored result may have crashed the Worker. Such *poison messages* are
-//! claimed and sent one at a time, after all ordinary mails.
+//! If a mail's previous lease expired without a result, that mail may have crashed the Worker. Such a *poison message*
+//! is sent alone and last, so that another crash affects no other mail. If B is suspected among A, B and C, then A and
+//! C are sent and settled first, and only then is B claimed.
 //!
-//! The work is planned to fit Cloudflare's limit on the subrequests of one invocation. Each database transaction costs
-//! one, as does each *call* to the provider, which sends one mail or several in a *batch request*. The constants
-//! imported from `subrequests`, such as `POISON_MESSAGE`, are the costs of those tasks.
+//! Cloudflare limits an invocation's subrequests. Each database transaction and each provider call costs one, so a run
+//! claims only what it can afford. The imported `CONSUMER`, `REQUEST` and `POISON_MESSAGE` are such costs.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};

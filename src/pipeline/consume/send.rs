@@ -1,10 +1,13 @@
-//! Sends the mails that the queue consumer has claimed (leased) in its step 1. After deciding which mails go out and
-//! rendering them, it *opens* their attempts by recording them in the database (step 2), calls the provider (step 3),
-//! and *settles* the mails by storing the results (step 4).
+//! Sends the mails that the queue consumer has leased. The Worker can crash at any moment, so every attempt is recorded
+//! before the provider is called. The consumer's steps are:
 //!
-//! A *round* is one transaction that records attempts, followed by their calls. A *slot* is the time at which the rate
-//! limits allow a call. A *probe* is a call that tests whether a pause can end. A mail that gets no call is *released*:
-//! its claim ends without counting an attempt.
+//! 1. *Claim*: lease the mails (already done, in `run.rs`).
+//! 2. *Open*: record the attempts, and reserve for each call a start time within the rate limits (a slot).
+//! 3. Call the provider.
+//! 4. *Settle*: store the results.
+//!
+//! Steps 2 and 3 are repeated for one group of requests (a round) after another. If the first round reveals a wrong API
+//! key, for example, the later rounds' mails are *released*: rescheduled without counting an attempt.
 
 use core::time::Duration;
 
@@ -75,7 +78,8 @@ impl<W: World> Run<'_, W> {
             return 0;
         }
         let calls = ready.len().min(calls_max);
-        // Probes of a paused provider go last, because they may hang until their timeout and would delay other mails.
+        // A probe is a call that tests whether paused sending works again. Probes of a paused provider go last, because
+        // they may hang until their timeout and would delay other mails.
         let (probes, others): (Vec<_>, Vec<_>) = ready
             .into_iter()
             .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));

@@ -1,10 +1,13 @@
 //! Decides whether a provider request goes out now, waits or ends. The consumer checks this before rendering, and again
 //! just before the call.
 //!
-//! `next_step` decides for a single mail, and this module combines its results for all mails of a request. A *frozen*
-//! request is one whose bytes an earlier attempt has stored. If it is *in doubt* (the provider may have accepted that
-//! attempt), it can only be retried unchanged. Any other batch can be split up when one of its mails must not go out.
-//! The other mails are then retried shortly, with the reason `BatchStopped`.
+//! One request can carry a batch of mails, so this module combines the results of `next_step` for each. Suppose that A
+//! and B share a request that was stored for retries (*frozen*), and that A has since expired:
+//!
+//! - Normally the batch is split up. A ends, and B is retried shortly in a new request (`BatchStopped`).
+//! - If the provider may have accepted an earlier call, the request is *in doubt*, and both mails end as `unknown`.
+//!
+//! In the second case, repeating the request could send the expired A, and a new request could send B twice.
 
 use super::decide::{History, SHORT_WAIT};
 use super::next_state::{NotCalled, due_after, not_called, release};

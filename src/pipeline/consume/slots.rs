@@ -1,9 +1,12 @@
 //! Schedules a consumer's provider calls within the rate limits.
 //!
-//! Each limit is a *bucket*: one for the provider, one for each family (kind of mail) and one for each recipient
-//! domain. A call occupies each of its buckets for some time, such as 100 ms at ten calls a second. Its
-//! *slot* is a time at which all of them are free. The provider's limit is split into two *lanes*, so that urgent mails
-//! need not wait behind ordinary ones.
+//! The provider, each family (kind of mail) and each recipient domain can have a limit. For each limit, a *bucket*
+//! stores when it is next free. A call gets a start time (its *slot*) at which all its buckets are free. If the
+//! provider allows ten calls a second and a domain two, then two mails to that domain start 500 ms apart, and mails to
+//! other domains fit in between.
+//!
+//! The provider's limit is split into an urgent and an ordinary *lane*, so that a login code need not wait behind a
+//! newsletter.
 
 use std::collections::BTreeMap;
 

@@ -1,16 +1,14 @@
 //! Computes the hashes by which a repeated request for a mail (an intent) is recognised.
 //!
-//! An intent's idempotency key (its `Identity`) is stored only as a hash of a hashing secret, a namespace (*key
-//! space*), the key and its revision. The first two can change between a request and its repeat, which must still be
-//! recognised:
+//! The app's key for a mail (its `Identity`) is stored only as a hash, which also depends on a secret and a namespace
+//! (*key space*). Both can change between a request and its repeat, so every combination is looked up:
 //!
 //! 1. The app `shop` requests a `receipt` for `order-7`. That stores `hash(secret 1, "receipt", order-7, 0)`.
 //! 2. A deployment adds secret 2, and gives the app the private space `shop/receipt` (`config/owners.rs`).
 //! 3. The app repeats the request. Its key is hashed with both secrets in both spaces, and one of the hashes matches.
 //!
-//! A *family* is a kind of mail, such as `receipt`. A *revision* is a number that the app raises to send another mail
-//! with the same key. A *fingerprint* is a hash of the content, which reveals a key that is reused for a different
-//! mail.
+//! Here `receipt` is the mail's family (its kind), and 0 its revision, which the app raises to send another mail with
+//! the same key.
 
 use std::sync::Arc;
 
@@ -28,6 +26,7 @@ pub(crate) struct Hashes {
     /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
     pub(crate) keys: Vec<NewKey>,
     /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
+    /// "Secret" means those codes here, not the hashing secret.
     pub(crate) secret_lookup_keys: Vec<String>,
     /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
     pub(crate) send_id: Option<String>,
@@ -54,6 +53,7 @@ impl Hashes {
             hashes.secret_lookup_keys = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
             let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
             if may_have_codes {
+                // `former_facts` are the `secret_lookup_keys` of the app's earlier key spaces.
                 hashes.former.former_facts = spaces.former().flat_map(hash_without_revision).collect();
             }
         }
@@ -65,7 +65,8 @@ impl Hashes {
         hashes
     }
 
-    /// Computes only the hashes of the key and revision, leaving `secret_lookup_keys` and `send_id` empty.
+    /// Computes only the hashes of the key and revision. `fingerprint` hashes the mail's content, which reveals a key
+    /// that is reused for a different mail.
     pub(crate) fn of_key(
         config: &Config,
         owners: &Arc<Owners>,

@@ -1,10 +1,9 @@
 //! Turns validated intents (an app's requests for mails) into the rows to insert, with their ids, hashes, sending times
 //! and initial states. It writes nothing, and the database later skips the duplicates.
 //!
-//! A mail's *family* is its kind, which supplies its settings. Its *window* is the period in which the app allows it to
-//! be sent. An intent's *key* is the app's name for the mail, by which duplicates are recognised, and a *revision* is a
-//! later version under the same key. The *relay* is the job that runs every minute, and queues a mail that is still
-//! waiting at its `relay_at`.
+//! The row also decides who puts the mail into the queue. A password reset that is due now is queued by the request
+//! itself. A reminder for tomorrow is left to the *relay*, a job that runs every minute and queues each mail that is
+//! still waiting at its `relay_at`. Defaults such as priority and deadline come from the mail's *family* (its kind).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -173,7 +172,8 @@ pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewInten
 struct SendTimes {
     /// The time for which the app asked, regardless of quiet hours and of any delay in recording the mail.
     due: Millis,
-    /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
+    /// The earliest sending time: the start of the period that the app allows (the window) or the end of its delay,
+    /// moved past any quiet hours.
     not_before: Option<Millis>,
     /// Whether the mail expires before it may be sent.
     expires_first: bool,
@@ -262,6 +262,7 @@ fn new_intent(
     }
 
     let content = intent.content.to_json();
+    // A later version of a mail (a revision) may take over the earlier one's one-time codes, which adds to its size.
     let may_inherit_secrets = intent.revision > 0 && !hashes.secret_lookup_keys.is_empty();
     let inherited_bytes_max = if may_inherit_secrets {
         INHERITED_SECRET_BYTES_MAX

@@ -1,5 +1,5 @@
-//! The relay: the job that runs every minute and *publishes* (puts into the queue) every mail that is due and has no
-//! queue message. One run is a *tick*.
+//! The relay: the job that runs every minute and puts due mails into the queue (*publishes* them). Without it, a mail
+//! that is scheduled for tomorrow, or whose queue message was lost, would never be sent. One run is a *tick*.
 //!
 //! A tick has these steps:
 //!
@@ -159,6 +159,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             self.subrequests.take(budget::extra_queue_requests(mails.len()));
             self.tick.moved += page.retried_dead_letters;
 
+            // An app can request a mail by inserting a row into the letterbox table. Turn such rows into mails.
             if page.has_letterbox_rows && may_adopt && self.subrequests.try_take(ADOPTION) {
                 // A failed adoption does not stop the pages, and the next tick retries the rows.
                 may_adopt = self.adopt_and_publish().await;
@@ -253,6 +254,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     /// Step 3.
     async fn follow_up(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
+        // The subrequests for this step were set aside before publishing, and may be used from here on.
         subrequests.give_back(budget::FOLLOW_UP);
         alarms::log(world, &follow_up.alarms);
         for alarm in &follow_up.over {

@@ -133,6 +133,7 @@ impl Templates {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
         let (key, lang) = template.choose_language(context.locale, family_locale);
+        // `table` names the set of translated files that the engines load for this language.
         let table = table_name(&key, template.own_languages.contains(&key));
         let [subject_file, html_file, text_file] = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
         let [subject_engine, html_engine, text_engine] = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
@@ -201,7 +202,8 @@ impl Templates {
             ("company", context.company),
             ("unsubscribe_url", context.unsubscribe_url),
         ];
-        // If no language is set anywhere, the language variables stay undefined for a template that tests for them.
+        // Define the language variables if any language is known. Otherwise `lang` is only the default, which is hidden
+        // from a template that checks `lang is defined`, so that the template's own fallback applies.
         let has_locale = context.locale.or_else(|| family?.locale).is_some();
         if has_locale || template.is_translated() || !template.tests_language {
             texts.extend([

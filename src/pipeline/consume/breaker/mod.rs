@@ -1,16 +1,14 @@
-//! The circuit breaker: turns the provider responses of one consumer's claim (its leased mails) into *pauses* of
-//! sending. It does no IO. The consumer stores the `findings`, and `mail/route/` applies pauses to mails.
+//! The circuit breaker: pauses sending when responses show that the provider or our account is failing. One `Breaker`
+//! sees the responses for one *claim*, the mails that a queue consumer has leased. It does no IO: the consumer stores
+//! its `findings`.
 //!
-//! - A pause has a *scope*: all mail (`*`), one family (a kind of mail), or one provider.
-//! - When its time is up, one mail is sent as a *probe*. Success ends the pause, and failure renews it. The transaction
-//!   in `db::consume::open` lets only one claim probe a pause, unless the pause is partial.
-//! - Some refusals do not show whether the recipient or our account is at fault. A *streak* counts them since the
-//!   provider last accepted a mail.
-//! - A long enough streak starts a *partial* pause, which holds back bulk mails and retries. Other first attempts, and
-//!   urgent mails, still pass.
+//! A clear fault, such as a wrong API key, starts a full pause at once. Its `scope` is all mail (`*`), one family (kind
+//! of mail), or one provider. When its time is up, a single mail is sent as a *probe*. Success ends the pause, and
+//! failure renews it.
 //!
-//! For example, a wrong API key starts a full pause at once. Unexplained refusals of mails to Ada and Bob start none,
-//! since both addresses may be mistyped. A third, to Eve, starts a partial pause. If the next mail of that family is
+//! Other refusals leave open who is at fault, so they are counted in a *streak*. Refused mails to Ada and Bob pause
+//! nothing, since both addresses may be mistyped. A third, to Eve, starts a *partial* pause, which holds back only bulk
+//! mails and retries that are not urgent. Several consumers may probe it at once. If the next mail of that family is
 //! accepted, the account evidently works, and both the streak and the pause end.
 
 use core::time::Duration;

@@ -10,9 +10,9 @@
 //! discarded and the mail goes to the fallback a second later. But if an earlier attempt timed out, the mail keeps its
 //! request and waits for the primary provider.
 //!
-//! Among the signals, `Works` means that the provider is healthy although it refused this mail, `Fails` starts a pause,
-//! and `StillFails` only renews one. Their `Failure` describes the pause: its length doubles from `first` up to `max`.
-//! A *probe* is a mail that tests whether a pause can end.
+//! The mail and the provider are judged separately. An invalid address fails the mail, but signals that the provider
+//! `Works`. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause. When the pause's time is
+//! up, one mail is sent as a test (a *probe*), and `StillFails` extends the pause.
 
 mod case;
 
@@ -313,8 +313,8 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
             .min(OUTAGE_WAIT_MAX)
     };
     let next = match case.other_provider_in {
-        // Retry as soon as the other provider is available. The exception is a mail that came back here although the
-        // other provider is not paused: that provider does not support it.
+        // Retry as soon as the other provider is available. But if this is a repeated refusal although the other
+        // provider is available already, that provider does not support the mail, and the usual wait applies.
         Some(available_in) if !case.was_refused || !available_in.is_zero() => {
             Next::Waits(wait.min(available_in).max(SHORT_WAIT))
         }
