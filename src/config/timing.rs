@@ -1,11 +1,12 @@
 //! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
 //!
-//! To send a mail, a queue consumer *claims* (temporarily locks) it, waits for its *slot* (the time at which the rate
-//! limit allows a call), calls the provider, and stores the result. Urgent and ordinary mails have separate *lanes* of
-//! slots.
+//! Several settings depend on each other, because of two rules:
 //!
-//! The *provider window* is how long the provider remembers an idempotency key, so that a repeated call sends no second
-//! mail. Its last part, the *margin*, is not relied on. The *relay* is the periodic job that queues due mails.
+//! A Worker locks (*claims*) a mail while it sends it, and the lock must outlast the work. By default that is up to 30
+//! s until the rate limit allows the call (its *slot*), 10 s for the call, 10 s to store the result, and 3 s spare.
+//!
+//! A repeated call sends no second mail only while the provider remembers its idempotency key: the *provider window*.
+//! By default the window is 24 hours, of which the last hour (the *margin*) is not relied on.
 
 use core::time::Duration;
 
@@ -90,11 +91,12 @@ pub struct Timing {
     pub subrequest_budget: u32,
     /// `LONE_DEATHS_MAX`: how often a mail may crash the Worker while it is the only one being sent.
     pub isolated_crashes_max: u32,
-    /// `PENDING_GRACE_MS`: how long the relay waits before queueing a new mail that its own request should have queued.
+    /// `PENDING_GRACE_MS`: how long the cron job waits before queueing a new mail that its own request should have
+    /// queued.
     pub pending_grace: Duration,
     /// `ENQUEUED_PATIENCE_MS`: after how long a queue message counts as lost.
     pub enqueued_patience: Duration,
-    /// `TICK_MS`: the interval between runs of the relay. Shorter waits may use the queue's delay.
+    /// `TICK_MS`: the interval between runs of the cron job. Shorter waits may use the queue's delay.
     pub tick: Duration,
     /// `RETENTION_MS`: how long a finished mail keeps its content, attempts and events.
     pub retention: Duration,
@@ -234,7 +236,7 @@ impl Timing {
         self.slot_interval_ms(Lane::Ordinary)
     }
 
-    /// Time between two slots of a lane, in ms; 0 for no limit.
+    /// The time between two slots for urgent or for ordinary mails, as `lane` selects, in ms; 0 for no limit.
     pub fn slot_interval_ms(&self, lane: Lane) -> i64 {
         let interval = interval_ms(1_000, self.per_second(lane));
         interval.saturating_add(interval / SLOT_MARGIN_DIVISOR)

@@ -1,9 +1,14 @@
-//! The bearer tokens of apps and operators. The settings hold only their SHA-256 hashes. The first eight hex digits of
-//! a hash are the token's *id*, which also serves as its name if it has none.
+//! Reads and checks the bearer tokens of apps and operators. Only their SHA-256 hashes are configured, in Worker
+//! secrets (Cloudflare's encrypted settings) of two forms:
 //!
-//! The hashes are stored in Worker secrets (Cloudflare's encrypted settings) of two forms: a list such as
-//! `OPERATOR_TOKENS`, and *single-token secrets* named `OPERATOR_TOKEN_…`. Cloudflare never shows a secret again, so
-//! nothing can be appended to the list. `sealpost token add` therefore creates a single-token secret.
+//! - A list: `OPERATOR_TOKENS` is `ada:9f86d081…,60303ae2…`.
+//! - A single token with its restrictions: `OPERATOR_TOKEN_BO` is `bo:fd61a03a… role=support`.
+//!
+//! `sealpost token add` creates the second form, because Cloudflare never shows a secret again, so nothing can be
+//! appended to the list.
+//!
+//! The first eight hex digits of a hash are the token's *id*. A token without a name, like `60303ae2`, is called by its
+//! id.
 
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -48,7 +53,8 @@ impl Token {
         &self.rules
     }
 
-    /// The token's own restrictions that the app's effective rules remove or loosen.
+    /// Lists the restrictions that are stored with this token, but that an overriding setting has removed or loosened.
+    /// `app` has the restrictions that are in force.
     pub fn dropped_by(&self, app: &App) -> Vec<String> {
         apps::parse(&self.rules).unwrap_or_default().dropped_by(app)
     }
@@ -66,8 +72,8 @@ impl core::fmt::Debug for TokenList {
 }
 
 impl TokenList {
-    /// Reads the list `name`, such as `OPERATOR_TOKENS`, and the secrets like `OPERATOR_TOKEN_…`. The list has comma-separated SHA-256
-    /// hashes in hex, each with an optional name: `night-shift:9f86…`. A secret has one such entry, and then its rules.
+    /// Reads the list `name`, such as `OPERATOR_TOKENS`, and then the single-token secrets, such as
+    /// `OPERATOR_TOKEN_BO`.
     ///
     /// A deployment cannot read single-token secrets to validate them. An invalid one is therefore listed in `broken`
     /// and ignored, instead of stopping all mail.
@@ -79,16 +85,16 @@ impl TokenList {
         let mut list = Self::parse(name, read::list(lookup, name))?;
         // `OPERATOR_TOKENS` becomes `OPERATOR_TOKEN_`.
         let prefix = format!("{}_", name.trim_end_matches('S'));
-        let mut secrets = lookup.names();
-        secrets.retain(|secret| secret.starts_with(&prefix));
-        secrets.order_by_key(String::clone);
-        for secret in secrets {
-            let text = read::optional(lookup, &secret).unwrap_or_default();
+        let mut secret_names = lookup.names();
+        secret_names.retain(|secret_name| secret_name.starts_with(&prefix));
+        secret_names.order_by_key(String::clone);
+        for secret_name in secret_names {
+            let text = read::optional(lookup, &secret_name).unwrap_or_default();
             let (entry, rules) = text.split_once(char::is_whitespace).unwrap_or((&text, ""));
             let rules = rules.trim().to_owned();
-            match token(entry, &secret) {
+            match token(entry, &secret_name) {
                 Some(token) if are_valid_rules(&rules) => list.tokens.push(Token { rules, ..token }),
-                _ => list.broken.push(secret),
+                _ => list.broken.push(secret_name),
             }
         }
         Ok(list)
@@ -181,8 +187,8 @@ pub fn is_name(name: &str) -> bool {
     name.len() <= NAME_CHARS_MAX && is_ascii_word(name, b"-_")
 }
 
-/// Parses an entry of the form `hash` or `name:hash`. `secret` names the Worker secret that it came from.
-fn token(entry: &str, secret: &str) -> Option<Token> {
+/// Parses an entry of the form `hash` or `name:hash`. `secret_name` is the setting that it came from.
+fn token(entry: &str, secret_name: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
         Some((name, hash)) if is_name(name.trim()) => (Some(name.trim()), hash),
         Some(_) => return None,
@@ -192,7 +198,7 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
     Some(Token {
         name: name.map_or_else(|| token_id(&hash), str::to_owned),
         hash,
-        secret: secret.to_owned(),
+        secret: secret_name.to_owned(),
         rules: String::new(),
     })
 }

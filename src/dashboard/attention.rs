@@ -1,11 +1,5 @@
-//! Renders the dashboard's lists of what needs attention: mails that wait, have an unknown outcome, are stuck or did
-//! not arrive, quarantined input, and events that the app has not accepted.
-//!
-//! A *dead letter* is a mail that is stuck until an operator retries or cancels it. *Quarantined input* (`parking` and
-//! `parked` in URLs) is a message or event that Sealpost could not read. A *report* is the provider's event about a
-//! delivery or bounce.
-//!
-//! `button_if_effective` renders a button only if a dry run of its operation would change something.
+//! Renders the dashboard's lists of what needs attention. Each public function turns one kind of item into a table,
+//! with filters and with buttons for the remedies. For example, `waiting` lists unsent mails and offers to cancel them.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -68,6 +62,7 @@ pub(super) fn waiting(list: &ListContext<'_>, items: &[Mail]) -> Markup {
     }
     // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
+        // The button appears only if a dry run shows that it would cancel something.
         actions.push(list.button_if_effective("purge", Fields::one("family", family), "Cancel all these"));
     }
     html! {
@@ -112,6 +107,7 @@ pub(super) fn unknown(list: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
     mails(list, "Since", &rows)
 }
 
+/// Renders the dead letters: mails that are stuck until an operator retries or cancels them.
 pub(super) fn dead_letters(list: &ListContext<'_>, items: &[DeadMail]) -> Markup {
     let visit = list.visit;
     // A retry cannot help if the mail's family (its kind) is no longer configured, or if its data is invalid.
@@ -196,6 +192,8 @@ fn quarantined_actions(list: &ListContext<'_>, entry: &Quarantined) -> Markup {
     }
 }
 
+/// Renders the quarantine: messages and events that Sealpost could not read. In URLs, this list is `parking`, and one
+/// entry is `parked`.
 pub(super) fn quarantine(list: &ListContext<'_>, items: &[Quarantined]) -> Markup {
     let visit = list.visit;
     let states = [

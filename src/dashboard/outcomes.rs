@@ -1,9 +1,5 @@
 //! Describes an operation's result as a sentence for the dashboard: "3 mails will be canceled." after a dry run, and "3
 //! mails were canceled." after the real run.
-//!
-//! Among the operations, `Purge` cancels mails in bulk, and `TryNow` makes failed mails due at once (`woken`).
-//! `RetryDead` retries dead letters, which are mails that were stuck. `Resolve` records an operator's decision about a
-//! mail with an unknown outcome, and `Forget` erases a person's data. A *family* is a kind of mail.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -27,6 +23,8 @@ pub(super) enum Tense {
 
 /// Whether the operation that gave this response changes anything.
 pub(super) fn has_effect(response: &OperationResponse) -> bool {
+    // Each line is an operation that found nothing to do. For example, `Purge` (a bulk cancellation) matched no mail,
+    // or `TryNow` made no failed mail due.
     let changes_nothing = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
         || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
         || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
@@ -53,7 +51,7 @@ pub(super) fn has_warning(response: &OperationResponse) -> bool {
         || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
 }
 
-/// Whether the same decision had already been recorded.
+/// Whether the operator's decision about a mail with an unknown outcome had already been recorded.
 const fn is_duplicate(resolved: &Resolved) -> bool {
     match resolved {
         Resolved::SentAgain(mail) => mail.duplicate,
@@ -61,7 +59,7 @@ const fn is_duplicate(resolved: &Resolved) -> bool {
     }
 }
 
-/// Lists the data that `forget` erases, such as "2 attachments".
+/// Lists the personal data that the operation `forget` erases, such as "2 attachments".
 fn erased(removed: &Removed) -> Vec<String> {
     let kinds = [
         (removed.contents, "mail text"),
@@ -82,11 +80,11 @@ fn erased(removed: &Removed) -> Vec<String> {
     found.map(|(count, thing)| counted(count, thing)).collect()
 }
 
-/// What became of the dead letters that an operator retried.
+/// The results of retrying dead letters, which are mails that were stuck until an operator acted.
 #[derive(Default)]
 struct RetryCounts {
     retried: i64,
-    /// These must not be sent any more.
+    /// The mails that were closed instead of retried, because they are expired, suppressed or replaced.
     ended: i64,
     unreadable: i64,
 }
@@ -115,6 +113,7 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
         1 => format!("1 {thing} {be} {participle}."),
         _ => format!("{} {be_plural} {participle}.", counted(count, thing)),
     };
+    // A pause or suppression covers all mails, or one family (kind of mail).
     let scope_text = |scope: &str| match scope {
         "*" => "all mails".to_owned(),
         family => format!("the family {family}"),

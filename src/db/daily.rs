@@ -1,8 +1,10 @@
 //! Enforces `per_day`, an app's daily sending quota. Mails over the quota are held until there is quota again.
 //!
-//! The functions here run no transaction of their own. They add statements to those of the intake (which records
-//! mails), the consumer (which claims, that is leases, mails and sends them) and the relay (the job that queues due
-//! mails every minute).
+//! For example, an app with a quota of 100 has sent 100 mails today. Its next mail is stored but not sent (`hold_new`),
+//! until the cron job finds free quota on the next day (`release`). Mails are counted when they are sent, not when they
+//! are requested: the sending Worker reads the usage (`allowances`), and adds to it just before the call (`count`).
+//!
+//! Each function only adds statements to its caller's transaction.
 
 use serde::Serialize;
 
@@ -17,10 +19,10 @@ use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
-/// The most old counters that one run of the relay deletes.
+/// The most old counters that one run of the cron job deletes.
 const PRUNED_ROWS_MAX: i64 = 5_000;
 
-/// The use of an app's quota, as read for one claimed mail.
+/// The use of an app's quota, as read for one mail that a Worker has locked (claimed) for sending.
 #[derive_with(row)]
 pub struct Allowance {
     /// The mail.
@@ -33,7 +35,7 @@ pub struct Allowance {
     pub ceiling: i64,
     /// The app's count for that day.
     pub counted: i64,
-    /// `counted`, plus what other consumers have claimed and may be about to send.
+    /// `counted`, plus the mails that other Workers have claimed and may be about to send.
     pub used: i64,
     /// If the mail is counted already: how much was used before it.
     pub place: Option<i64>,
@@ -57,7 +59,7 @@ pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewInten
     }
 }
 
-/// Reads the quota use for each mail that a consumer has claimed with `token`. Returns `None` if no app has a quota.
+/// Reads the quota use for each mail that is locked under the id `token`. Returns `None` if no app has a quota.
 pub(super) fn allowances(
     transaction: &mut TransactionBuilder,
     limits: &[DailyLimit],

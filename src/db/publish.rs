@@ -1,8 +1,11 @@
 //! The database side of publishing, which means putting a mail's id into the queue.
 //!
-//! The relay, a job that runs every minute, reserves a page of due mails so that its next run skips them. It sends them
-//! to the queue, and then marks them as `enqueued`. Bulk mails are admitted to the queue only gradually, as the rate
-//! limits allow.
+//! Every minute, a cron job (the *relay*) *reserves* a page of due mails, so that its next run skips them. It sends
+//! their ids to the queue, and then marks the mails as `enqueued`. If it crashes in between, the reservation expires
+//! and a later run publishes them.
+//!
+//! Bulk mails, such as a newsletter, are not reserved. They wait in the database, and each run *admits* only as many to
+//! the queue as the rate limits allow. This file reads the figures for that decision.
 
 use core::time::Duration;
 
@@ -100,8 +103,8 @@ pub async fn mark_published(
     share(world, lane, reservations, world.now(), mark).await.map(drop)
 }
 
-/// If one version of the Worker cannot render a mail, the mail is given up as a dead letter. This is how long it waits
-/// before another version retries it. So does a letterbox row that was refused for an unknown family.
+/// How long a mail or mail request that one version of the Worker could not process waits before another version
+/// retries it. The first version may have lacked its template, for example.
 ///
 /// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
 /// time.
@@ -159,7 +162,7 @@ pub struct Bucket {
 pub struct Page {
     /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
-    /// How many dead letters this page has put back to `retry`.
+    /// How many mails that had been given up as unrenderable were put back to `retry`.
     pub retried_dead_letters: usize,
     /// Whether any row waits in the letterbox, the table into which apps insert mail requests.
     pub has_letterbox_rows: bool,

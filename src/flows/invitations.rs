@@ -269,6 +269,8 @@ fn former_invitations(
     address: &Address,
 ) -> Vec<FormerInvitation> {
     let (programmes, families) = (owners.key_spaces(&request.programme_id), owners.key_spaces(FAMILY));
+    // The invitation's id is hashed with the programme's id, and the mail's key with the family's name. Both get the
+    // app's namespace, so each former namespace gives one such pair.
     let in_spaces = |(programme, family)| {
         let id = invitation_id(&config.recipient_secret, programme, address);
         let identity = Identity::Tuple(vec![(KEY_FIELD.to_owned(), KeyValue::Text(id.clone()))]);

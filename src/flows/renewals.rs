@@ -154,7 +154,8 @@ fn keys_in_space(
     space: &str,
 ) -> Vec<RevisionKey> {
     let stores_fact_keys = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
-    // A key with a `secret_id` is stored. One without is only looked up.
+    // `secret_id` names the hashing secret of a key that is to be stored. It is `None` for a key that is only looked
+    // up.
     let revision_key = |key, secret_id| RevisionKey {
         fact: notice_number,
         key,
@@ -165,8 +166,9 @@ fn keys_in_space(
     let mut fact_keys = facts_for(&config.keys, space, &intent.identity).into_iter();
     for secret in config.keys.accepted() {
         let keys_of_revision = |revision| business_keys(secret, space, &intent.identity, revision);
-        // `fact_keys` is ordered by secret, and the `zip` takes this secret's part. Both kinds of key come once for the
-        // normalised fields, and once more if the app spelt them differently.
+        // Each secret gives one business key and one fact key, or two of each if the app's spelling of the fields
+        // differs from the normalised one. `fact_keys` lists them for all secrets in order, so the `zip` consumes
+        // exactly this secret's.
         for (business_key, fact_key) in keys_of_revision(0).into_iter().zip(&mut fact_keys) {
             keys.push(revision_key(business_key, None));
             keys.push(revision_key(fact_key, stores_fact_keys.then(|| secret.id().to_owned())));

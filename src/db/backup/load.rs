@@ -1,9 +1,12 @@
-//! The transactions of a restore: `begin`, then `clear` and `insert` for each table, `complete`, and finally `open`. If
-//! the backup is outdated, its waiting mails may have been sent since, so they get the status `unknown` and sending is
-//! paused.
+//! The transactions that restore a backup, in their order:
 //!
-//! The database is closed to other writes from the first step to the last, so a restore that crashes is simply run
-//! again. Closing raises `serves_from`, the lowest Worker version that may write, above every release.
+//! 1. `begin` closes the database to all other writes, so a restore that crashes can simply be run again.
+//! 2. `clear` and `insert` replace the rows of each table.
+//! 3. `complete` checks that no row is missing.
+//! 4. `open` allows writes again.
+//!
+//! A mail that was waiting in yesterday's backup may have been sent since. So before an outdated backup is opened,
+//! `mark_unknown` marks such mails as possibly sent, and `pause` stops sending.
 //!
 //! `while_running` begins a transaction that aborts unless this backup is still being restored.
 //! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
@@ -35,7 +38,8 @@ pub const INCOMPLETE: Guard = Guard("restore_incomplete");
 const ROWS_MAX: u32 = 2_000;
 /// The same limit for tables with long bodies.
 const BODIES_MAX: u32 = 200;
-/// The `serves_from` of an open database, as the first migration sets it.
+/// The value of `serves_from`, the lowest Worker version that may write, in an open database. `CLOSED` is above every
+/// release.
 const OPEN: i64 = 1;
 
 fn table_names() -> Value {

@@ -1,8 +1,11 @@
 //! Reads the whole database for a backup, and loads a backup into it.
 //!
-//! A database is closed, and refuses ordinary writes, during a restore or a move to another database. Closing works
-//! through the schema guard, the version check with which other writes begin. The transactions here must run while it
-//! is closed, so they omit that guard, and their caller checks the version.
+//! During a restore or a move to another database, the database must refuse ordinary writes: it is *closed*. Those
+//! writes begin by checking that the Worker's schema version is at least the stored number `serves_from`. Closing
+//! raises that number to a million, so that every Worker fails the check.
+//!
+//! The transactions here must run while the database is closed, so they omit the check, and their caller compares the
+//! versions.
 
 pub mod load;
 pub mod moves;
@@ -146,10 +149,11 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Stores a deployment's marker in `restored`, unless the database is closed.
+/// If the database is open, stores the marker that allows this Worker to reopen it later. The marker shares a list with
+/// the ids of outdated backups.
 ///
-/// `deploy --leave-mails` switches databases without a backup, and gives the Worker a marker. That Worker reopens only
-/// a database that has the marker. One without it was closed before the switch, and its mails may have been sent since.
+/// A Worker gets a marker from `deploy --leave-mails`, which switches databases without a backup. A database that lacks
+/// the marker was closed before that switch. It must stay closed, because its mails may have been sent since.
 fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
     if let Some(marker) = marker
         && !state.is_closed

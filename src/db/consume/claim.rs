@@ -1,8 +1,9 @@
-//! The first transaction of the queue consumer, which sends mails. It claims the mails that are due, which is a lease
-//! that keeps other consumers away, and reads everything needed to decide whether to send them.
+//! Locks mails for sending, and reads everything needed to decide whether to send them. This is the first transaction
+//! of a queue consumer.
 //!
-//! A mail that was attempted before has a *frozen request*: the stored bytes of its provider call, which a retry sends
-//! unchanged. One such request can carry a batch of mails.
+//! The queue may deliver one mail's id to two consumers, and only one may send it. So each tries to *claim* the mail,
+//! by writing its own random token and an expiry time into the mail's row. Only the first succeeds. If that consumer
+//! crashes, its claim expires and the mail is queued again.
 
 use std::collections::BTreeMap;
 
@@ -25,8 +26,8 @@ use crate::ports::database::{Database, DatabaseError, Kind};
 /// claimed whole even if it has more.
 const MAILS_MAX: i64 = 500;
 
-/// A claim with `ClaimRequest::slot_by` takes nothing if other consumers already hold this many mails. Those mails are
-/// about to use the rate limit's next slots (turns to call the provider).
+/// The threshold for `ClaimRequest::slot_by`. If other consumers hold this many mails, those are about to use the next
+/// calls that the rate limit allows.
 const CLAIMED_MAILS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
@@ -52,12 +53,12 @@ pub struct ClaimRequest<'a> {
     pub calls_beside_poison: usize,
     /// The most bytes of contents, attachments and stored requests. The first request is claimed even if it is larger.
     pub bytes_max: usize,
-    /// Whether to claim only the mails that may have crashed an earlier consumer, instead of only the others.
+    /// If true, only the mails suspected of crashing a consumer are claimed. If false, only the other mails are.
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
-    /// If set, nothing is claimed unless the rate limit for ordinary mail allows a call by this time, and fewer than
-    /// `CLAIMED_MAILS_MAX` mails are claimed already.
+    /// If set, mails are claimed only if they can go out promptly: the rate limit for ordinary mail allows a call by
+    /// this time, and other consumers hold fewer than `CLAIMED_MAILS_MAX` mails.
     pub slot_by: Option<Millis>,
     /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
@@ -69,7 +70,7 @@ pub struct ClaimRequest<'a> {
 pub struct StoredContent {
     /// The mail.
     pub id: String,
-    /// The content as JSON. `None` if the mail already has a frozen request.
+    /// The content as JSON. `None` if an earlier attempt has stored the finished provider request (`FrozenRequest`).
     pub content: Option<String>,
     /// The recipient's time zone. It is empty if the content is unreadable.
     pub time_zone: Option<String>,

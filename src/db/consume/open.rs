@@ -1,9 +1,13 @@
-//! The transaction that a queue consumer runs before each round of provider calls, for mails that it has claimed
-//! (leased).
+//! Records calls to the mail provider just before they are made.
 //!
-//! It stores (freezes) the exact bytes of new requests, reserves a slot (a time to call) in each rate limit, and opens
-//! an attempt for each mail. After a crash, an open attempt shows that the provider may have the mail. To save a round
-//! trip, the transaction also writes (settles) the previous round's outcomes.
+//! A Worker may crash during a call, and the next Worker must then know that the provider may have the mail. So every
+//! call is written down first. For a call with two mails, one transaction:
+//!
+//! 1. stores (*freezes*) the HTTP body, so that a retry sends the same bytes;
+//! 2. inserts an attempt for each of the two mails, which is *open* until its outcome is written;
+//! 3. reserves a time at which the rate limits allow the call (a *slot*).
+//!
+//! To save a round trip, the same transaction also writes the outcomes of this Worker's previous calls.
 
 use libsql::Value;
 use serde::Serialize;
@@ -28,7 +32,8 @@ pub struct Opening<'a> {
     pub id: &'a str,
     /// The provider that it is for.
     pub provider: &'a str,
-    /// Whether it goes by SMTP. Its attempt then counts as possibly accepted only after [`hand_over`].
+    /// True for SMTP, which is a dialogue of several steps, and false for HTTP. An SMTP attempt counts as possibly
+    /// accepted only after [`hand_over`].
     pub has_dialogue: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
@@ -36,7 +41,7 @@ pub struct Opening<'a> {
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
-    /// Whether it uses the urgent or the ordinary rate limits. The two lanes share no bucket.
+    /// Whether it counts against the rate limits for urgent mail, or the separate ones for ordinary mail.
     pub lane: Lane,
     /// The slots that it reserves, one in each rate limit that applies.
     pub slots: &'a [SlotReservation],
@@ -75,19 +80,19 @@ pub struct OpeningMail<'a> {
 pub struct SlotReservation {
     /// The name of the rate limit.
     pub bucket: String,
-    /// The next free slot, as the claim read it (Unix ms).
+    /// The limit's next free slot, as read when the mails were locked (Unix ms).
     pub begins_at: i64,
     /// How long the next call has to wait after this one.
     pub ms: i64,
 }
 
-/// The input of [`open`].
+/// The arguments of [`open`]. The requests to the provider are in `openings`.
 pub struct OpenRequest<'a> {
-    /// The token that proves this consumer's claim on the mails.
+    /// The id of this Worker's lock on the mails.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
-    /// When a probe (a call that tests whether a pause can end) times out, so that another consumer may probe.
+    /// The deadline for the test of `probed_pauses`, after which another Worker may test them.
     pub probe_ends: Millis,
     /// `PROVIDER_SCOPE`: a label for our provider account. It is stored with new requests, so that they are never sent
     /// through another account.
@@ -100,7 +105,8 @@ pub struct OpenRequest<'a> {
     pub openings: &'a [Opening<'a>],
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
-    /// The expired pauses that these requests probe, each named by its scope: `*`, a kind of mail, or a provider.
+    /// When a pause of sending expires, one call first tests (probes) whether sending works again. These are the pauses
+    /// that the calls test, each named by what it covers: `*`, a kind of mail, or a provider.
     pub probed_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
@@ -119,7 +125,7 @@ pub struct OpenedAttempt {
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// The result of writing the changes and the findings.
+    /// The result of writing `OpenRequest::changes` and `OpenRequest::findings`.
     pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
     pub states: Vec<MailState>,
@@ -162,7 +168,8 @@ impl OpenRequest<'_> {
         json(&items)
     }
 
-    /// The reserved slots as JSON. Each identifies its call by the attempt of the call's first mail.
+    /// The slots that the calls take, as JSON for the SQL parameter `:takes`. Each identifies its call by the attempt
+    /// of the call's first mail.
     fn slots_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
@@ -187,7 +194,7 @@ impl OpenRequest<'_> {
 
 /// Writes the changes, freezes the new requests, and opens attempts for those that may be called.
 ///
-/// Safe to repeat: requests and attempts have fixed ids, the other statements require the claim's token, and the slots
+/// Safe to repeat: requests and attempts have fixed ids, the other statements require the lock's token, and the slots
 /// are computed from the stored attempts.
 ///
 /// # Errors
@@ -224,7 +231,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
-    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, findings);
+    let mut outcomes = SettleStatements::add(&mut transaction, token, now, changes, findings);
     transaction.add(query!("consume/freeze", mails = &mails, token, now, provider_scope));
     for bodies in bodies {
         transaction.add(query!(
@@ -259,11 +266,11 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let attempts = transaction.fetch(query!("consume/opened", mails, token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
     // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
-    settlement.wake(&mut transaction, now);
+    outcomes.wake(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
-        settled: settlement.read(&results, now)?,
+        settled: outcomes.read(&results, now)?,
         states: results.all(&states)?,
     })
 }
@@ -271,10 +278,10 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
 /// Marks SMTP attempts as possibly accepted, just before the final dot, which ends the message, is sent. Returns the
 /// attempts that may go on.
 ///
-/// It also closes the attempts that have `finished`, so that a crash does not lose their known outcomes. Settling later
-/// writes those changes again, in full.
+/// It also closes the attempts that have `finished`, so that a crash does not lose their known outcomes. A later
+/// transaction writes those changes again, in full.
 ///
-/// Repeatable: only open attempts of the claim are changed.
+/// Repeatable: it changes only open attempts of the mails that this Worker has locked.
 pub async fn hand_over(
     database: &impl Database,
     token: &str,
@@ -283,7 +290,8 @@ pub async fn hand_over(
     finished: &[Change],
 ) -> Result<Vec<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    // Skip mails with refused recipients. They must not become `sent` until settling also records who was left out.
+    // Skip mails with refused recipients. They may become `sent` only in the later transaction, which also records who
+    // was left out.
     let finished = Vec::from_iter(
         finished
             .iter()

@@ -1,11 +1,9 @@
-//! Settles mails: writes the outcomes of provider calls, and starts or ends the pauses that follow from them.
+//! Writes the outcomes of provider calls, which is called *settling* the mails. A Worker does this after its last call
+//! and, as part of the transaction in `open.rs`, between two rounds of calls.
 //!
-//! This is the queue consumer's last transaction. The same statements also begin the transaction in `open.rs`, between
-//! two rounds of calls.
-//!
-//! A *pause* stops sending for a *scope*: all mail, one kind of mail, or one provider. When it expires, one trial call
-//! (the *probe*) tests whether sending works again. To *wake* a mail is to make it due at once. `token` identifies the
-//! caller's lease on its mails and probes.
+//! An outcome can affect other mails too. If the provider is down, for example, sending is paused. When the pause
+//! expires, one trial call (the *probe*) goes out. If the probe fails, the pause is renewed for twice as long. If it
+//! succeeds, the pause ends and the waiting mails are *woken*: made due at once.
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
@@ -28,13 +26,15 @@ pub struct Settled {
     pub states: Vec<MailState>,
     /// For each pause in the findings, whether this transaction started it.
     pub begun: Vec<bool>,
-    /// The scopes whose pauses have ended.
+    /// The pauses that have ended, each named by its scope: all mail, one kind of mail, or one provider.
     pub ended: Vec<String>,
     /// The alarms raised because a pause needs an operator.
     pub alarms: Vec<ActiveAlarm>,
 }
 
 /// Writes the mails' new states, and the `findings`: the pauses and runs of refusals that the responses led to.
+///
+/// `token` identifies the caller's lock on its mails and probes.
 ///
 /// Safe to repeat. A pause that another Worker started at the same moment is not lengthened again.
 ///

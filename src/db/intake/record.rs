@@ -1,13 +1,11 @@
 //! Records new mails with their keys, contents and attachments, all in one transaction.
 //!
-//! An *intent* is an app's request for one mail. Apps repeat requests, so each intent has a *key* that names what the
-//! mail is about (its *fact*), such as order 7. The first intent with that key is inserted. A later one inserts
-//! nothing, and gets the first one's mail as its result. To correct the mail, the app sends the key with a higher
-//! *revision*.
+//! Apps repeat requests, and a repeat must not create a second mail. So each request for a mail (an *intent*) has a
+//! *key* that names what the mail is about, such as order 7. The first intent with that key is inserted. A later one
+//! inserts nothing, and gets the first one's mail as its result.
 //!
-//! Keys are stored only as hashes. One intent has several: one for each hashing secret in `KEY_SECRETS`, which can be
-//! rotated, and for each namespace that its app has used. The fields named just `secret` have nothing to do with
-//! hashing: they concern a mail's one-time codes and links.
+//! Keys are stored only as hashes. A hash depends on a hashing secret (`KEY_SECRETS`) and on the app's namespace. Both
+//! can change, so an intent carries one hash for each combination under which order 7 may already be stored.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -43,7 +41,8 @@ pub struct NewIntent {
     pub template: Option<&'static str>,
     /// The number that an app raises to send another mail with the same key.
     pub revision: u32,
-    /// A hash of recipient and content under the first secret. It reveals a key that is reused for a different mail.
+    /// A hash of recipient and content, made with the first hashing secret. It reveals a key that is reused for a
+    /// different mail.
     pub fingerprint: String,
     /// The encoding of the fingerprint.
     pub fingerprint_version: u32,
@@ -119,7 +118,8 @@ pub struct NewIntent {
     /// Empty if the mail can have none.
     #[serde(rename = "facts")]
     pub secret_lookup_keys: Vec<String>,
-    /// The one-time codes and links in its content, as canonical JSON.
+    /// The confidential part of its content (one-time codes and links), as canonical JSON. It is unrelated to the
+    /// hashing secrets.
     pub secret: Option<String>,
     /// How many exact copies of this intent follow in the request.
     pub copies: u32,
@@ -145,7 +145,7 @@ pub struct NewAttachment {
 pub struct NewKey {
     /// The hash of the intent's key.
     pub key: String,
-    /// The secret that made it.
+    /// The id of the hashing secret that `key` was made with.
     pub secret_id: String,
     /// The fingerprint, hashed with the same secret. Only the keys of the app's current namespace have it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -183,7 +183,8 @@ pub struct RecordedIntent {
     pub cause: Option<String>,
     /// Whether the mail was found by the intent's key. Otherwise the intent was merged into it by `send_id`.
     pub by_key: bool,
-    /// Whether the key is known with a different fingerprint. Only replays report this; other requests are refused.
+    /// Whether the key is already stored with a different fingerprint. Only a replay (a backlog that an app submits)
+    /// reports this; other requests are refused.
     pub changed: bool,
     /// `stored` if the mail has this request's one-time codes and links, `reused` if it has an earlier request's.
     pub secret: Option<String>,

@@ -9,7 +9,7 @@
 //! - Lifting that one too must *wake* the mails: make them due now instead of at 18:00. One trial call (the *probe*)
 //!   then goes first, to test whether sending works.
 //!
-//! Each transaction that can end a pause wakes mails, and so does each *tick*, the job that runs every minute.
+//! Each transaction that can end a pause wakes mails, and so does the cron job, every minute.
 
 use core::time::Duration;
 
@@ -26,8 +26,8 @@ use crate::mail::time::Millis;
 use crate::mail::wait::{Ends, Wait};
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The most mails that one transaction wakes; each costs an update and an event. The next tick continues, and usual
-/// rate limits allow fewer mails a minute anyway.
+/// The most mails that one transaction wakes; each costs an update and an event. The cron job continues, and usual rate
+/// limits allow fewer mails a minute anyway.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
 /// How many mails are woken to test whether the provider's quota is available again. One would do, but it may have been
 /// canceled or suppressed.
@@ -108,8 +108,9 @@ pub async fn set(
         note = by.note,
         selection = by.selection
     ));
-    // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
-    // The statement also removes a full pause whose probe has the id `token`, but no probe has an empty id.
+    // First remove any pause that stops only bulk mails and retries, because it would let other mails pass. The
+    // statement's other caller passes a `token` to also end the pause that it has probed. The empty token disables that
+    // part.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
     transaction.add(query!("operate/set_pause", scope, reason, until, now = by.now));
@@ -141,8 +142,8 @@ pub struct Lifted {
 
 /// Lifts a pause by making it expire now, so a new probe goes first; the result of a probe in flight is ignored.
 ///
-/// Up to `WAKE_ROWS_MAX` mails are woken, and later ticks or lifts wake the rest. If another pause is stored behind
-/// this one, it takes over and no mail is woken.
+/// Up to `WAKE_ROWS_MAX` mails are woken, and the cron job or another lift wakes the rest. If another pause is stored
+/// behind this one, it takes over and no mail is woken.
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
     let mut transaction = TransactionBuilder::write();

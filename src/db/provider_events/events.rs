@@ -1,11 +1,12 @@
-//! Stores the events that a provider reports about mails (delivered, bounced, complained and so on) in the table
-//! `receipts`, and applies their effects. An event is matched to its mail, proves that the provider accepted that mail,
-//! updates its delivery result, and may suppress the recipient.
+//! Stores the events that a provider reports about mails in the table `receipts`, and applies their effects. A
+//! permanent bounce, for example, proves that the provider accepted the mail, sets its delivery result to `bounced`,
+//! and blocks further mail to the recipient.
 //!
-//! The statements for the effects apply to all events that have a mail and are not marked as processed. One transaction
-//! stores an event, applies the effects and sets the mark, so no event is marked without its effects, and none is left
-//! half done. An event whose mail cannot be found yet is matched later: when the result of the send is written (the
-//! mail is *settled*), or by the relay, which runs every minute.
+//! One transaction stores an event, applies its effects and marks it as processed, so no event is left half done. The
+//! statements for the effects need no event id: they cover every unprocessed event whose mail is known.
+//!
+//! An event can arrive before Sealpost has stored the provider's id of the mail. It is then matched later: when that id
+//! is written, or by the cron job (the *relay*).
 
 use std::sync::OnceLock;
 

@@ -1,9 +1,12 @@
-//! Queries for *ambiguous* mails: the provider may have accepted them, but no clear response arrived. Such a mail gets
-//! the state `unknown` once it cannot be retried.
+//! Queries that help to find out whether a mail was sent, when the call to the provider got no clear response. After a
+//! timeout, for example, the provider may have the mail under an id that we never received. Once such a mail cannot be
+//! retried, its state is `unknown`. There are two ways to prove that it was sent:
 //!
-//! Two things can prove that such a mail was sent. A provider event may match it by recipient and subject
-//! (`ambiguous_mails`). Or a *look-up* finds it in the provider's list of sent mails; `begin` and `finish` are the
-//! transactions before and after those API calls. Each call uses one *slot*, a turn in the provider's rate limit.
+//! A delivery event may arrive with the same recipient and subject. `ambiguous_mails` reads the mails to compare it
+//! with.
+//!
+//! Or a *look-up* finds the mail in the provider's list of sent mails. `begin` reserves times (*slots*) in the rate
+//! limit for those API calls, and `finish` stores the result.
 
 use serde::Serialize;
 

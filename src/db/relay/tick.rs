@@ -56,9 +56,6 @@ pub struct TickFollowUp {
 
 /// Updates the relay's health row, and does the housekeeping.
 ///
-/// It matches provider events to mails, updates delivery statistics, prunes old mails and idle rate limits, releases
-/// mails that are no longer held back, updates the dashboard's chart and checks the alarms.
-///
 /// Safe to retry: a second run writes the same health row, and prunes the next mails.
 ///
 /// # Errors
@@ -70,11 +67,14 @@ pub async fn record_tick(
     tick: &TickRecord,
 ) -> Result<TickFollowUp, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
+    // Match provider events that arrived before their mail was known, and update the delivery statistics.
     transaction.add_all(events::match_late_events(now));
     rates::count(&mut transaction);
+    // Pause the kinds of mail (families) that have `pause_on_bounces` and too many bounces or complaints.
     let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
     let guarded_families = Vec::from_iter(guarded.map(|family| family.name));
     rates::pause_bouncing(&mut transaction, &guarded_families, now);
+    // Record this run for `/health`, and count the mails that are still due.
     let remaining = transaction.fetch(query!(
         "relay/tick",
         now,
@@ -82,6 +82,7 @@ pub async fn record_tick(
         moved = tick.moved,
         broker_error = tick.queue_error
     ));
+    // Delete the rows of idle rate limits.
     transaction.add(query!(
         "relay/prune_buckets",
         full_since = now.get().saturating_sub(BUCKET_IDLE_MS),
@@ -90,6 +91,7 @@ pub async fn record_tick(
     if config.app_endpoints.is_empty() {
         transaction.add(query!("app_events/stop_webhook"));
     }
+    // Remove the content and history of mails whose retention period is over.
     let pruned = prune::add(
         &mut transaction,
         now,
@@ -120,6 +122,7 @@ pub async fn record_tick(
         rows_max = pauses::WAKE_ROWS_MAX
     ));
     let day_due = transaction.fetch(reconciliations::due(now));
+    // Update the dashboard's chart, and raise or end alarms.
     samples::record_sample(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, &config.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
