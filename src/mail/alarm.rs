@@ -1,14 +1,9 @@
 //! Alarms: the conditions that need an operator, each with its code and its advice. They are logged, and posted to
 //! `ALARM_URL`. A fault that recovers by itself raises no alarm.
 //!
-//! Each alarm is reported with a count, which "these mails" and "this many" refer to. The texts also use these terms:
-//!
-//! - A *family* is a kind of mail. Its `max_per_recipient` limits the mails to one person.
-//! - `per_day` is an app's daily quota of mails.
-//! - The *relay* is the job that queues due mails every minute, and a *consumer* takes them off the queue to send them.
-//! - The *letterbox* is a table into which apps insert mails by SQL.
-//! - The *fallback* is a second provider, and Turso is the hosted alternative to the Durable Object's database.
-//! - `try-now` and `retry-events` are subcommands of `sealpost`.
+//! For example, when 12 mails have been due for over ten minutes, the operator gets the code `rows_late`, the count 12,
+//! and the advice from `Alarm::text`. In that advice, "these mails" and "this many" refer to the count, and a *family*
+//! is a kind of mail, such as a password reset.
 
 use core::time::Duration;
 
@@ -91,9 +86,11 @@ impl Alarm {
     /// The description and advice that an operator receives.
     pub const fn text(self) -> &'static str {
         match self {
+            // The relay is the job that queues due mails every minute, and the consumer sends them from the queue.
             Self::RowsLate => {
                 "Mails have been due for more than ten minutes. Run sealpost explain on one to see why: relay, queue, consumer or provider."
             }
+            // The letterbox is a table into which apps insert mails by SQL.
             Self::LetterboxLate => {
                 "Rows have waited in the letterbox for more than ten minutes. See letters_not_adopted in the log."
             }
@@ -103,12 +100,14 @@ impl Alarm {
             Self::QueueRefuses => {
                 "The queue refuses every message. Nothing is lost: the relay queues them again. Look at the queue in the Cloudflare dashboard."
             }
+            // `try-now`, like `retry-events` below, is a subcommand of `sealpost`.
             Self::ProviderFails => {
                 "The provider gives errors or no response, and these mails wait for a retry. Look at its status page; once it has recovered, try-now retries them at once."
             }
             Self::SendingPaused => {
                 "Sending is paused, and the mails wait. Run sealpost causes to see what to fix, then lift the pause."
             }
+            // The fallback is a second provider, for outages.
             Self::ProviderDown => {
                 "A provider is paused. Mails that it has certainly not accepted go through the fallback until it recovers. Run sealpost causes to see whether there is something to fix."
             }
@@ -133,6 +132,7 @@ impl Alarm {
             Self::RecipientLimit => {
                 "Within the last hour, a family's max_per_recipient has kept mails from somebody. Look for a loop in the app or a bot at one of its forms. If the mails are wanted, raise the limit and send each of them again: none goes out by itself."
             }
+            // `per_day` is an app's daily quota of mails.
             Self::AppLimitNear => {
                 "An app has used at least 80% of its per_day. Its bulk mails wait from now on, and at the limit urgent ones do too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
             }
@@ -154,6 +154,7 @@ impl Alarm {
             Self::ComplaintsHigh => {
                 "At least 0.06% of the recent mails were marked as spam, which puts the account with the provider at risk. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
+            // Turso is the hosted alternative to the Durable Object's database.
             Self::DatabaseLarge => {
                 "The database has this many megabytes. The dashboard says how long its free space lasts. Lower RETENTION_MS, set DELETE_AFTER_DAYS, or move to Turso."
             }

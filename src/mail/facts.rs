@@ -90,7 +90,7 @@ pub struct Mail {
     /// The hash of its frozen request, once it has one.
     pub request_sha256: Option<String>,
     pub provider: Option<String>,
-    /// The account that its frozen request is for.
+    /// The provider account that its frozen request is for. This is unrelated to the scope of a pause.
     pub provider_scope: Option<String>,
     /// Whether this mail has become needless: it is an operator's resend of a mail with an unknown outcome, and the
     /// original or an earlier resend has since proved to be sent.
@@ -259,7 +259,7 @@ impl Suppression {
 /// The parts of the deployed configuration that affect whether a mail is sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Program<'a> {
-    /// The families and templates of this version.
+    /// The deployed families, each with the version of its template.
     pub kinds: &'a [FamilyVersion],
     /// The providers, and which family uses which.
     pub providers: &'a Providers,
@@ -308,8 +308,8 @@ impl Program<'_> {
         !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.family_has(mail, |family| family.urgent))
     }
 
-    /// Whether the mail's frozen request is reused. A request for an account or provider that the family has stopped
-    /// using is replaced, unless it may have been accepted.
+    /// Whether the mail's frozen request is reused. It always is if it may have been accepted. Otherwise its account
+    /// must still be configured, and its family must still use its provider.
     pub(super) fn keeps_request_of(&self, mail: &Mail) -> bool {
         let is_still_usable = || self.has_account_of(mail) && self.family_still_uses_provider_of(mail);
         mail.request_sha256.is_some() && (mail.may_have_been_accepted() || is_still_usable())

@@ -1,5 +1,7 @@
-//! The mail providers as the sending rules see them: each one's capabilities, which family (kind of mail) uses which
-//! provider, and the fallback for outages.
+//! Describes each mail provider's capabilities, and which provider sends which *family* (kind of mail).
+//!
+//! A family's own provider overrides the default one. For example, with Resend as the default, SMTP for invoices and
+//! Cloudflare as the fallback, an invoice goes by SMTP, or by Cloudflare while SMTP is paused after failures.
 
 use std::collections::BTreeMap;
 
@@ -93,7 +95,7 @@ impl Providers {
         self.in_use().any(|provider| provider != self.usual)
     }
 
-    /// Returns the fallback, unless it is also the default provider or that of a family.
+    /// Returns the fallback provider if it is used only as a fallback, and `None` if it also has mails of its own.
     pub fn standby(&self) -> Option<&'static str> {
         self.fallback
             .filter(|fallback| *fallback != self.usual && self.of_families.values().all(|primary| primary != fallback))

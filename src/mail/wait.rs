@@ -1,6 +1,8 @@
-//! The table of reasons why a mail that is due is held back, such as a pause (a stop ordered by an operator or a
-//! circuit breaker) or a rate limit. Each entry defines the *cause* (the code stored with the mail), what ends the
-//! wait, whether the mail counts as late, and the texts for operators. A *family* is a kind of mail.
+//! The table of reasons why a mail that is due is held back. The sending code, the alarms and the dashboard all read
+//! it, so that they treat each reason alike.
+//!
+//! For example, an operator pauses a *family* (kind of mail). Its due mails are stored with the reason code, or
+//! *cause*, `paused`. The entry `Paused` says that they resume when the pause ends, and raise no alarm for being late.
 //!
 //! SQL queries receive their lists of causes from this table. The schema has to repeat the causes that do not count as
 //! late, so a test compares the two.

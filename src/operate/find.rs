@@ -73,8 +73,8 @@ impl Scan {
     fn merge(&mut self, exact: &Matches, cursor: &Cursor, page: &Page) {
         // The first page also lists exact matches that are older than its scanned range, so that a pasted id is found
         // at once. Later pages list only those within their own range that the first page has not shown.
-        let lowest_exact = if page.after.is_some() { self.scanned_to } else { 0 };
-        let range = lowest_exact..cursor.lowest_listed.unwrap_or(i64::MAX);
+        let lowest_exact_seq = if page.after.is_some() { self.scanned_to } else { 0 };
+        let range = lowest_exact_seq..cursor.lowest_listed.unwrap_or(i64::MAX);
         self.seqs
             .extend(exact.rows.iter().map(|row| row.seq).filter(|seq| range.contains(seq)));
         self.seqs.order_by_key(|seq| core::cmp::Reverse(*seq));

@@ -33,9 +33,10 @@ const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// Whether a pause affects enough mail to be reported. Its `scope` is `*` (all mail), a family (kind of mail), or
 /// `provider:NAME`.
-fn is_wide(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
+fn is_relevant(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
     let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) else {
-        // A family's pause counts only if no operator chose it.
+        // A pause of all mail always counts. A family's counts if it began automatically, or with the restore of a
+        // backup.
         return pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str();
     };
     let is_paused = |provider| {
@@ -67,13 +68,13 @@ fn is_serious(pause: &Pause, config: &Config, now: Millis) -> bool {
 /// Checks the stored data and the settings. The troubles are in the order of the response.
 fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
     let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
-    // `schema_serves_from` is the oldest schema version that a Worker may expect and still use this database. The
-    // special value `CLOSED` blocks all writes during a move or a restore.
+    // The database supports Workers whose `SCHEMA_VERSION` lies from `schema_serves_from` to `schema_version`. During a
+    // move or a restore, the former has the special value `CLOSED`, which blocks all writes.
     let is_closed = stored.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
     let is_too_old = stored.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
     let is_too_new = stored.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
     let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
-    let stops_sending = |pause| is_wide(pause, pauses, config) && is_serious(pause, config, now);
+    let stops_sending = |pause| is_relevant(pause, pauses, config) && is_serious(pause, config, now);
     let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
     let checks = [
         (Trouble::DatabaseClosed, is_closed),

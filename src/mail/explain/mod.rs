@@ -2,8 +2,8 @@
 //! mail it calls `next_step`, which also decides for the queue consumer whether to send, delay or stop a mail, so the
 //! explanation matches what will happen.
 //!
-//! A *pause* blocks sending for all mail, a provider or a *family* (kind of mail). A *suppression* blocks a recipient.
-//! A *dead letter* could not be sent and waits for an operator. An *unknown* mail may or may not have been sent.
+//! For example, a due mail whose sending an operator has paused is explained as `Why::Paused`, with the time at which
+//! the pause ends, and the possible actions `LiftPause` and `Cancel`.
 
 mod why;
 
@@ -91,7 +91,7 @@ pub const INVALID_DATA_CAUSES: [&str; 7] = [
     "tags_invalid",
 ];
 
-/// Explains a mail. `conditions` holds the current pauses, suppressions and settings.
+/// Explains a mail. `conditions` holds the current pauses of sending, suppressed (blocked) recipients and settings.
 pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let why = match mail.status {
         Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => {
@@ -108,9 +108,11 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
         Status::Canceled => Why::Canceled,
         // Sealpost only recorded these mails, and sending them is up to another system.
         Status::External | Status::Shadowed => Why::NotOurs,
+        // A dead letter is an unsent mail that was given up, and waits for an operator.
         Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => Why::Incomplete,
         Status::DeadLetter => Why::Dead,
-        // An operator's verdict changes the status, so a resolved mail that is still unknown was resent.
+        // An unknown mail may or may not have been sent. If an operator resolved it and it is still unknown, they chose
+        // to resend it, because the other verdicts change the status.
         Status::Unknown if mail.resolved_at.is_some() => Why::SentAgain,
         Status::Unknown => Why::Unknown,
     };

@@ -1,13 +1,8 @@
 //! The reasons that `sealpost explain` and the dashboard give for a mail's state, with their texts for operators.
 //!
-//! In the texts, "it" is the mail, and:
-//!
-//! - A *family* is a kind of mail. It is *live* unless its mails are on hold or only recorded (*shadow mode*).
-//! - The *relay* is the job that queues due mails every minute.
-//! - A *claim* is a Worker's lease on a mail.
-//! - A *frozen* request is the stored provider request, which retries repeat exactly.
-//! - The *revision* is a number that an app raises to send another mail under the same idempotency key.
-//! - A *dead letter* is an unsent mail that was given up, and waits for an operator.
+//! For example, a mail that is scheduled for tomorrow has the reason `TooEarly`: "It is scheduled for later. The relay
+//! queues it when it is due." In all texts, "it" is the mail, the *relay* is the job that queues due mails every
+//! minute, and a *family* is a kind of mail, such as a password reset.
 
 use serde::Serialize;
 
@@ -138,6 +133,7 @@ impl Why {
     /// that names our account at the provider. A family with `at_least_once` prefers a duplicate to a lost mail.
     pub const fn text(self) -> &'static str {
         match self {
+            // A claim is a Worker's lease on a mail.
             Self::BeingSent => "A Worker is sending it. After a crash, the relay requeues it when its claim expires.",
             Self::ClaimLost => {
                 "Its Worker crashed or lost the database. The relay queues it again, and it goes out twice only if its family has at_least_once."
@@ -158,9 +154,11 @@ impl Why {
             Self::AppLimit => {
                 "Its app has reached its daily limit (per_day), of which the last part is kept for more urgent mail. It goes out in its turn after 00:00 UTC, or when an admin raises the limit, unless it expires first. If the app's token was removed, it waits until the app has a token and a limit again."
             }
+            // A live family sends its mails. Otherwise they are kept for later (hold) or only recorded (shadow mode).
             Self::OnHold => {
                 "Its family is not live in this version. It goes out when a version runs in which the family is live."
             }
+            // A frozen request is the stored provider request, which retries repeat exactly.
             Self::OtherAccount => {
                 "Its request was frozen for another account of the provider. It goes out when PROVIDER_SCOPE names that account again."
             }
@@ -173,6 +171,7 @@ impl Why {
             Self::TakenWithoutReports => {
                 "The mail server accepted it. SMTP has no delivery reports, so later bounces go to the sender's inbox."
             }
+            // An app raises the revision to send another mail under the same idempotency key.
             Self::Delivered => "It was delivered. To send a second mail, use a higher revision.",
             Self::Unwanted => {
                 "It was delivered, and the recipient marked it as spam: they are suppressed, unless that was lifted."
@@ -194,6 +193,7 @@ impl Why {
             Self::FirstWasSent => {
                 "This copy is not needed, because the first mail proved to have gone out. Nothing is missing."
             }
+            // A dead letter is an unsent mail that was given up, and waits for an operator.
             Self::Replaced => "It was a dead letter, and an operator sent it again. The new mail takes its place.",
             Self::NotOurs => "Nothing goes out from here: another system sends it, or it is in shadow mode.",
             Self::Dead => "It cannot go on by itself, and nothing went out. Fix the cause and retry it, or cancel it.",

@@ -75,10 +75,10 @@ impl<'a> Checks<'a> {
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut current_errors = Problems::default();
         // `open` splits the JSON object into its fields. Its errors, such as an unknown field, are never deferred.
-        let opened = sent.open(&mut current_errors, IntentRequest::take);
+        let json_fields = sent.open(&mut current_errors, IntentRequest::take);
         let is_well_formed = current_errors.found() == 0;
         // The Resend-compatible API has no JSON in this format, and supplies the fields in `ready` instead.
-        let request = sent.ready.as_ref().or(opened.as_ref());
+        let request = sent.ready.as_ref().or(json_fields.as_ref());
         let intent = request.and_then(|request| self.check_fields(request, &sent.place, &mut current_errors));
         let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
@@ -201,7 +201,8 @@ impl<'a> Checks<'a> {
         // 5. Whether the template can render the data, and the provider can send the mail. An error is deferred.
         let refusal = families
             .invalid_data(family, &content, &attachments)
-            // A mail that is sent again (`revision` above 0) may omit its one-time codes, to reuse the earlier ones.
+            // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
+            // and may omit the codes to reuse the earlier ones.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| refusal_for(error, request, place));
         let optional_members = content.optional_members();

@@ -89,9 +89,9 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
         return NextStep::NotDue(Why::WaitsForRateLimit, None);
     }
     // If one of several recipients was suppressed after freezing, a new request has to leave them out.
-    let names_nobody_suppressed = conditions.suppression_in_request(mail, now).is_none();
+    let may_mail_all_recipients = conditions.suppression_in_request(mail, now).is_none();
     NextStep::Send(
-        if conditions.program.keeps_request_of(mail) && names_nobody_suppressed {
+        if conditions.program.keeps_request_of(mail) && may_mail_all_recipients {
             Payload::Frozen
         } else {
             Payload::New
@@ -99,8 +99,8 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     )
 }
 
-/// Returns the first reason why the mail must not be sent any more, with the state in which it ends unless a
-/// provider may have accepted it.
+/// Returns why the mail must not be sent any more, and its final state. If several reasons apply, the first below wins.
+/// The caller makes the state `Unknown` if a provider may have accepted the mail.
 fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<(Status, Cause)> {
     let program = &conditions.program;
     let is_due = if_future(mail.due_at(), now).is_none();
@@ -111,7 +111,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     let can_be_stopped = !mail.must_be_repeated_for_others();
     // `copied_recipients` counts the recipients to whom an operator has resent this mail. `recipients` is empty if
     // there is only one, so any copy then covers them all.
-    let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
+    let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.deduplicated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
         // The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
@@ -119,7 +119,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         // The mail is an operator's resend, and the original turned out to have been sent.
         Some((Status::Canceled, Cause::FirstWasSent))
-    } else if is_copied && mail.copied_recipients >= mail.recipients.len() {
+    } else if was_resent && mail.copied_recipients >= mail.recipients.len() {
         Some((Status::Canceled, Cause::ReplacedByCopy))
     } else if can_be_stopped && mail.called_off_at.is_some() {
         // The app canceled the mail while a consumer was processing it.
@@ -128,7 +128,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
         Some((Status::Suppressed, Cause::RecipientSuppressed))
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some((Status::Expired, Cause::WindowMissed))
-    } else if is_copied {
+    } else if was_resent {
         // Some of its recipients would get it twice.
         Some((Status::DeadLetter, Cause::PartlySentAgain))
     } else if mail.isolated_crashes >= program.isolated_crashes_max {
@@ -152,13 +152,13 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
             .pause(&pause_scope(provider))
             .is_some_and(|pause| !pause.is_partial())
     };
-    let is_stuck = || {
+    let should_switch = || {
         mail.provider.as_deref().is_some_and(is_paused)
             && !program.providers.candidates_for(&mail.family).all(is_paused)
     };
     program
         .deduplicated_until(mail)
-        .is_some_and(|end| end <= now || is_stuck())
+        .is_some_and(|end| end <= now || should_switch())
         && program.may_go_twice(mail)
 }
 

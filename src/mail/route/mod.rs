@@ -1,13 +1,12 @@
 //! Chooses the provider for a mail that is due, or returns why the mail has to wait. It does no IO.
 //!
 //! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. It takes the first that
-//! no *pause* (circuit breaker) blocks. A pause has a *scope*: all mail (`*`), a family, or a provider. A *partial*
-//! pause follows refusals that a few bad addresses could explain, and blocks only bulk mail and retries of refused
-//! mails that are not urgent.
+//! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider.
 //!
-//! An expired pause lets one mail through, the *probe*, whose result ends or renews it. That is risky: after a timeout
-//! the mail is *in doubt* (the provider may have accepted it), and normally cannot switch providers any more. So health
-//! checks, which send no mail, are preferred. With Resend as the provider and SMTP as the fallback:
+//! The hard part is finding out whether a paused provider works again. When the pause expires, one real mail, the
+//! *probe*, can test it. But if that call times out, the mail is *in doubt*: it may have been accepted, so sending it
+//! through the other provider could duplicate it. Health checks, which send no mail, are therefore preferred. With
+//! Resend as the provider and SMTP as the fallback:
 //!
 //! | Resend's pause                                 | SMTP    | A new mail                          |
 //! |------------------------------------------------|---------|-------------------------------------|
@@ -50,6 +49,8 @@ const PASSED_OVER: Millis = Millis::new(i64::MAX);
 #[derive(PartialEq, PartialOrd)]
 enum Risk {
     NotPaused,
+    /// It has refused several mails, perhaps only for bad addresses. Such a *partial* pause blocks just bulk mail, and
+    /// retries of refused mails that are not urgent.
     PartiallyPaused,
     /// Its pause has expired, and a real mail should probe it from this time on (Unix ms). Sooner is safer.
     AwaitsProbe(i64),
@@ -63,7 +64,8 @@ pub struct Route<'m, 'a> {
     pub mail: &'m Mail,
     /// The pauses and the settings.
     pub conditions: &'a Conditions<'a>,
-    /// The scopes for which the caller has already chosen another mail as the probe.
+    /// The pauses for which the caller has already chosen another mail as the probe. Each is named by its scope: `*`
+    /// for all mail, a family's name, or `provider:NAME`.
     pub probes: &'m [String],
     /// The time at which the mail would be sent.
     pub now: Millis,

@@ -8,9 +8,8 @@
 //! - a one-sentence description;
 //! - its arguments, path parameters first.
 //!
-//! In the descriptions, a *family* is a kind of mail, and a *requested* family is one that people ask for themselves,
-//! such as a password reset. A *key* is the value by which an app's repeated requests are deduplicated. A *pledge* is a
-//! donation promised through a form. `parking` and `parked` are the API's names for the quarantine of unreadable input.
+//! For example, the first entry lets a viewer call `GET /v1/alarms` or run `sealpost alarms`, and `alarms::list`
+//! handles both. In the descriptions, a *family* is a kind of mail.
 //!
 //! `parts.rs` defines the shared arguments in capitals, such as `MAIL_ID`, and `choice`, whose first value is the
 //! default. These modifiers can follow an entry:
@@ -62,6 +61,7 @@ operations! {
             optional("settledUntil", Time, "Sent, or ended, at or before this time"),
             LIMIT, AFTER,
         ]),
+    // A key is the value by which an app's repeated requests are deduplicated.
     shows(Support, "search", "/v1/mails/search", search::respond => Search(search::FoundMails),
         "Finds mails by an exact address, id, provider's id or key, or lists all mails, newest first; it shows no address or subject.",
         [
@@ -173,6 +173,7 @@ operations! {
             optional("until", Time, "When it ends by itself"),
             NOTE,
         ]),
+    // A requested family is one that people ask for themselves, such as a password reset.
     changes(Admin, "import_suppressions", "/v1/suppressions/import", suppressions::import => ImportSuppressions(suppressions::ImportedSuppressions),
         "Imports a former provider's suppressions, except those that were lifted here.",
         [
@@ -195,6 +196,7 @@ operations! {
     shows(Support, "recipient", "/v1/suppressions/look-up", suppressions::look_up => Recipient(suppressions::Recipient),
         "Shows what one recipient was sent lately, their refused mails, and their suppressions with the history.",
         [ADDRESS, RECIPIENT]).by_post(),
+    // A pledge is a donation promised through a form.
     changes(Admin, "forget", "/v1/recipients/forget", forget::respond => Forget(forget::Forgotten),
         "Removes one person's personal data, and says what it removed.",
         [
@@ -205,6 +207,7 @@ operations! {
             optional("keepPledges", Flag, "Their pledges stay, with the forms that they came by"),
             NOTE,
         ]),
+    // `parking` and `parked` are the API's names for the quarantine of unreadable input.
     shows(Viewer, "parking", "/v1/parking", quarantine::list => Quarantine(Paged<quarantine::Quarantined>),
         "Lists the input that was quarantined because it could not be read.",
         [choice("state", &["parked", "replayed", "discarded"], "What became of it"), LIMIT, AFTER]),

@@ -1,12 +1,9 @@
 //! The texts that `GET /v1/causes` and the dashboard show operators for each reason why mails are held up: a title,
 //! advice, and the suggested actions (`May`).
 //!
-//! The database groups those mails by a broad *category*, such as `failing` or `paused`, and a specific *cause* code. A
-//! paused group also has the pause's *reason*, and its *scope*: `*`, a family (kind of mail), or `provider:NAME`.
-//! `REFUSES_ALL` and `REFUSES_ONE` are shared advice for a provider that refuses many mails or a single one.
-//!
-//! In the texts, a provider has *taken* a mail if it accepted it. A mail becomes *unknown* if that cannot be
-//! established, and an operator must then decide. The *relay* is the job that queues due mails every minute.
+//! The database groups those mails by a broad *category*, which is matched first, and a specific code. For example, a
+//! group in the category `paused` with the reason `payment_required` gets the advice to pay the provider's bill, and
+//! the action `LiftPause`. In the texts, a provider has *taken* a mail if it accepted it.
 
 use super::Class;
 use crate::db::monitoring::causes::HeldGroup;
@@ -52,10 +49,12 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
     let cause = group.cause.as_str();
     // With several providers, a recent response does not prove recovery, because it may be from another provider.
     let has_one_provider = !providers.are_several();
+    // A pause's scope is `*` for all mail, a family (kind of mail), or `provider:NAME`.
     let family_or_scope = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
     let paused_provider = family_or_scope.strip_prefix(PAUSE_PREFIX);
     let is_unexplained = group.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
-    // Get specific advice from the provider concerned: the paused one, or else the one that this family uses.
+    // Prefer the advice of the provider concerned: the paused one, or else the one that this family uses. `REFUSES_ALL`
+    // is the general advice for a provider that refuses many mails.
     let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family_or_scope)))
         .and_then(|provider| provider.remedy(group.reason.as_deref().unwrap_or(cause)))
         .or(is_unexplained.then_some(REFUSES_ALL));
@@ -212,7 +211,8 @@ fn is_provider_code(code: &str) -> bool {
 /// Explains mails that are late for a reason other than a provider outage.
 fn explain_lateness(cause: &str) -> Explanation {
     match cause {
-        // A mail is `published` once it is on the queue, and `claimed` once a Worker has locked it for sending.
+        // A mail is `published` once it is on the queue, and `claimed` once a Worker has locked it for sending. The
+        // relay is the job that queues due mails every minute.
         "published" => explained_as(
             Class::Queue,
             "Mails are late in the queue",
@@ -259,6 +259,7 @@ fn explain_lateness(cause: &str) -> Explanation {
             "Other large files hold the Worker's memory. These mails go out in turn by themselves, and mails without files do not wait for them.",
             &[],
         ),
+        // A mail becomes `unknown`, and needs an operator's decision, if nobody can establish whether it was accepted.
         "provider_scope_changed" => explained_as(
             Class::Ours,
             "Mails wait for a former provider or account",

@@ -11,7 +11,8 @@
 //!
 //! `to` is the first recipient, and any others are in `moreTo`, `cc` and `bcc`. Unused members are omitted.
 //!
-//! The *fingerprint* is the hash that checks whether a repeated request has the same content.
+//! Parts of this JSON are also hashed into the mail's *fingerprint*, by which a repeated request is compared with the
+//! original. That comparison ignores some fields, such as the language.
 
 use core::fmt;
 use std::collections::BTreeMap;

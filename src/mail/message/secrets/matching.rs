@@ -26,9 +26,9 @@ pub(super) fn find_occurrences(secret: &str, text: &str, letters: &[Letter]) -> 
     if secret.len() >= IN_WORD_BYTES_MIN {
         ranges.extend(text.match_indices(secret).map(|(at, _)| at..at + secret.len()));
     }
-    let needle = normalised(secret);
-    for (at, window) in letters.windows(needle.len().max(1)).enumerate() {
-        if window.iter().map(|letter| &letter.byte).eq(&needle)
+    let secret_bytes = normalised(secret);
+    for (at, window) in letters.windows(secret_bytes.len().max(1)).enumerate() {
+        if window.iter().map(|letter| &letter.byte).eq(&secret_bytes)
             && let (Some(first), Some(last)) = (window.first(), window.last())
         {
             let is_whole_words =

@@ -42,11 +42,11 @@ impl Secrets {
     }
 
     /// Adds the forms into which a template transformed the secrets. `real` is the mail rendered with the secrets, and
-    /// `harmless` with placeholders, so words and tokens that only `real` has derive from a secret.
-    pub fn add_difference(&mut self, real: &str, harmless: &str) {
+    /// `redacted` with placeholders, so words and tokens that only `real` has derive from a secret.
+    pub fn add_difference(&mut self, real: &str, redacted: &str) {
         // `gather` is this project's `collect` for sets and maps.
-        let harmless_words: BTreeSet<&str> = words(harmless).gather();
-        let derived_words: BTreeSet<&str> = words(real).filter(|word| !harmless_words.contains(word)).gather();
+        let redacted_words: BTreeSet<&str> = words(redacted).gather();
+        let derived_words: BTreeSet<&str> = words(real).filter(|word| !redacted_words.contains(word)).gather();
         for word in derived_words
             .into_iter()
             .filter(|word| word.contains(char::is_alphanumeric))
@@ -55,17 +55,17 @@ impl Secrets {
             if let Ok(url) = Url::parse(word) {
                 let link_tokens = links::path_candidates(&url).chain(links::parameter_candidates(&url));
                 self.0
-                    .extend(link_tokens.filter(|token| !harmless.contains(token)).map(str::to_owned));
+                    .extend(link_tokens.filter(|token| !redacted.contains(token)).map(str::to_owned));
             }
         }
     }
 
-    /// Adds each link in `text` that does not occur in `harmless`, the mail rendered with placeholders.
-    pub fn add_other_links(&mut self, text: &str, harmless: &str) {
+    /// Adds each link in `text` that does not occur in `redacted`, the mail rendered with placeholders.
+    pub fn add_other_links(&mut self, text: &str, redacted: &str) {
         let is_link = |word: &&str| word.contains("://");
-        let harmless_links: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(matching::normalised).gather();
+        let redacted_links: BTreeSet<Vec<u8>> = words(redacted).filter(is_link).map(matching::normalised).gather();
         let other_links =
-            words(text).filter(|word| is_link(word) && !harmless_links.contains(&matching::normalised(word)));
+            words(text).filter(|word| is_link(word) && !redacted_links.contains(&matching::normalised(word)));
         self.0.extend(other_links.map(str::to_owned));
     }
 
