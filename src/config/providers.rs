@@ -87,7 +87,7 @@ pub(super) fn read(
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
             // True for SMTP, where an outage shows before the mail is transmitted.
-            has_dialogue: provider.has_dialogue(),
+            uses_smtp: provider.uses_smtp(),
             calls_per_second: rate_limit.transpose()?.map(az::saturating_cast),
         });
         credentials.extend(access.map(|access| (name, access)));

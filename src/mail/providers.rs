@@ -34,7 +34,7 @@ pub struct Account {
     pub reports_delivery: bool,
     /// Whether it is an SMTP server. An outage then shows before the mail is transmitted, so the mail was certainly not
     /// sent.
-    pub has_dialogue: bool,
+    pub uses_smtp: bool,
     /// The provider's own rate limit; `None` if the general one applies.
     pub calls_per_second: Option<u32>,
 }
@@ -141,7 +141,7 @@ impl Providers {
         let reason = pause.reason.as_str();
         let is_transient = ends_by_itself(reason);
         let is_smtp_server_down =
-            account.has_dialogue && (ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason);
+            account.uses_smtp && (ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason);
         is_transient && !is_smtp_server_down && Cause::ProviderRateLimited != reason
     }
 

@@ -66,7 +66,7 @@ pub trait Provider: Debug + Sync {
 
     /// Whether a call has several steps of which only the last submits the mail, as in SMTP. After a crash before that
     /// step, the mail was certainly not sent.
-    fn has_dialogue(&self) -> bool {
+    fn uses_smtp(&self) -> bool {
         false
     }
 

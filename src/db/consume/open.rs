@@ -34,7 +34,7 @@ pub struct Opening<'a> {
     pub provider: &'a str,
     /// True for SMTP, which is a dialogue of several steps, and false for HTTP. An SMTP attempt counts as possibly
     /// accepted only after [`hand_over`].
-    pub has_dialogue: bool,
+    pub uses_smtp: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
     /// The body, if it is to be frozen now.
@@ -142,7 +142,7 @@ impl OpenRequest<'_> {
             sha256: &'a str,
             is_new: bool,
             #[serde(skip_serializing_if = "core::ops::Not::not")]
-            has_dialogue: bool,
+            uses_smtp: bool,
             planned_at: i64,
             urgent_lane: bool,
             position: usize,
@@ -156,7 +156,7 @@ impl OpenRequest<'_> {
                     request: opening.id,
                     provider: opening.provider,
                     sha256: opening.sha256,
-                    has_dialogue: opening.has_dialogue,
+                    uses_smtp: opening.uses_smtp,
                     is_new: opening.body.is_some(),
                     planned_at: opening.planned_at,
                     urgent_lane: opening.lane == Lane::Urgent,

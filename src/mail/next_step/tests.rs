@@ -55,7 +55,7 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
         },
         takes_batches: false,
         reports_delivery: true,
-        has_dialogue: false,
+        uses_smtp: false,
         calls_per_second: None,
     };
     Providers {

@@ -158,7 +158,7 @@ impl<W: World> CallRound<'_, '_, W> {
             claimed,
             is_aborted: Cell::new(false),
         };
-        let response = match provider.has_dialogue() {
+        let response = match provider.uses_smtp() {
             true => world.mailer().send_in_dialogue(mail_request, &dialogue).await,
             false => world.mailer().send(mail_request).await,
         };
@@ -170,7 +170,7 @@ impl<W: World> CallRound<'_, '_, W> {
         let mut breaker = self.breaker.borrow_mut();
         let (changes, signal) = after_response(request, history, provider, &response, &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
-        if provider.has_dialogue() {
+        if provider.uses_smtp() {
             // Let the next handover transaction store these results early, in case this Worker crashes.
             self.handovers.next.borrow_mut().finished.extend_from_slice(&changes);
         }

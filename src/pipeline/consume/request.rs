@@ -215,8 +215,8 @@ impl ProviderRequest {
     }
 
     /// Whether the provider is reached by a conversation of several steps (SMTP) instead of one HTTP call.
-    pub(super) fn has_dialogue(&self) -> bool {
-        provider::named(self.provider).is_some_and(Provider::has_dialogue)
+    pub(super) fn uses_smtp(&self) -> bool {
+        provider::named(self.provider).is_some_and(Provider::uses_smtp)
     }
 
     /// The scopes (all mail, a family or a provider) of the pauses for which this call tests whether sending works
@@ -244,7 +244,7 @@ impl PlannedCall<'_> {
         Some(Opening {
             id: &request.id,
             provider: request.provider,
-            has_dialogue: request.has_dialogue(),
+            uses_smtp: request.uses_smtp(),
             sha256: frozen.sha256_hex(),
             // A request that is already frozen need not be stored again.
             body: (!request.is_frozen()).then(|| frozen.body()),

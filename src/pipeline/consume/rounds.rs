@@ -64,9 +64,9 @@ fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_
     });
 
     // A retry has to wait until our lease on the mails ends, so the idempotency key must last that long. SMTP
-    // (`has_dialogue`) has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
+    // (`uses_smtp`) has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
     let lease_end = now.plus(run.claim_time);
-    let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(run.config, now, lease_end);
+    let is_safe = |one: &ProviderRequest| one.uses_smtp() || one.can_be_repeated(run.config, now, lease_end);
     let (mut safe, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
     // The lease was sized by an estimate of the calls, so even the safe requests may exceed the budget.
     let over_budget = safe.split_off(safe.len().min(budget));

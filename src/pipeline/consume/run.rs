@@ -87,7 +87,7 @@ impl<'a, W: World> Run<'a, W> {
             .providers
             .in_use()
             .filter_map(provider::named)
-            .any(Provider::has_dialogue);
+            .any(Provider::uses_smtp);
         let (smtp_connections, last_reply_time) = match uses_smtp {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),

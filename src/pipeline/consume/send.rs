@@ -204,9 +204,9 @@ impl<W: World> Dispatch<'_, '_, W> {
             .iter()
             .filter(|call| !call.request.probes(&self.breaker).is_empty());
         // Other Workers must not probe the same pauses until the last of our probes would have timed out. An SMTP call
-        // (`has_dialogue`) gets extra time for the server's final reply.
+        // (`uses_smtp`) gets extra time for the server's final reply.
         let responded_at = probes.map(|call| {
-            let last_reply = call.request.has_dialogue().then(|| config.timing.last_reply_time());
+            let last_reply = call.request.uses_smtp().then(|| config.timing.last_reply_time());
             let timed_out = call.at.plus(config.timing.provider_timeout);
             timed_out.plus(last_reply.unwrap_or_default())
         });

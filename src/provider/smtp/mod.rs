@@ -55,7 +55,7 @@ impl Provider for Smtp {
     }
 
     /// A send has several steps, and a crash before the last one cannot have sent the mail.
-    fn has_dialogue(&self) -> bool {
+    fn uses_smtp(&self) -> bool {
         true
     }
 

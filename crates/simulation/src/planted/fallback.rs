@@ -119,7 +119,7 @@ pub static ALL: [Planted; 16] = [
     in_sql(
         "smtp: an attempt counts before its handover",
         A2,
-        &[("iif(m.value ->> 'has_dialogue', :now, NULL)", "NULL")],
+        &[("iif(m.value ->> 'uses_smtp', :now, NULL)", "NULL")],
     ),
     in_sql(
         "smtp: the handover stores nothing",

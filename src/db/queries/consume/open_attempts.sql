@@ -12,8 +12,8 @@ SELECT
   m.value ->> 'attempt', o.id, :token, :now,
   (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary),
   o.request_id, o.provider,
-  -- An SMTP attempt (`has_dialogue`) starts as "certainly not accepted", until hand_over.sql clears this column.
-  iif(m.value ->> 'has_dialogue', :now, NULL)
+  -- An SMTP attempt (`uses_smtp`) starts as "certainly not accepted", until hand_over.sql clears this column.
+  iif(m.value ->> 'uses_smtp', :now, NULL)
 FROM
   (
     SELECT

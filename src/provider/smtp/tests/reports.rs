@@ -15,7 +15,7 @@ fn the_provider_reports_its_capabilities() {
         has_queue: false,
     };
     // An SMTP call has several steps (a dialogue), and a server may allow one sender of a domain and refuse another.
-    assert!(Smtp.has_dialogue() && Smtp.authorises_each_sender());
+    assert!(Smtp.uses_smtp() && Smtp.authorises_each_sender());
     // SMTP has no delivery events, so nothing needs to be configured for them.
     assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&Access::default(), channels));
 }
