@@ -11,6 +11,7 @@ use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
 use crate::mail::rates::PAUSED_FOR_RATE;
+use crate::mail::wait::Wait;
 use crate::provider;
 
 /// The scope of a pause of everything.
@@ -290,12 +291,20 @@ fn explain_lateness(cause: &str) -> Explanation {
             REFUSES_ONE,
             &[May::TryNow],
         ),
-        _ => explained_as(
-            Class::Queue,
-            "Mails have not reached the queue",
-            "They are due, and the relay has not handed them to the queue. Look for relay_tick and publish_refused in the log.",
-            &[],
-        ),
+        _ => match Wait::entry_of(cause) {
+            Some(entry) if entry.is_late => explained_as(
+                Class::Ours,
+                entry.label,
+                "These mails wait, and go on by themselves when that is over. Look at the alarms, and at one of the mails.",
+                &[],
+            ),
+            _ => explained_as(
+                Class::Queue,
+                "Mails have not reached the queue",
+                "They are due, and the relay has not handed them to the queue. Look for relay_tick and publish_refused in the log.",
+                &[],
+            ),
+        },
     }
 }
 
@@ -329,4 +338,15 @@ fn explain_dead_letters(cause: &str) -> Explanation {
         ),
     };
     explained_as(Class::Ours, "Mails cannot be sent as they are", text, may)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::explain_lateness;
+
+    #[test]
+    fn a_wait_without_advice_of_its_own_is_not_blamed_on_the_queue() {
+        assert_eq!(explain_lateness("database_full").title, "The database is full");
+        assert_eq!(explain_lateness("recorded").title, "Mails have not reached the queue");
+    }
 }
