@@ -10,6 +10,9 @@ import { Failure } from '../../lib/say.mjs';
 import { isHandler } from '../environment.ts';
 import type { Facts } from '../facts.ts';
 
+/** The name of a handler that all apps share. */
+const SHARED = '';
+
 /** Fails on such an accident, and returns warnings about other removals. `bindings` and `running` are as deployed. */
 export function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
   const oldBindings = bindings.flatMap(({ name, service }) => (service ? name : []));
@@ -25,11 +28,15 @@ export function checkRemovedBindings({ environment: { config }, bindings = [], r
   const removedHandlers = before.handlers.filter(
     ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
   );
-  const isOnlyShared = (binding: string): boolean =>
-    newBindings.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
-  const lostHandler = removedHandlers.find(({ name, binding }) => name && isOnlyShared(binding));
+  // The accident: an app's handler is gone although its binding is still there, and now belongs to no app.
+  const appBindings = after.handlers.filter(({ name }) => name !== SHARED).map(({ binding }) => binding);
+  const ownerlessBindings = newBindings.filter((binding) => !appBindings.includes(binding));
+  const lostHandler = removedHandlers.find(
+    ({ name, binding }) => name !== SHARED && ownerlessBindings.includes(binding),
+  );
   if (lostHandler) {
     const ownBindingName = `APP_EVENTS_${lostHandler.name.toUpperCase().replaceAll('-', '_')}`;
+    // An app that is still listed needs a binding of its own name. For a removed app, the binding must go too.
     // `mails=own` is the token rule that limits an app to the mails that it submitted itself.
     const remedy = after.boundApps.includes(lostHandler.name)
       ? `rename that binding to ${ownBindingName} if ${lostHandler.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
