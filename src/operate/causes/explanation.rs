@@ -295,7 +295,7 @@ fn explain_lateness(cause: &str) -> Explanation {
             Some(entry) if entry.is_late => explained_as(
                 Class::Ours,
                 entry.label,
-                "These mails wait, and go on by themselves when that is over. Look at the alarms, and at one of the mails.",
+                "These mails go on by themselves once the cause is gone. The alarms say what to fix; also look at one of the mails.",
                 &[],
             ),
             _ => explained_as(
