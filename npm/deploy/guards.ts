@@ -36,6 +36,8 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
   const isProvablyOurs = running?.state || (saved.operatorToken && saved.workerUrl);
   const isOtherSealpost = running && !isProvablyOurs && (hasOtherQueue || (isAddressNew && !ciWorkerName));
   if (!isUnrelatedWorker && !isOtherSealpost) return;
+  // `bindings` belong to the Worker called `name`. `running` is looked up first as the consumer of this project's
+  // queues, so it can have another name: after a rename, or if another project uses the same queue name.
   const other = isUnrelatedWorker ? name : running?.name;
   const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
   const remedy = isUnrelatedWorker
@@ -49,7 +51,8 @@ ${remedy}`);
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
 export function checkObjectStays({ environment, running, turso }: Facts, { awaited }: DatabasePlan): void {
   if (!running) return;
-  // If the database at Turso is empty and a backup is awaited, the mails have not arrived there yet.
+  // `awaitsBackup` means that the new version will refuse mail until a backup is restored. That follows an ordinary
+  // move between databases too, not only `--await-backup`. If Turso is then empty, the mails have yet to arrive.
   const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
   if (running.database === environment.database && isTursoReady) return;
   const { migrations = [], exports = {} } = environment.config;
@@ -77,7 +80,8 @@ export function checkFilesStay(
   const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
   // A database at Turso is read directly (`turso`). The Worker's report is needed only in the next two cases.
   const keepsObject = keepsDatabase && !turso;
-  // With a `flag` (`--leave-mails` or `--await-backup`), the old database's mails are abandoned instead of moved.
+  // Both `flag`s abandon the old database instead of moving its mails: `--leave-mails` starts empty, and
+  // `--await-backup` treats the database as lost, to be replaced by any backup.
   const movesMails = !keepsDatabase && !flag;
   const inheritsFiles = runningHasFiles && (keepsObject || movesMails);
   if (!turso?.hasFiles && !inheritsFiles) return false;

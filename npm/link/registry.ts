@@ -21,7 +21,9 @@ const STALE_MS = 90_000;
 interface Entry {
   text: string;
   modifiedAt: Date;
-  /** In a copy of a stack's entry: that stack's registry, and the process that keeps the copy. */
+  /**
+   * Set only in a copy of a Sealpost's entry: the registry folder of its stack, and the process that wrote the copy.
+   */
   owner?: { stack: string; pid: number };
 }
 
@@ -53,7 +55,9 @@ export class Registries {
     const appEntries = this.#originals(this.#appRegistry);
     const machineEntries = this.#originals(this.#machineRegistry);
     const sealpostNames = workersOf(project);
-    // If another Sealpost holds one of our names on the machine, an app without a private registry reaches that one.
+    // Look for another Sealpost under one of our names in the machine's registry: an app without a private registry
+    // would send its mails there. An entry whose `owner` is our stack is no conflict, because it is a copy by a second
+    // dev server that shares the stack.
     const conflictingName = sealpostNames.find(
       (name) => machineEntries.has(name) && machineEntries.get(name)?.owner?.stack !== stack,
     );
@@ -148,7 +152,10 @@ export class Registries {
     }
   }
 
-  /** Reads a registry's entries by name, except the copies that this instance has written. */
+  /**
+   * Reads all entries of a registry that this instance did not write, by name. Besides the Workers' own entries, these
+   * include the copies made by other dev servers.
+   */
   #originals(folder: string | undefined): Map<string, Entry> {
     const entries = new Map<string, Entry>();
     if (!folder) return entries;

@@ -22,7 +22,10 @@ use crate::mail::wait::Wait;
 /// The most old counters that one run of the cron job deletes.
 const PRUNED_ROWS_MAX: i64 = 5_000;
 
-/// The use of an app's quota, as read for one mail that a Worker has locked (claimed) for sending.
+/// The use of an app's quota, in recipients, as read for one mail that a Worker has locked (claimed) for sending.
+///
+/// With 70 `counted` today and 10 more claimed by other Workers, `used` is 80. A new mail thus gets position 80 in the
+/// day's quota, and may be sent if that is below its `ceiling`.
 #[derive_with(row)]
 pub struct Allowance {
     /// The mail.
@@ -37,7 +40,8 @@ pub struct Allowance {
     pub counted: i64,
     /// `counted`, plus the mails that other Workers have claimed and may be about to send.
     pub used: i64,
-    /// If the mail is counted already: how much was used before it.
+    /// The mail's position, if an earlier attempt has counted it today. The retry compares this with `ceiling` instead
+    /// of `used`, so that later mails cannot displace it.
     pub place: Option<i64>,
 }
 
@@ -59,7 +63,7 @@ pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewInten
     }
 }
 
-/// Reads the quota use for each mail that is locked under the id `token`. Returns `None` if no app has a quota.
+/// Reads the quota use for each mail of one claim, whose id is `token`. Returns `None` if no app has a quota.
 pub(super) fn allowances(
     transaction: &mut TransactionBuilder,
     limits: &[DailyLimit],
@@ -105,8 +109,9 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
     let has_limits = !config.daily_limits.is_empty();
     let (limits, day) = (json(&config.daily_limits), day_of(now));
     if has_limits {
-        // First clean up the quotas' bookkeeping. `kept_back` lists the reason codes of intentional waits, which do not
-        // make a mail late.
+        // First delete old counters, and free the quota reserved for released mails that cannot use it. Such a mail may
+        // be waiting on purpose (`kept_back` lists those reason codes), or sending may be switched off for its kind of
+        // mail (`held_families` has that switch for each kind).
         transaction.add(query!(
             "daily/prune",
             kept_back = json(&Wait::causes(|entry| !entry.is_late)),
@@ -115,8 +120,8 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
             rows_max = PRUNED_ROWS_MAX
         ));
     }
-    // If an app's quota was removed, its mails are released only if their API token is still among `tokens`, because a
-    // removed token may have leaked.
+    // `tokens` names the apps' valid API tokens, and is unrelated to a claim's `token`. If an app's quota was removed,
+    // its mails are released only if their API token is listed, because a removed one may have leaked.
     transaction.add(query!(
         "daily/release",
         limits = &limits,

@@ -118,10 +118,10 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
     result
 }
 
-/// Returns all hashes under which revisions of these notices may be stored.
+/// Returns the hashes with which the database finds all revisions of these notices, to cancel the replaced ones.
 ///
-/// A hash depends on a hashing secret from `KEY_SECRETS`, which can be rotated, and on the app's namespace (key space),
-/// which can change. So every combination is listed.
+/// An earlier revision may have been hashed in another namespace of the app (key space), or with an older secret from
+/// `KEY_SECRETS`. So this function loops over notices and key spaces, and `keys_in_space` over secrets and revisions.
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
@@ -154,9 +154,11 @@ fn keys_in_space(
     space: &str,
 ) -> Vec<RevisionKey> {
     let stores_fact_keys = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
-    // `secret_id` names the hashing secret of a key that is to be stored. It is `None` for a key that is only looked
-    // up.
+    // `secret_id` also serves as a flag: `Some` stores the key with the id of its hashing secret, and `None` only looks
+    // the key up.
     let revision_key = |key, secret_id| RevisionKey {
+        // This is a number, not a fact key. The database treats all mails found under one number as revisions of the
+        // same notice.
         fact: notice_number,
         key,
         secret_id,

@@ -9,7 +9,14 @@
 //! For example, a mail is addressed to Ada and Bob, and Bob is then suppressed. Normally it gets a new request without
 //! him. After a timeout, a new request could reach Ada twice, so his suppression applies to the whole mail.
 //!
-//! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail.
+//! Three fields of `Mail` track different ways in which a recipient could get a mail twice:
+//!
+//! - `first_copy_provider`: Sealpost itself sends again after an ambiguous attempt, because the family allows that.
+//! - `earlier_was_sent`: this mail is an operator's resend, and an earlier one turns out to have been sent.
+//! - `copied_recipients`: this mail is the original, and an operator has sent a copy of it.
+//!
+//! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail. A *batch*
+//! is one provider request that carries several mails, except in `batch_of`.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -44,7 +51,8 @@ pub struct Mail {
     pub recipients: Vec<Recipient>,
     /// The positions of the recipients that its frozen request leaves out, or that its next request is to leave out.
     pub left_out: Vec<usize>,
-    /// The id of the first mail of the batch in which the app submitted this one.
+    /// The id of the first mail of the app's `/emails/batch` request. Mails with the same value may share a provider
+    /// request; `is_in_a_batch` returns whether this one does.
     pub batch_of: Option<String>,
     /// The idempotency key, and so the `request_id`, of a provider request that carries only this mail.
     pub idempotency_key: String,
@@ -196,8 +204,11 @@ pub struct Pause {
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
-    /// Set if a health check, which sends no mail, may miss the fault. From this time on (Unix ms), a real mail is used
-    /// as the probe, even one that could use another provider. 0 means that an operator lifted the pause.
+    /// From when a real mail is used as the probe (Unix ms), even a mail that could use another provider.
+    ///
+    /// - `None`: no fixed time, because health checks, which send no mail, are expected to detect the fault.
+    /// - A time: health checks may miss the fault.
+    /// - 0: at once, because an operator has lifted the pause.
     pub mail_probes_at: Option<i64>,
 }
 
@@ -230,8 +241,10 @@ pub struct Suppression {
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
     pub lifted_at: Option<i64>,
-    /// A spam complaint about a newsletter should not block a password reset. So families that people ask for
-    /// (`requested`) are exempt from this time on (Unix ms), when complaints are the only reason left. `None` for never.
+    /// From when it lets through mail that people ask for (`requested` families), such as password resets (Unix ms).
+    ///
+    /// After a spam complaint this is 0 (at once), and after a bounce `None` (never). If a complaint comes during a
+    /// temporary block of all mail, it is the end of that block.
     pub spares_from: Option<i64>,
     /// The comma-separated families that the recipient complained about. These are never exempt.
     pub complained_about: Option<String>,

@@ -51,15 +51,18 @@ pub(super) fn of_html(html: &str) -> String {
     // Whether the text after the last tag is a style sheet, or too small to read.
     let (mut is_css, mut is_tiny) = (false, false);
     for token in tokens(html) {
-        // An element that only Outlook hides, before any other text, may be the preview line or a button. It has been
-        // written, and is now erased if it turned out to be one paragraph without a link.
+        // `mso-hide` hides an element only in Outlook. Before any other text, it marks either the preview line, to be
+        // dropped, or a button, to be kept. Only the content distinguishes them, so the element is written first. At
+        // its end, one paragraph without a link counts as the preview line, and is erased. No other text exists yet.
         if preview.take_if(|preview| preview.ends_with(&token)).is_some()
             && !writer.has_link
             && !writer.text.contains("\n\n")
         {
             writer.text.clear();
         }
-        // `<p hidden>a` ends *before* a following `<p>`, which is visible, but *with* a `</p>`, which is still hidden.
+        // `take_if` resets `hidden` when the element ends, and `is_hidden` must be read between the two calls. In `<p
+        // hidden>a<p>`, the element ends *before* the last tag, which is thus visible. In `<p hidden>a</p>`, it ends
+        // *with* the last tag, which is still hidden.
         hidden.take_if(|hidden| hidden.ends_before(&token));
         let is_hidden = hidden.is_some();
         hidden.take_if(|hidden| hidden.ends_with(&token));
@@ -128,8 +131,8 @@ impl Element {
         self.depth == 0
     }
 
-    /// Whether a browser would close the element before this token without an end tag: at the end of its table cell, or
-    /// at the next paragraph.
+    /// Whether this token implicitly closes an element whose end tag is missing, as `</td>` closes the `span` in
+    /// `<td><span hidden>a</td>`. Call it once for each token, because it also counts nested tables.
     fn ends_before(&mut self, token: &Token) -> bool {
         let (name, opens) = if let Token::StartTag(tag) = token {
             (tag.name.as_slice(), true)
@@ -142,7 +145,8 @@ impl Element {
             self.tables = if opens { self.tables + 1 } else { self.tables - 1 };
             return false;
         }
-        // Match on (this element, the token's tag).
+        // Match on (this element, the token's tag). By default, any cell, row or table tag closes the element. The
+        // first two arms exempt elements that contain such tags, and the third also ends a paragraph at a block's tag.
         let is_implied = match (self.name.as_slice(), name) {
             (b"table" | b"template", _) | (b"tr", b"td" | b"th") => false,
             (b"thead" | b"tbody" | b"tfoot", name) => name == b"table",

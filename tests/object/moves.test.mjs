@@ -5,8 +5,15 @@
 // `retire`, which closes the old database and stores 6 in it. After a rollback to 5, `reopen` therefore fails with
 // `database_moved`. `unretire` removes the 6 if the upload has failed.
 //
-// `stack.configure` imitates a deployment. Its `AWAITED_BACKUP` names the backup that brings the mails along, or starts
-// with `none_` if there is none. The tests share one database, and run in order.
+// `stack.configure` imitates a deployment. Each call replaces the previous call's settings and keeps the data, so
+// `configure({})` is a rollback to the initial settings, with epoch 0. `AWAITED_BACKUP` names the backup that brings
+// the mails along, or starts with `none_` if there is none.
+//
+// The tests run in order, and each inherits the database and settings of the one before. They expect these errors:
+//
+// - `database_moved`: the database was retired for a higher epoch than the Worker's.
+// - `database_in_use`: the move would leave mails behind.
+// - `restore_incomplete`: the database cannot open until a backup is restored.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { objectOf } from '../../crates/worker/src/object/calls.ts';
@@ -104,6 +111,7 @@ test('a move ends a restore that is under way', async () => {
   await assertRetire('ok', 30, { backup });
   // These are the remaining steps of a restore. The table is an arbitrary one.
   for (const name of ['clear', 'insert', 'finish']) await assertStep('database_moved', name, { backup, table: 'pace' });
+  // The interrupted restore keeps the database closed, even when the move is undone and the Worker awaits no backup.
   await assertStep('ok', 'unretire', { epoch: 30 });
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });
   await assertStep('restore_incomplete', 'reopen');

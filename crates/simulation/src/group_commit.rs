@@ -2,9 +2,13 @@
 //! runs enable it.
 //!
 //! A *rush* is about a dozen simultaneous requests to one instance, followed by their mails' provider events. Each
-//! request submits a *fact*, a business event that must lead to at most one mail. One rush happens during the fault
-//! phase. A second one follows without faults, except that some of its own requests crash or conflict. That must not
-//! harm the other requests (invariant G1; see `report.rs`). Violations go to the oracle, the invariant checker.
+//! request submits a *fact*, a business event that must lead to at most one mail. A run has two rushes:
+//!
+//! 1. `start` schedules one for the fault phase, in which the database and the provider fail at random.
+//! 2. `play` runs one after that phase (`is_fault_free`). Some of its requests still crash or conflict on purpose, and
+//!    all others must succeed promptly (invariant G1; see `report.rs`).
+//!
+//! Violations go to the oracle, the invariant checker.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -26,6 +30,7 @@ use super::setting::{Fact, PLAIN_FAMILY, Program};
 use super::sim::{Instance, Sim};
 use super::{provider_events, recovery, scenes};
 
+/// The stream of random numbers that this file draws from. It is separate, so that these draws do not shift others.
 const SUBJECT: Subject = Subject::Rush;
 /// How many runs in 1,000 share transactions: in general, and among runs that limit the mails per day or per recipient.
 const RUNS_PERMILLE: u32 = 200;
@@ -104,7 +109,7 @@ fn has_rushes(sim: &Sim) -> bool {
     sim.sharing.0.is_some() && !sim.setting.deploys.any(|_| true)
 }
 
-/// Schedules the rush of the fault phase.
+/// Schedules the first rush for a random time in the next 20 s, and returns at once.
 pub fn start(sim: &Rc<Sim>) {
     if has_rushes(sim) {
         let (world, at) = (Rc::clone(sim), sim.choices.below(SUBJECT, 20_000));
@@ -115,7 +120,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Runs the rush that follows the fault phase, unless something else, such as a pause, would distort its timing.
+/// Runs the second rush to its end. It is skipped if something else, such as a pause, would distort its timing.
 pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::has_other_delays(sim) {
         // Disable slow round trips, because response times are checked.
@@ -138,7 +143,7 @@ struct Caller {
     is_sole_request: bool,
     /// The await, counted from 1, at which the request's invocation crashes. `None` for no crash.
     crashes_in: Option<u32>,
-    /// Whether random faults are off, so that the request must succeed promptly.
+    /// Whether the fault phase is over. The request must then succeed promptly, unless it crashes or has a conflict.
     is_fault_free: bool,
 }
 
@@ -155,6 +160,7 @@ async fn rush(sim: Rc<Sim>, is_fault_free: bool) {
         if key.is_some() {
             fact.family = "emails";
         }
+        // Record the mail to expect, using the settings of the Worker's baseline version (`Program::First`).
         sim.oracle
             .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
         // One entry for each request of this fact; true makes the request a conflicting one.

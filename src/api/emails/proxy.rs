@@ -2,8 +2,9 @@
 //! thus point its whole Resend SDK at Sealpost. Neither request nor response is stored.
 //!
 //! These requests share Resend's rate limit with mails, and must not crowd them out. So each waits for its turn (a
-//! *slot*) twice: first among the proxied requests, at half the rate, and then together with the mails. If mails may
-//! use 10 calls a second, proxied requests get 5 of them. Each of the two schedules is a *bucket* in the database.
+//! *slot*) twice: first among the proxied requests, at half the rate, and then together with the mails. If non-urgent
+//! mails may use 10 calls a second, proxied requests get at most 5 of them. Each of the two schedules is a *bucket* in
+//! the database.
 //!
 //! A crash before the call only wastes the slots. After a later crash, the app gets no response, as if its own
 //! connection to Resend had broken.

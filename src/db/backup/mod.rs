@@ -5,7 +5,8 @@
 //! raises that number to a million, so that every Worker fails the check.
 //!
 //! The transactions here must run while the database is closed, so they omit the check, and their caller compares the
-//! versions.
+//! versions. Those marked `Kind::Backup` also run on an older schema, so that a Durable Object that is too full to be
+//! migrated can still be backed up.
 
 pub mod load;
 pub mod moves;
@@ -55,11 +56,11 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
-    /// The ids of backups that are outdated, because the database has been open for writes since they were taken or
-    /// restored.
+    /// The ids of past events since which the database has been open for writes.
     ///
-    /// It includes former values of `AWAITED_BACKUP`, the setting that makes a deployment wait for the restore of the
-    /// backup that it names.
+    /// An id stands for a backup that was taken or restored, for a deployment that awaited a backup (`AWAITED_BACKUP`),
+    /// or for one that started without a backup (see `store_marker`). They share a list because the same test applies
+    /// to each: if it is listed, the database has been in use since, so the backup is outdated or the wait is over.
     pub outdated_backups: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -149,11 +150,12 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// If the database is open, stores the marker that allows this Worker to reopen it later. The marker shares a list with
-/// the ids of outdated backups.
+/// Records that the database was open under this deployment, by adding `marker` to `outdated_backups`. Call it before
+/// closing the database, so that the deployment may reopen it.
 ///
-/// A Worker gets a marker from `deploy --leave-mails`, which switches databases without a backup. A database that lacks
-/// the marker was closed before that switch. It must stay closed, because its mails may have been sent since.
+/// The marker is a random id that a Worker gets from `deploy --leave-mails`, which switches databases without a backup.
+/// A closed database that lacks it was closed before that switch. It must stay closed, because another database may
+/// have sent its mails since.
 fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
     if let Some(marker) = marker
         && !state.is_closed

@@ -49,6 +49,14 @@ pub(super) fn release_each(
 }
 
 /// Returns `None` if the request goes out now, and otherwise the next states of all its mails.
+///
+/// The first check that applies decides:
+///
+/// 1. A deliberate second copy. It gets a new request, so the old one's problems do not matter.
+/// 2. An expired idempotency key, or a mail that must not go out. Waiting would help with neither.
+/// 3. A wait, such as for a pause.
+/// 4. A request that is forbidden, outdated or unusable.
+/// 5. Quiet hours.
 pub(super) fn changes_if_withheld(
     request: &ProviderRequest,
     conditions: &Conditions<'_>,
@@ -74,7 +82,8 @@ pub(super) fn changes_if_withheld(
             NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
         })
         .collect();
-    // The idempotency key has expired, so a retry could send the mails a second time.
+    // The idempotency key has expired, so a retry could send the mails a second time. The second `now` is the time of
+    // that retry. The first would start the lifetime of an unused key, and has no effect here.
     if request.is_in_doubt() && request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, now) {
         return Some(stop_request(
             request,
@@ -111,6 +120,8 @@ pub(super) fn changes_if_withheld(
         // The request must not be retried, and may already have been accepted.
         NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed)
     } else if is_outdated && !request.is_in_doubt() {
+        // Only a request that is certainly unsent is rebuilt. One in doubt is sent unchanged even if it is outdated,
+        // because the provider deduplicates only identical requests.
         NotCalled::RequestOutdated
     } else if let RequestBody::Unusable(cause) = request.body {
         NotCalled::Ends(Status::DeadLetter, cause)

@@ -4,6 +4,10 @@
 //! The row also decides who puts the mail into the queue. A password reset that is due now is queued by the request
 //! itself. A reminder for tomorrow is left to the *relay*, a job that runs every minute and queues each mail that is
 //! still waiting at its `relay_at`. Defaults such as priority and deadline come from the mail's *family* (its kind).
+//!
+//! An intent's *key*, such as an order number, identifies duplicates. The `idempotency_key` does the same at the
+//! provider, whereas a `store_key` is only a file's name. A mail's `secret` is its one-time codes and links, whereas
+//! `recipient_secret` and `secret_id` refer to the deployment's hashing secrets.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -149,8 +153,10 @@ pub(crate) fn base_row(config: &Config, hashes: Hashes, recipients: &Recipients)
         app: config.caller.as_ref().map(|app| app.name.clone()),
         app_tokens: config.caller_tokens(),
         keys: hashes.keys,
+        // The hash of the app's optional label for the mail. While the mail waits, that label creates no second one.
         send_id: hashes.send_id,
         secret_lookup_keys: hashes.secret_lookup_keys,
+        // The hashes under the app's earlier name or settings, which find the mails recorded back then.
         former: hashes.former,
         ..NewIntent::default()
     }
@@ -297,6 +303,7 @@ fn new_intent(
         fingerprint: current_key.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,
         fingerprint_secret_id: current_key.secret_id,
+        // Whether recipients ask for such mail themselves, as with a password reset. Unrelated to `requested_at`.
         requested: family.is_some_and(|family| family.requested),
         limit: family.and_then(|family| Limit::of(family, times.due)),
         daily_limit: config
@@ -324,7 +331,8 @@ fn new_intent(
         content: content.into(),
         attachments: attachments.into(),
         secret: intent.content.secret_json(),
-        // `duplicates.rs` also sets this, `copies` and `contradicts`, by comparing the intents of one request.
+        // `duplicates.rs` later sets this too if an earlier intent of the request has the same key. It counts exact
+        // repeats in the first row's `copies`, and marks a repeat with other content as `contradicts`.
         skips_insert: intent.refusal.is_some(),
         ..base
     }

@@ -39,10 +39,15 @@ pub(super) struct Tracker {
     /// effect at any time.
     to_be_lifted: BTreeSet<String>,
     /// For each claim token: the scopes that it probes, each with the idempotency keys of its calls.
+    ///
+    /// Opening an attempt adds the scope. `check_single_probe_call` adds each call's key and reports a second one, and
+    /// `check_probes_in_use` reports a probe that has neither a key nor a mail.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
-    /// The mails that a partial pause let through, and that therefore are not its probe: token, scope and row id.
+    /// The mails that a partial pause let through, as (token, scope, row id). `check_attempt_in_partial_pause` adds
+    /// them, so that `check_single_probe_call` does not count their calls as probes.
     exempt_mails: BTreeSet<(String, String, String)>,
-    /// The invocations that have taken a probe, with its scope.
+    /// The invocations that have started a probe, with its scope. `check_new_probes` adds them, and
+    /// `check_health_probe` reports a health check by any other.
     probers: BTreeSet<(u64, String)>,
     /// The state of the checks in `fallback.rs`.
     pub(super) fallback: fallback::Tracker,
@@ -341,10 +346,13 @@ impl State {
                 .any(|other| other != scope && (other == "*" || *other == row.family))
         };
         let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
-        // The causes with which no mail may keep waiting. `provider_refuses` is the wait under a partial pause.
+        // A mail that still waits with one of these causes is a violation.
         let causes: &[&str] = match current.get(scope) {
+            // A family's pause has ended. It may have been partial, and its mails then waited with `provider_refuses`.
+            // A pause of `*` is never partial, so its end need not wake those mails.
             None if scope != "*" => &["paused", "provider_refuses"],
-            // When the probe of a quota pause is released, waking a few mails for the next probe is enough.
+            // The provider's quota may still be used up, so the Worker wakes only a few mails for the next probe. If
+            // one was woken, all others may keep waiting: the empty list matches no mail.
             Some(pause) if pause.reason.ends_with("quota") && pause.strikes > 0 && rows.values().any(was_woken) => &[],
             _ => &["paused"],
         };

@@ -9,13 +9,14 @@ use crate::rewrite::{Edit, Rank};
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
-    /// Inserts a filter such as `|_needed("price #120 cents")` after `value`, followed by the text `after`. In this
-    /// example:
+    /// Inserts a filter such as `|_needed("price #120 cents")` after `value`. In this example:
     ///
     /// - `price` is the value's name in the template.
     /// - `#` is the expected type, and `120` is the check's byte offset in the file.
     /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
     ///   arguments.
+    ///
+    /// `after` is written behind the filter. It is empty, or `)` if the caller has put a `(` before the value.
     pub(super) fn insert_check(
         &mut self,
         filter: &str,
@@ -33,11 +34,14 @@ impl<'a> Usage<'a, '_> {
             _ => '?',
         };
         let (at, dotted_name) = (value.span().end_offset as usize, dotted_name(value));
+        // The inserted text is `head`, then the names in the data, then `tail`, which closes the filter's call.
         let (head, tail) = (format!("|{filter}(\"{dotted_name} {sign}{at}"), format!("\"){after}"));
         let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
-        // An expression can be analysed more than once, as in a macro with several calls. If it already has a check,
-        // remove that and extend its list of names. Edits are sorted by offset and then by rank.
+        // `edits` is sorted by offset and then by rank. These two empty edits are never applied: they are only the
+        // bounds of the range that holds all insertions of rank `First` at this offset.
         let checks_at_offset = Edit::insert(at, Rank::First, "")..Edit::insert(at, Rank::Closing, "");
+        // A macro's body is analysed once per call, so the value may have a check already. Remove that check and cut
+        // off its `tail`, so that this call can append a name: `price #120 cents` becomes `price #120 cents total`.
         let existing = edits
             .extract_if(checks_at_offset, |edit| edit.text.starts_with(&head))
             .next();

@@ -1,7 +1,7 @@
 //! Infers at build time what a template's filters demand of the mail's data.
 //!
-//! `{{ due|date }}` means that `due` must be present (`Use::Required`) and must be a time (`Kind::Time`). In `{{
-//! name|default("you") }}`, `name` may be missing. Most filters make a new value (`Referent::Computed`), so what
+//! `{{ due|date }}` means that `due` must be present (`Use::Required`) and must be a time (`Kind::Time`). In
+//! `{{ name|default("you") }}`, `name` may be missing. Most filters make a new value (`Referent::Computed`), so what
 //! happens to their result demands nothing more of the data.
 
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter, Spanned};

@@ -14,15 +14,15 @@ SET
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
   attempt_count = attempt_count + change.counts_as_try,
-  -- The retry delay grows with the number of claims, minus `claims_before`. Raising that number keeps a cause in
-  -- :without_backoff from lengthening later delays.
+  -- `claims_before` is an offset, not a time: the retry delay grows with `claim_count - claims_before`. Adding 1 for a
+  -- cause in :without_backoff cancels out this claim, so that it does not lengthen later delays.
   claims_before = claims_before + (change.cause IN (SELECT value FROM json_each(:without_backoff))),
   -- `refusals` lists the providers' rejections of this mail. The Worker passes the list only if it has changed.
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
   -- A mail that is `suspect` of crashing Workers runs in isolation. `lone_claim` is 1 during such a run, and
-  -- `lone_deaths` counts its crashes there. The mail stays suspect only if that run postponed it ('retry') without
-  -- recording an attempt (`was_opened`).
+  -- `lone_deaths` counts its crashes there. Getting as far as an attempt (`was_opened`) clears the suspicion. A run
+  -- that only postponed the mail, as during a pause, proves nothing, so the next run must be isolated too.
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim),
   lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),

@@ -1,10 +1,12 @@
 -- Keeps operators from sending a dead letter (an unsent mail that waits for an operator) to the same person twice. It
 -- runs after the copy :new_id of the mail :id has been inserted.
 --
--- Example: a dead letter was copied to Ann. Another copy to Ann is refused if the first was sent or still may be. A
--- copy to Bob is allowed.
+-- Example: the dead letter A was copied to Ann as B. Another copy of A to Ann is refused if B was sent or still may be.
+-- A copy to Bob is allowed. Copies can be copied too: if B failed and a second copy C reached Ann, a copy of B to Ann
+-- must also be refused. The query finds C by walking up from B to A, and then looking at all copies of A.
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- If the SELECT finds a row, the new copy is refused: any insert into `guards` violates a constraint, which aborts the
+-- transaction. If it finds none, the copy stays.
 INSERT INTO guards (broken)
 WITH RECURSIVE unsent (id, copy_of) AS (
   -- `unsent` is the new copy, its original, that mail's original, and so on. The chain stops before a mail that was

@@ -12,7 +12,8 @@
 //!
 //! The mail and the provider are judged separately. An invalid address fails the mail, but signals that the provider
 //! `Works`. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause. When the pause's time is
-//! up, one mail is sent as a test (a *probe*), and `StillFails` extends the pause.
+//! up, one mail is sent as a test (a *probe*). `StillFails`, as after a timeout, only renews a probed pause and never
+//! starts one.
 
 mod case;
 

@@ -4,6 +4,10 @@
 //! - E1: Each event reaches its endpoint, or is retried for a day and can then be sent again.
 //! - E2: An event goes to no other app.
 //! - E4: Without faults, an event is posted promptly, and retried only after its backoff.
+//!
+//! Events are grouped by `Key`: mail, type and time. A `Record` notes when the database stored one event. A key usually
+//! has one record, but a provider may report the same bounce under two ids. The app must then get two events, each with
+//! its own id, so the checks compare the number of posted `ids` with the number of `records`.
 
 use serde_json::Value as Json;
 
@@ -22,7 +26,9 @@ const BACKOFF_CAP_MS: i64 = 1_800_000;
 impl Tracker {
     /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
     fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &ExpectedEvents, Vec<Record>)> {
-        // The lower bound is on the writer's clock, so events within the clock skew of it are not required.
+        // A record's `at` is the true time, like `until`. Its `writer_time` is the stored timestamp, from a Worker's
+        // possibly skewed clock. The lookback applies to that timestamp, so events within the skew of its start are not
+        // required.
         let since = self.webhook_since.map_or(0, |at| at - LOOKBACK_MS + skew_ms);
         let expected = self
             .expected
@@ -44,8 +50,10 @@ impl Tracker {
 }
 
 impl Oracle {
-    /// Checks a webhook post, even to an endpoint that is down. Returns how many other events were posted before this
-    /// event's first post.
+    /// Checks a webhook post, even to an endpoint that is down.
+    ///
+    /// Returns the event's position: 0 for the first event ever posted, 1 for the second, and so on. A retry has the
+    /// same position, which lets the simulated endpoint refuse one particular event every time.
     ///
     /// The backoff is checked only if `is_fault_free`, because a fault can justify an early repetition.
     pub fn check_webhook_post(&self, endpoint: usize, event: &Json, now: i64, is_fault_free: bool) -> usize {
