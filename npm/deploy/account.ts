@@ -120,9 +120,7 @@ export class Account {
     const tokenOutput = token
       ? undefined
       : await this.#wrangler(['auth', 'token', '--json'], { env: { WRANGLER_WRITE_LOGS: 'false' } });
-    // wrangler may print notices before the JSON.
-    const login =
-      tokenOutput?.code === 0 ? JSON.parse(tokenOutput.stdout.slice(tokenOutput.stdout.indexOf('{'))) : { token };
+    const login = tokenOutput?.code === 0 ? JSON.parse(printedJson(tokenOutput.stdout)) : { token };
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
     // If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which.
@@ -140,7 +138,7 @@ export class Account {
     // Any other failure must not count as "no secrets". `deploy` could then replace KEY_SECRETS, which hashes the
     // idempotency keys, and an app's repeated request would no longer be recognised and would send a second mail.
     const { stdout } = this.#requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
-    return (JSON.parse(stdout.slice(stdout.indexOf('['))) as { name: string }[]).map(({ name }) => name);
+    return (JSON.parse(printedJson(stdout)) as { name: string }[]).map(({ name }) => name);
   }
 
   async putSecret(name: string, value: string): Promise<void> {
@@ -311,6 +309,14 @@ export class Account {
         : cause,
     );
   }
+}
+
+/** Returns the JSON in wrangler's output, without any notices before or after it. */
+export function printedJson(stdout: string): string {
+  // The JSON fills one line, or is indented so that each of its outer brackets has a line to itself.
+  const json = /^[[{](?:.*|$[\s\S]*?^)[\]}]$/m.exec(stdout)?.[0];
+  if (!json) throw new Failure('wrangler did not print the expected JSON. Run the command again.');
+  return json;
 }
 
 /** Reads the Worker's host names from wrangler's report on an upload, which has a JSON object on each line. */

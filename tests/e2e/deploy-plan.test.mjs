@@ -12,6 +12,7 @@
 // - `turso`: the database in wrangler.toml, if it is hosted at Turso and is not a Durable Object.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { printedJson } from '../../npm/deploy/account.ts';
 import { isFinal } from '../../npm/deploy/advice.ts';
 import { Api, RESERVATION } from '../../npm/deploy/api.ts';
 import { printNextSteps } from '../../npm/deploy/next-steps.ts';
@@ -445,4 +446,13 @@ test('a deployment warns of saved secrets that the Worker never got', (context) 
   world.deploy(other);
   assert.match(closingOutput(context, world.facts(interrupted)), /The Worker has not confirmed the secrets/);
   assert.match(closingOutput(context, world.facts(other)), /Keep a copy in a safe place/);
+});
+
+test("wrangler's JSON is found between its notices, and output without any is refused", () => {
+  for (const value of [[], [{ name: 'KEY_SECRETS' }, { name: ']' }], { token: 'a' }])
+    for (const json of [JSON.stringify(value), JSON.stringify(value, null, 2)])
+      for (const stdout of [json, `[WARNING] Before.\n${json}\nAfter [1]\n`, `${json}\n`.replaceAll('\n', '\r\n')])
+        assert.deepEqual(JSON.parse(printedJson(stdout)), value);
+  for (const stdout of ['', 'A notice with []\n', '[\n  { "name": "KEY_SECRETS" }\n'])
+    assert.throws(() => printedJson(stdout), /expected JSON/);
 });
