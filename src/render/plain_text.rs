@@ -60,9 +60,9 @@ pub(super) fn of_html(html: &str) -> String {
         {
             writer.text.clear();
         }
-        // `take_if` resets `hidden` when the element ends, and `is_hidden` must be read between the two calls. In `<p
-        // hidden>a<p>`, the element ends *before* the last tag, which is thus visible. In `<p hidden>a</p>`, it ends
-        // *with* the last tag, which is still hidden.
+        // `take_if` resets `hidden` when the element ends, and `is_hidden` must be read between the two calls. In
+        // `<p hidden>a<p>`, the element ends *before* the last tag, which is thus visible. In `<p hidden>a</p>`, it
+        // ends *with* the last tag, which is still hidden.
         hidden.take_if(|hidden| hidden.ends_before(&token));
         let is_hidden = hidden.is_some();
         hidden.take_if(|hidden| hidden.ends_with(&token));
