@@ -314,8 +314,9 @@ export class Account {
 /** Returns the JSON in wrangler's output, without any notices before or after it. */
 export function printedJson(stdout: string): string {
   // The JSON fills one line, or is indented so that each of its outer brackets has a line to itself.
-  const json = /^[[{](?:.*|$[\s\S]*?^)[\]}]$/m.exec(stdout)?.[0];
-  if (!json) throw new Failure('wrangler did not print the expected JSON. Run the command again.');
+  const [json, ...others] = stdout.match(/^[[{](?:.*|$[\s\S]*?^)[\]}]$/gm) ?? [];
+  // Guessing between two candidates could make a Worker's secrets look missing.
+  if (!json || others.length > 0) throw new Failure('wrangler did not print the expected JSON. Run the command again.');
   return json;
 }
 

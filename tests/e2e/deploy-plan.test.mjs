@@ -453,6 +453,6 @@ test("wrangler's JSON is found between its notices, and output without any is re
     for (const json of [JSON.stringify(value), JSON.stringify(value, null, 2)])
       for (const stdout of [json, `[WARNING] Before.\n${json}\nAfter [1]\n`, `${json}\n`.replaceAll('\n', '\r\n')])
         assert.deepEqual(JSON.parse(printedJson(stdout)), value);
-  for (const stdout of ['', 'A notice with []\n', '[\n  { "name": "KEY_SECRETS" }\n'])
+  for (const stdout of ['', 'A notice with []\n', '[\n  { "name": "KEY_SECRETS" }\n', '[]\n[{"name":"KEY_SECRETS"}]\n'])
     assert.throws(() => printedJson(stdout), /expected JSON/);
 });
