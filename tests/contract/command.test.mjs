@@ -291,6 +291,14 @@ describe('the command', () => {
     }
   });
 
+  if (!isObject) test("--url gets the dev server's token only if it names the dev server", async () => {
+    const { SEALPOST_URL: workerUrl, SEALPOST_OPERATOR_TOKEN: operatorToken } = environment();
+    const env = { SEALPOST_HOME: mkdtempSync(join(stack.home, 'dev-')) };
+    writeFileSync(join(env.SEALPOST_HOME, 'dev.json'), JSON.stringify({ workerUrl, operatorToken }));
+    for (const url of [workerUrl, `${workerUrl}/`]) assert.equal((await sealpost(`queues --url ${url}`, env)).code, 0);
+    assert.match((await sealpost(`queues --url ${workerUrl}/other`, env)).err, /no operator token/);
+  });
+
   /** Runs `use` with a proxy before the Worker. `change` returns what becomes of each answer; undefined loses it. */
   async function between(change, use) {
     const server = createServer(async (request, response) => {

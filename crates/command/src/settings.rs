@@ -64,24 +64,20 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     } else {
         File::default()
     };
-    let (url, token) = match (
-        non_empty(matches, URL).or(file.url),
-        non_empty(matches, TOKEN).or(file.token),
-    ) {
-        (None, None) => {
-            let dev_server = SavedDeployment::of_dev_server(host);
-            (dev_server.worker_url, dev_server.operator_token)
-        }
-        given => given,
+    let given_url = non_empty(matches, URL).or(file.url);
+    let given_url = given_url.map(|url| url.trim_end_matches('/').to_owned());
+    let dev_server = SavedDeployment::of_dev_server(host);
+    // The dev server's token is never sent to another address.
+    let is_for_dev_server = given_url.is_none() || given_url == dev_server.worker_url;
+    let (url, token) = match non_empty(matches, TOKEN).or(file.token) {
+        None if is_for_dev_server => (dev_server.worker_url, dev_server.operator_token),
+        given_token => (given_url, given_token),
     };
     let url = url.unwrap_or_else(|| LOCAL.to_owned());
     let token = token.context(
         "no operator token: set SEALPOST_OPERATOR_TOKEN, or token in the file that --config names. In the folder where `sealpost dev` runs, none is needed",
     )?;
-    Ok(Settings {
-        url: url.trim_end_matches('/').to_owned(),
-        token,
-    })
+    Ok(Settings { url, token })
 }
 
 fn default_path(host: &impl Host) -> Option<String> {
