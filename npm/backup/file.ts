@@ -76,6 +76,10 @@ export class BackupFile {
     return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${notYetCopied}`).map(String);
   }
 
+  attachmentKeys(): string[] {
+    return this.has('backup_files') ? this.column('SELECT key FROM backup_files').map(String) : [];
+  }
+
   writeFile(key: string, content: Buffer): void {
     this.#engine.prepare('INSERT INTO backup_files (key, content) VALUES (?, ?)').run([key, content]);
   }

@@ -25,13 +25,13 @@ export interface SecretHashes {
   recipientSecret: string;
 }
 
-/** A Worker of an earlier release may lack the optional members. */
-export interface State extends SecretHashes {
-  /** Read it with `phaseOf`. */
+/**
+ * Where the database stands in a move or restore. `phaseOf` sums these members up. Their names are those of the JSON,
+ * and a Worker of an earlier release may lack the optional ones.
+ */
+interface Progress {
   phase?: Phase;
   holdsData: boolean;
-  /** Whether mails have attachments in R2. */
-  holdsFiles: boolean;
   /** Whether the Worker refuses mail, because the database is closed or a backup is awaited. */
   isClosed: boolean;
   /** Whether the database itself is open and holds data, even if the Worker waits for a backup. */
@@ -52,6 +52,12 @@ export interface State extends SecretHashes {
    * this database was closed. It is `any_…` if the database was lost.
    */
   expects: string | null;
+}
+
+/** The whole report. Here too, a Worker of an earlier release may lack the optional members. */
+export interface State extends Progress, SecretHashes {
+  /** Whether mails have attachments in R2. */
+  holdsFiles: boolean;
   /** The `DEPLOYMENT_ID` of the version that responded. */
   deployment?: string | null;
   /** The time of the database's first migration. It identifies the database: only a copy has the same time. */
@@ -82,3 +88,10 @@ export function phaseOf(state: Partial<State> = {}): Phase {
   // Release 0.5.0 sends `move: null`. If `move` is absent, the Worker is older or did not respond.
   return state.move === null ? 'needs_backup' : 'unknown';
 }
+
+export const reportsMoves = (state: State) => state.move !== undefined;
+
+/** Whether a closed database is known to lack mails. A Worker of an earlier release does not say. */
+export const needsRestore = (state: State) => state.mayReopen === false;
+
+export const losslessBackupId = (state: State) => state.expects;

@@ -16,8 +16,7 @@ interface App {
   /** Undefined if the app has no wrangler file, or if its Vite configuration computes the path at run time. */
   wranglerConfig: string | undefined;
   hasCloudflarePlugin: boolean;
-  /** Whether the Vite configuration calls Sealpost's own plugin. */
-  hasPlugin: boolean;
+  hasSealpostPlugin: boolean;
 }
 
 /** Returns undefined if the folder has neither a wrangler file nor a Vite configuration. */
@@ -25,10 +24,7 @@ export function readApp(folder: string): App | undefined {
   if (!isApp(folder)) return undefined;
   const viteConfig = viteConfigIn(folder);
   const text = viteConfig ? textOf(viteConfig) : '';
-  // '' means that the wrangler file has a default name, and undefined that its path cannot be determined.
-  const configuredPath = text.includes(CLOUDFLARE_PLUGIN) ? configPathIn(text) : '';
-  const path =
-    configuredPath === '' ? firstIn(folder, WRANGLER_CONFIGS) : configuredPath && resolve(folder, configuredPath);
+  const path = wranglerPathOf(folder, text);
   const hasCloudflarePlugin =
     Boolean(viteConfig) && (text.includes(CLOUDFLARE_PLUGIN) || dependenciesIn(folder).includes(CLOUDFLARE_PLUGIN));
   return {
@@ -36,8 +32,19 @@ export function readApp(folder: string): App | undefined {
     viteConfig,
     wranglerConfig: path && existsSync(path) ? path : undefined,
     hasCloudflarePlugin,
-    hasPlugin: hasPlugin(text),
+    hasSealpostPlugin: hasPlugin(text),
   };
+}
+
+/** Returns the wrangler file that the Vite configuration names or, if it names none, the one with a default name. */
+function wranglerPathOf(folder: string, viteSource: string): string | undefined {
+  if (viteSource.includes(CLOUDFLARE_PLUGIN)) {
+    const configPath = configPathIn(viteSource);
+    const isComputed = configPath === undefined;
+    if (isComputed) return undefined;
+    if (configPath) return resolve(folder, configPath);
+  }
+  return firstIn(folder, WRANGLER_CONFIGS);
 }
 
 /** The maximum length of an app's name in Sealpost's settings. */

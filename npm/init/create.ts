@@ -1,17 +1,18 @@
 // Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app.
-import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+
+import { appendFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { giveOuterHome, hasOuterHome, homeOf } from '../lib/home.mjs';
 import { dist, sealpostCommand, stackHome } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
-import { Failure, say, sayPart } from '../lib/say.mjs';
+import { say, sayPart } from '../lib/say.mjs';
 import { loadSecrets } from '../lib/secrets.mjs';
 import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
-import { withVariables } from '../lib/shell.mjs';
 import { writeEnvFile } from '../lib/wrangler.mjs';
 import { appName, type WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
-import { bindingIn, environmentsOf, parseConfig, type RawConfig, workerOf } from './config.ts';
+import { checkApp, checkFolder } from './checks.ts';
+import { parseConfig, type RawConfig } from './config.ts';
 import { connect } from './connect.ts';
 import { withEnvironment } from './environment.ts';
 import { whyNoHandler } from './handler.ts';
@@ -24,14 +25,11 @@ import { textOf } from './text.ts';
 /** The project's .gitignore: generated files, secrets, and backups with the files that SQLite keeps beside them. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
 
-/** The files in which an app keeps its variables. */
-const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
-
 /** `env` is the environment that `--env` asks for. */
 export async function createStandalone(folder: string, env: string | undefined, flagChoices: Choices): Promise<void> {
   checkFolder(folder);
   const choices = await promptForChoices(flagChoices);
-  writeProject(folder, projectToml(choices, { worker: 'sealpost' }, [env]), choices);
+  writeProject(folder, projectToml(choices, { worker: 'sealpost' }, env === undefined ? [] : [env]), choices);
   say('wrote wrangler.toml, families.toml and templates/.');
 }
 
@@ -49,25 +47,23 @@ export async function createInApp(
   const choices = await promptForChoices({ database: 'cloudflare', ...flagChoices });
 
   // Mirror the app's env.production and the environment of its dev script.
-  const environments = [app.config.env?.production && 'production', devEnvironment(app), env];
+  const environments = [app.config.env?.production && 'production', devEnvironment(app), env].filter(
+    (each) => each !== undefined,
+  );
   // The handler is the app's entrypoint for mail events. If none can be added, Sealpost gets no binding to the app.
   const noHandlerReason = whyNoHandler(app);
   const appWorker = noHandlerReason ? undefined : app.config.name;
   const text = projectToml(choices, { worker, apps: name, appWorker }, environments, app);
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
-  connect(app, folder, parseConfig(path, text) as RawConfig, changes);
+  connect(app, { folder, config: parseConfig(path, text) as RawConfig }, changes);
   if (!app.isNamed)
     changes.addManualStep(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
-  // An app's dev server may serve any file in the app, including Sealpost's secrets. Sealpost's Vite plugin prevents
-  // that, except in a monorepo, where the other apps' Vite servers serve the whole workspace too. Wherever the secrets
-  // would be exposed, `giveOuterHome` has them stored in ~/.local/state/sealpost/ instead.
-  const hasSealpostPlugin = app.hasPlugin || changes.files.has(app.viteConfig ?? '');
-  const areSecretsHidden = app.hasCloudflarePlugin && hasSealpostPlugin && !workspaceAround(app.folder);
-  if (!areSecretsHidden) giveOuterHome(folder);
+  // An outer home is a folder for the secrets under ~/.local/state/sealpost/.
+  if (!hidesSecrets(app, changes)) giveOuterHome(folder);
   writeProject(folder, text, choices);
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
   if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)
@@ -81,16 +77,25 @@ export async function createInApp(
   if (code !== 0) changes.addManualStep("Write your families' types:", 'npx sealpost build');
 }
 
+/**
+ * An app's dev server may serve any file in the app, including Sealpost's secrets. Sealpost's Vite plugin prevents
+ * that, except in a monorepo, where the other apps' Vite servers serve the whole workspace too.
+ */
+function hidesSecrets(app: WorkerApp, changes: Changes): boolean {
+  const willHavePlugin = app.hasSealpostPlugin || changes.files.has(app.viteConfig ?? '');
+  return app.hasCloudflarePlugin && willHavePlugin && !workspaceAround(app.folder);
+}
+
 /** Generates wrangler.toml. Its top level is for production, unless that is one of the `environments`. */
 function projectToml(
   choices: Choices,
-  names: Omit<Names, 'title'>,
-  environments: (string | undefined)[],
+  names: Omit<Names, 'environmentLabel'>,
+  environments: string[],
   app?: WorkerApp,
 ): string {
-  const title = environments.includes('production') ? 'development' : 'production';
-  let text = wranglerToml(choices, { ...names, title });
-  for (const env of environments) if (env !== undefined) text = withEnvironment(text, env, {}, app);
+  const environmentLabel = environments.includes('production') ? 'development' : 'production';
+  let text = wranglerToml(choices, { ...names, environmentLabel });
+  for (const env of environments) text = withEnvironment(text, env, {}, app);
   return text;
 }
 
@@ -100,52 +105,6 @@ function writeProject(folder: string, toml: string, choices: Choices): void {
   writeFileSync(join(folder, 'wrangler.toml'), toml);
   if (choices.database === 'cloudflare') writeDevVariables(folder);
   if (choices.jurisdiction) printJurisdiction(choices);
-}
-
-function checkFolder(folder: string): void {
-  const exists = (name: string) => existsSync(join(folder, name));
-  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find(exists);
-  const inApp = 'In an app, run `npx sealpost init --in-app`.';
-  if (jsonConfig) {
-    throw new Failure(
-      `${jsonConfig} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
-    );
-  }
-  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter(exists);
-  if (existingNames.length > 0)
-    throw new Failure(
-      `${existingNames.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
-    );
-}
-
-/** Throws if the project's folder is in use, or if the app seems to use another Sealpost already. */
-function checkApp(app: WorkerApp, folder: string, worker: string): void {
-  const isFree =
-    !existsSync(folder) ||
-    (statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')));
-  if (!isFree) {
-    throw new Failure(
-      `${relative('', folder)} exists, and is not a Sealpost project. Nothing was written. Move it away, or choose another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
-    );
-  }
-  const settings = readdirSync(app.folder, { withFileTypes: true }).filter(
-    (entry) => entry.isFile() && SETTINGS_FILE.test(entry.name),
-  );
-  const fileWithSetting = settings.find(({ name }) =>
-    /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(textOf(join(app.folder, name))),
-  );
-  if (fileWithSetting) {
-    throw new Failure(
-      `${fileWithSetting.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
-    );
-  }
-  for (const [env, table] of environmentsOf(app.config)) {
-    const binding = bindingIn(table, 'SEALPOST');
-    if (!binding || binding.service === workerOf({ name: worker }, env)) continue;
-    throw new Failure(
-      `The app's binding SEALPOST leads to ${binding.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
-    );
-  }
 }
 
 function printJurisdiction({ jurisdiction, database, provider }: Choices): void {

@@ -33,7 +33,7 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
   };
   // If the top level sends events to the app, the new environment sends them to the app's matching environment.
   const appWorker = app && bindingIn(topLevel, 'APP_EVENTS') && workerOf(app.config, env);
-  const names = { env, title: env, worker, apps: vars.BINDING_APPS, appWorker };
+  const names = { env, environmentLabel: env, worker, apps: vars.BINDING_APPS, appWorker };
   const inheritsDurableObject = 'migrations' in topLevel || 'exports' in topLevel;
   const changed = append(text, environmentToml(choices, names, !inheritsDurableObject));
   // A string is a syntax error. TOML does not allow adding sections to an inline table.

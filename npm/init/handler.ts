@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
 import { dependsOn, scriptsIn } from './packages.ts';
-import { hasExport, inStyleOf, withExport } from './source.ts';
+import { hasExport, withExport } from './source.ts';
+import { inStyleOf } from './syntax.ts';
 import { HANDLER_CLASS } from './template.ts';
 import { poolConfigsIn } from './test-pool.ts';
 import { textOf } from './text.ts';
@@ -25,6 +26,8 @@ export class ${HANDLER_CLASS} extends WorkerEntrypoint {
   }
 }
 `;
+
+const UNTYPED_HANDLER = HANDLER.replace(/^import type.*\n|: MailEvent/gm, '');
 
 /** Matches a line such as `export type AppType = typeof app`, from which a front end derives its API client. */
 const EXPORTED_APP_TYPE = /\bexport type \w+ = typeof\b/;
@@ -62,20 +65,23 @@ function hasTestsInNode(folder: string): boolean {
   return hasTests && poolConfigsIn(folder).length === 0;
 }
 
-/** Plans the handler's file beside the main module, and its export. A JavaScript app gets it without the types. */
+/** Plans the handler's file beside the main module, and its export. */
 export function addHandler(app: string, main: string, changes: Changes): void {
   if (hasExport(textOf(main), HANDLER_CLASS)) return;
-  const path = join(dirname(main), isTypeScript(main) ? 'mail-events.ts' : 'mail-events.js');
-  const code = inStyleOf(
-    textOf(main),
-    isTypeScript(main) ? HANDLER : HANDLER.replace(/^import type.*\n|: MailEvent/gm, ''),
-  );
-  const hasHandlerFile =
-    hasExport(textOf(path), HANDLER_CLASS) ||
-    changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
+  const willHaveFile = addHandlerFile(main, changes);
   const extension = NODE_RESOLUTION.test(textOf(join(app, 'tsconfig.json'))) ? '.js' : '';
-  const line = `export { ${HANDLER_CLASS} } from './mail-events${extension}';`;
-  changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) =>
-    hasHandlerFile ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined,
-  );
+  const manualLine = `export { ${HANDLER_CLASS} } from './mail-events${extension}';`;
+  // An edit that returns undefined is left to the user. Without the file, the export would break the app.
+  const exportIfSafe = (text: string) =>
+    willHaveFile ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined;
+  changes.add(main, `the export ${HANDLER_CLASS}`, manualLine, exportIfSafe);
+}
+
+/** Returns false if the user has to add the handler, as when another file has its name. */
+function addHandlerFile(main: string, changes: Changes): boolean {
+  const path = join(dirname(main), isTypeScript(main) ? 'mail-events.ts' : 'mail-events.js');
+  if (hasExport(textOf(path), HANDLER_CLASS)) return true;
+  const code = inStyleOf(textOf(main), isTypeScript(main) ? HANDLER : UNTYPED_HANDLER);
+  const createUnlessTaken = () => (existsSync(path) ? undefined : code);
+  return changes.add(path, "the handler of your mails' events", code, createUnlessTaken);
 }

@@ -19,7 +19,7 @@ import { parseConfig, type RawConfig, readLeniently, readWrangler } from './conf
 import { connect } from './connect.ts';
 import { createInApp, createStandalone, writeDevVariables } from './create.ts';
 import { withEnvironment } from './environment.ts';
-import { writeInStyle } from './linters.ts';
+import { writeAndFormat } from './format.ts';
 import { addSetupSteps, firstMailInstructions } from './next-steps.ts';
 import type { Choices } from './template.ts';
 import { textOf } from './text.ts';
@@ -28,37 +28,61 @@ export { linkStack } from '../link/index.ts';
 export { servedWarnings } from './served.ts';
 
 export async function init({
-  'in-app': inApp,
+  'in-app': inAppFlag,
   env,
   ...flagChoices
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
-  const currentFolder = process.cwd();
-  const extendsProject = (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig);
-  const enclosingApp = extendsProject ? appAround(dirname(project)) : undefined;
-  // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
-  const isConnected = extendsProject && readWrangler(projectConfig).vars?.BINDING_APPS && enclosingApp;
-  const app = inApp === 'true' || isConnected ? openApp(enclosingApp ?? currentFolder) : undefined;
-  const fault = flagChoices.from && senderFault(flagChoices.from);
-  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
+  const inApp = inAppFlag === 'true';
+  if ((inApp || env) && isProject(project) && existsSync(projectConfig))
+    await initExisting(env, flagChoices, appToUpdate(inApp));
+  else if (inApp) await initInApp(env, flagChoices, openApp(process.cwd()));
+  else await initStandalone(env, flagChoices);
+}
 
+async function initStandalone(env: string | undefined, flagChoices: Choices): Promise<void> {
+  checkSender(flagChoices);
+  await createStandalone(process.cwd(), env, flagChoices);
+  say('Next: npx sealpost dev');
+}
+
+async function initInApp(env: string | undefined, flagChoices: Choices, app: WorkerApp): Promise<void> {
+  checkSender(flagChoices);
+  // `project` is the current folder, which is the app's, unless SEALPOST_PROJECT or an existing project gives another.
+  const folder = project === app.folder ? join(app.folder, MAIL_FOLDER) : project;
   const changes = new Changes();
-  // The project's folder. A new project in an app goes into mail/. An existing project, or a folder named by
-  // SEALPOST_PROJECT, takes precedence: `project` has that path, and otherwise equals the current folder.
-  const folder = extendsProject || project !== currentFolder ? project : join(currentFolder, MAIL_FOLDER);
-  if (extendsProject) extendProject(env, flagChoices, app, changes);
-  else if (app) await createInApp(folder, env, flagChoices, app, changes);
-  else await createStandalone(currentFolder, env, flagChoices);
+  await createInApp(folder, env, flagChoices, app, changes);
+  addSetupSteps(app, changes);
+  await writeAndFormat(app.folder, folder, changes);
+  changes.printManualSteps();
+  say(firstMailInstructions(app));
+}
+
+async function initExisting(env: string | undefined, flagChoices: Choices, app?: WorkerApp): Promise<void> {
+  checkSender(flagChoices);
+  const changes = planExtension(env, flagChoices, app);
   if (app) {
     addSetupSteps(app, changes);
-    // This writes the changes, and runs the app's formatters on them.
-    await writeInStyle(app.folder, folder, changes);
+    await writeAndFormat(app.folder, project, changes);
   } else changes.write();
-  if (extendsProject && changes.files.size === 0) say('Nothing was changed.');
+  if (changes.files.size === 0) say('Nothing was changed.');
   changes.printManualSteps();
-  if (!app) say(`Next: npx sealpost ${extendsProject && env ? `deploy ${env}` : 'dev'}`);
-  else if (extendsProject && env)
+  if (!app) say(`Next: npx sealpost deploy ${env}`);
+  else if (env)
     say(`Next: restart the app's dev server. Only if you deploy its env.${env}, first run: npx sealpost deploy ${env}`);
   else say(firstMailInstructions(app));
+}
+
+/** Opens the app of an existing project. An app that is connected already is updated even without `--in-app`. */
+function appToUpdate(inApp: boolean): WorkerApp | undefined {
+  const appFolder = appAround(dirname(project));
+  const acceptsBindings = readWrangler(projectConfig).vars?.BINDING_APPS;
+  if (inApp) return openApp(appFolder ?? process.cwd());
+  return appFolder && acceptsBindings ? openApp(appFolder) : undefined;
+}
+
+function checkSender({ from }: Choices): void {
+  const fault = from && senderFault(from);
+  if (fault) throw new Failure(`--from ${fault}. Nothing was written.`);
 }
 
 /**
@@ -68,9 +92,7 @@ export async function init({
 export function addStaging(): void {
   const config = existsSync(projectConfig) && parseConfig(projectConfig, textOf(projectConfig));
   if (typeof config !== 'object' || config.env || config.vars?.BINDING_APPS) return;
-  const changes = new Changes();
-  extendProject('staging', {}, undefined, changes);
-  changes.write();
+  planExtension('staging', {}).write();
 }
 
 /**
@@ -82,13 +104,9 @@ export function completeClone(): void {
   if (vars?.BINDING_APPS && !vars.DATABASE_URL) writeDevVariables(project);
 }
 
-/** Adds the environment `env` to an existing project, and to the app whatever it lacks to use the project. */
-function extendProject(
-  env: string | undefined,
-  flagChoices: Choices,
-  app: WorkerApp | undefined,
-  changes: Changes,
-): void {
+/** Plans the environment `env` for an existing project, and for the app whatever it lacks to use the project. */
+function planExtension(env: string | undefined, flagChoices: Choices, app?: WorkerApp): Changes {
+  const changes = new Changes();
   const before = textOf(projectConfig);
   const text = env ? withEnvironment(before, env, flagChoices, app) : before;
   const flags = Object.keys(flagChoices).map((name) => `--${name}`);
@@ -99,5 +117,6 @@ function extendProject(
       'kept',
       `${relative('', projectConfig)}${flags.length > 0 ? `, so this has no effect: ${flags.join(' ')}` : ''}`,
     );
-  if (app) connect(app, project, parseConfig(projectConfig, text) as RawConfig, changes);
+  if (app) connect(app, { folder: project, config: parseConfig(projectConfig, text) as RawConfig }, changes);
+  return changes;
 }

@@ -5,7 +5,7 @@ import { readSettings } from '../lib/settings.mjs';
 import { readApp, type WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';
 import { devScriptOf } from './dev-script.ts';
-import { formatCommands } from './linters.ts';
+import { formatCommands } from './format.ts';
 import { dependenciesIn, installedFor, packageManager, scriptsIn } from './packages.ts';
 import { upgradesFor } from './runtimes.ts';
 import { textOf } from './text.ts';
@@ -69,7 +69,7 @@ function addTypesStep(folder: string, changes: Changes): void {
 
 export function firstMailInstructions({ folder }: WorkerApp): string {
   const script = devScriptOf(folder).name;
-  const hasPlugin = readApp(folder)?.hasPlugin;
+  const hasPlugin = readApp(folder)?.hasSealpostPlugin;
   const dev = script ? `${packageManager(folder)} run ${script}` : `npx ${hasPlugin ? 'vite' : 'wrangler dev'}`;
   return `Next: ${hasPlugin ? `${dev}, which starts Sealpost too` : `npx sealpost dev, and in a second terminal ${dev}`}. Then, in a request handler:
 

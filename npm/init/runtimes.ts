@@ -23,24 +23,29 @@ interface Runtime {
 
 /** Returns the app's own copy, and the copies that its dependencies bring along. */
 export function runtimesOf(app: string): Runtime[] {
-  // Of the packages in `OLDEST_VERSIONS`, finds the first that is among `names`, as installed for the folder `from`.
-  const findRuntime = (names: string[], from: string, parent?: string): Runtime[] => {
-    const [name, minimumVersion = ''] = Object.entries(OLDEST_VERSIONS).find(([each]) => names.includes(each)) ?? [];
-    const folder = name && installedFor(from, name);
-    return folder
-      ? [{ name, folder, version: manifestIn(folder).version ?? minimumVersion, minimumVersion, parent }]
-      : [];
-  };
   const dependencies = dependenciesIn(app);
-  const direct = findRuntime([...dependencies, 'wrangler'], app);
-  const transitive = dependencies
-    .filter((name) => !['sealpost', CLOUDFLARE_PLUGIN, ...TEST_POOLS].includes(name))
-    .flatMap((name) => {
-      const folder = installedFor(app, name);
-      return folder ? findRuntime(Object.keys(manifestIn(folder).dependencies ?? {}), folder, name) : [];
-    });
-  return [...direct, ...transitive];
+  const runtimes = [findRuntime([...dependencies, 'wrangler'], app)];
+  for (const name of dependencies) {
+    if (['sealpost', CLOUDFLARE_PLUGIN, ...TEST_POOLS].includes(name)) continue;
+    const folder = installedFor(app, name);
+    if (folder) runtimes.push(findRuntime(Object.keys(manifestIn(folder).dependencies ?? {}), folder, name));
+  }
+  return runtimes.filter((each) => each !== undefined);
 }
+
+/** Finds the first package of `OLDEST_VERSIONS` that is among `dependencies`, as installed for the folder `from`. */
+function findRuntime(dependencies: string[], from: string, parent?: string): Runtime | undefined {
+  const match = Object.entries(OLDEST_VERSIONS).find(([name]) => dependencies.includes(name));
+  if (!match) return undefined;
+  const [name, minimumVersion] = match;
+  const folder = installedFor(from, name);
+  if (!folder) return undefined;
+  return { name, folder, version: manifestIn(folder).version ?? minimumVersion, minimumVersion, parent };
+}
+
+/** A numeric comparison sorts 4.98.0 before 4.100.0. */
+const isTooOld = ({ version, minimumVersion }: Runtime) =>
+  version.localeCompare(minimumVersion, 'en', { numeric: true }) < 0;
 
 /**
  * Returns the dev registry (the folder in which local Workers find each other) of the Miniflare that the package in
@@ -54,7 +59,7 @@ export function defaultRegistryOf(folder: string): string | undefined {
 /** Returns upgrade instructions for each copy that is too old. */
 export function upgradesFor(app: string): string[] {
   return runtimesOf(app)
-    .filter(({ version, minimumVersion }) => minimumVersion.localeCompare(version, 'en', { numeric: true }) > 0)
+    .filter(isTooOld)
     .map((old) => {
       const problem = `needs ${old.name} ${old.minimumVersion} or later, and ${old.parent ?? 'the app'} has ${old.version}`;
       return `On this machine, the binding SEALPOST ${problem}. ${upgradeAdvice(old, app)}`;

@@ -15,30 +15,30 @@ export function pluginCall(app: string, folder: string): string {
   return `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
 }
 
-/**
- * Returns a warning, with the fix, for each app that lacks the plugin and serves `folder` (the Sealpost project) or
- * `home` (the folder that holds the project's secrets).
- */
-export function servedWarnings(folder = project, home = stackHome): string[] {
-  // If the secrets are kept outside the app, only stray files in the project's folder are at risk.
-  if (hasOuterHome(folder) && home === homeOf(folder)) {
-    const strayFiles = globIn(folder, '{.sealpost/deployed*.json,*.db}');
-    return strayFiles.map((path) => `your app's dev server may hand out ${relative('', path)}. Move it to ${home}.`);
-  }
-  const servingHome = appsServing(home);
-  return [...new Set([...servingHome, ...appsServing(folder)])].flatMap((each) => {
-    const config = configLackingPlugin(each);
+/** `folder` is the Sealpost project. Both parameters default to those of the current project. */
+export function servedWarnings(folder = project, secretsFolder = stackHome): string[] {
+  const areSecretsOutsideApp = hasOuterHome(folder) && secretsFolder === homeOf(folder);
+  if (!areSecretsOutsideApp) return missingPluginWarnings(folder, secretsFolder);
+  const strayFiles = globIn(folder, '{.sealpost/deployed*.json,*.db}');
+  return strayFiles.map(
+    (path) => `your app's dev server may hand out ${relative('', path)}. Move it to ${secretsFolder}.`,
+  );
+}
+
+/** Returns a warning, with the fix, for each app that lacks the plugin and serves either folder. */
+function missingPluginWarnings(folder: string, secretsFolder: string): string[] {
+  const appsServingSecrets = appsServing(secretsFolder);
+  return [...new Set([...appsServingSecrets, ...appsServing(folder)])].flatMap((app) => {
+    const config = configLackingPlugin(app);
     if (!config) return [];
-    const served = servingHome.includes(each)
-      ? `the secrets in ${join(relative('', home), sep)}, production's too, and your backups`
+    const served = appsServingSecrets.includes(app)
+      ? `the secrets in ${join(relative('', secretsFolder), sep)}, production's too, and your backups`
       : 'the backups in its folder';
-    const instruction = installedFor(each, 'sealpost')
-      ? 'Add'
-      : 'Install the package sealpost in that app too, and add';
+    const instruction = installedFor(app, 'sealpost') ? 'Add' : 'Install the package sealpost in that app too, and add';
     return `your app's dev server hands out ${served} to whoever can reach it. ${instruction} Sealpost's plugin, which denies them, to ${config}:
 
   ${PLUGIN_IMPORT}
-  plugins: [${pluginCall(each, folder)}, /* those that you have */],
+  plugins: [${pluginCall(app, folder)}, /* those that you have */],
 
 The app's dev server then runs Sealpost too. Tokens and addresses stay as they are.`;
   });
@@ -50,9 +50,10 @@ The app's dev server then runs Sealpost too. Tokens and addresses stay as they a
  */
 function configLackingPlugin(folder: string): string | undefined {
   const app = readApp(folder);
-  if (app?.viteConfig) return app.hasPlugin ? undefined : relative('', app.viteConfig);
+  if (app?.viteConfig) return app.hasSealpostPlugin ? undefined : relative('', app.viteConfig);
   const configs = globIn(folder, '*.config.*');
-  // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite.
+  // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite. For one
+  // that is not installed, the app's own package.json decides.
   const bringsVite = (name: string) =>
     name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;
   if (!dependenciesIn(folder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;

@@ -10,7 +10,7 @@ export interface Names {
   /** The NAME of `[env.NAME]`; undefined for the top level. */
   env?: string;
   /** The value of the variable `ENVIRONMENT`. */
-  title: string;
+  environmentLabel: string;
   worker: string;
   /** The apps that may send through a binding. */
   apps?: string;
@@ -73,6 +73,11 @@ ALLOWED_RECIPIENTS = "@nobody.invalid"
 PACE_PER_SECOND = "1"
 CALLS_AT_ONCE = "5"`;
 
+const CONSUMER_DEFAULTS = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
+
+const outboxQueue = (worker: string) => `"${worker}-outbox"`;
+const deadLetterQueue = (worker: string) => `"${worker}-outbox-dead"`;
+
 type Line = string | false | undefined;
 
 /** Joins lines, and skips the falsy ones, so that `condition && line` is an optional line. */
@@ -88,63 +93,69 @@ const quoted = (text: string): string =>
     (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-export function wranglerToml(choices: Choices, names: Names = { title: 'production', worker: 'sealpost' }): string {
+export function wranglerToml(
+  choices: Choices,
+  names: Names = { environmentLabel: 'production', worker: 'sealpost' },
+): string {
   return `${head(names.worker)}\n${environmentToml(choices, names, true)}\n`;
 }
 
 /** Generates one environment's tables. `declaresObject` adds the Durable Object's migration, if none is inherited. */
-export function environmentToml(
+export function environmentToml(choices: Choices, names: Names, declaresObject: boolean): string {
+  return lines(
+    varsTable(choices, names),
+    bindingTables(choices, names),
+    queueTables(names),
+    choices.provider === 'cloudflare' && emailServiceTables(names),
+    choices.database === 'cloudflare' && durableObjectTables(names, declaresObject),
+  );
+}
+
+function varsTable(
   { database, provider = 'resend', from, jurisdiction, region }: Choices,
-  { env, title, worker, apps, appWorker }: Names,
-  declaresObject: boolean,
+  { env, environmentLabel, worker, apps }: Names,
 ): string {
-  const prefix = env ? `env.${env}.` : '';
   const placeholder = `"https://change-me${env ? `-${env}` : ''}.invalid"`;
   const usesDurableObject = database === 'cloudflare';
-  const outboxQueue = `"${worker}-outbox"`;
-  const deadLetterQueue = `"${worker}-outbox-dead"`;
-  /** Only the top level has the comments. */
-  const withComment = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
-  const table = (name: string, comment: string, ...keys: Line[]): string =>
-    `\n${withComment(comment, `[[${prefix}${name}]]`, ...keys)}`;
-  const consumer = (comment: string, keys: Record<string, string | number>): string =>
-    table(
-      'queues.consumers',
-      comment,
-      ...Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`),
-    );
-  const consumerDefaults = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
-
   return lines(
     env &&
       `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
-    `[${prefix}vars]`,
-    `ENVIRONMENT = "${title}"`,
+    `[${prefixOf(env)}vars]`,
+    `ENVIRONMENT = "${environmentLabel}"`,
     !usesDurableObject && `DATABASE_URL = ${placeholder}`,
     usesDurableObject &&
       jurisdiction &&
       withComment(
+        env,
         'Changing this selects another database, so the mails would have to move.',
         `DATABASE_JURISDICTION = ${quoted(jurisdiction)}`,
       ),
     providerVariables(worker, region)[provider],
     withComment(
+      env,
       "This Worker's address, which goes into the links of mails. `sealpost deploy` replaces the placeholder.",
       `PUBLIC_URL = ${placeholder}`,
     ),
     `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
-    `QUEUE_NAME = ${outboxQueue}`,
-    `DEAD_LETTER_QUEUE_NAME = ${deadLetterQueue}`,
-    withComment("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
+    `QUEUE_NAME = ${outboxQueue(worker)}`,
+    `DEAD_LETTER_QUEUE_NAME = ${deadLetterQueue(worker)}`,
+    withComment(env, "Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
     withComment(
+      env,
       'The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.',
       'PERSONAL_DATA = "shown"',
     ),
     env && env !== 'production' ? STAGING : 'CALLS_AT_ONCE = "6"',
     apps &&
-      withComment('These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
+      withComment(env, 'These apps send through a service binding, without a token.', `BINDING_APPS = ${quoted(apps)}`),
+  );
+}
+
+function bindingTables({ jurisdiction }: Choices, { env, worker, appWorker }: Names): string {
+  return lines(
     appWorker &&
       table(
+        env,
         'services',
         'Tells the app what became of its mails.',
         'binding = "APP_EVENTS"',
@@ -152,6 +163,7 @@ export function environmentToml(
         `entrypoint = "${HANDLER_CLASS}"`,
       ),
     table(
+      env,
       'ratelimits',
       'Limits how often a visitor can submit a public form.',
       'name = "FORM_LIMITER"',
@@ -159,45 +171,58 @@ export function environmentToml(
       'simple = { limit = 10, period = 60 }',
     ),
     table(
+      env,
       'r2_buckets',
       'Holds large attachments. Without it, the files of a mail may have 2 MiB instead of 20.',
       'binding = "FILES"',
       `bucket_name = "${worker}-files"`,
       jurisdiction && `jurisdiction = ${quoted(jurisdiction)}`,
     ),
-    table('queues.producers', '', 'binding = "OUTBOX_QUEUE"', `queue = ${outboxQueue}`),
-    consumer('Sends the mails. Keep every key of the consumers: Sealpost counts on them. Times are in seconds.', {
-      queue: outboxQueue,
-      dead_letter_queue: deadLetterQueue,
-      ...consumerDefaults,
+  );
+}
+
+function queueTables({ env, worker }: Names): string {
+  return lines(
+    table(env, 'queues.producers', '', 'binding = "OUTBOX_QUEUE"', `queue = ${outboxQueue(worker)}`),
+    consumer(env, 'Sends the mails. Keep every key of the consumers: Sealpost counts on them. Times are in seconds.', {
+      queue: outboxQueue(worker),
+      dead_letter_queue: deadLetterQueue(worker),
+      ...CONSUMER_DEFAULTS,
       max_batch_timeout: 1,
       retry_delay: 30,
     }),
-    consumer('Receives the messages that have used up their retries in the first queue.', {
-      queue: deadLetterQueue,
-      ...consumerDefaults,
+    consumer(env, 'Receives the messages that have used up their retries in the first queue.', {
+      queue: deadLetterQueue(worker),
+      ...CONSUMER_DEFAULTS,
     }),
-    provider === 'cloudflare' &&
-      lines(
-        table('send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
-        consumer('Receives the events of Email Service, such as deliveries and bounces.', {
-          queue: `"${worker}-email-events"`,
-          ...consumerDefaults,
-          max_batch_size: 10,
-          max_concurrency: 1,
-        }),
-      ),
-    // A Durable Object's data is tied to its Worker and class, so renaming either would leave the mails behind.
-    usesDurableObject &&
+  );
+}
+
+function emailServiceTables({ env, worker }: Names): string {
+  return lines(
+    table(env, 'send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
+    consumer(env, 'Receives the events of Email Service, such as deliveries and bounces.', {
+      queue: `"${worker}-email-events"`,
+      ...CONSUMER_DEFAULTS,
+      max_batch_size: 10,
+      max_concurrency: 1,
+    }),
+  );
+}
+
+/** A Durable Object's data is tied to its Worker and class, so renaming either would leave the mails behind. */
+function durableObjectTables({ env }: Names, declaresObject: boolean): string {
+  return lines(
+    table(
+      env,
+      'durable_objects.bindings',
+      "The database. Leave the Worker's name and this table as they are: the mails belong to both.",
+      'name = "DATABASE"',
+      'class_name = "SealpostDatabase"',
+    ),
+    declaresObject &&
       table(
-        'durable_objects.bindings',
-        "The database. Leave the Worker's name and this table as they are: the mails belong to both.",
-        'name = "DATABASE"',
-        'class_name = "SealpostDatabase"',
-      ),
-    usesDurableObject &&
-      declaresObject &&
-      table(
+        env,
         'migrations',
         'Creates the Durable Object. Sealpost migrates the schema within it.',
         'tag = "v1"',
@@ -205,3 +230,19 @@ export function environmentToml(
       ),
   );
 }
+
+function consumer(env: string | undefined, comment: string, keys: object): string {
+  const pairs = Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`);
+  return table(env, 'queues.consumers', comment, ...pairs);
+}
+
+function table(env: string | undefined, name: string, comment: string, ...keys: Line[]): string {
+  return `\n${withComment(env, comment, `[[${prefixOf(env)}${name}]]`, ...keys)}`;
+}
+
+/** Only the top level has the comments. */
+function withComment(env: string | undefined, comment: string, ...rest: Line[]): string {
+  return lines(!env && comment && `# ${comment}`, ...rest);
+}
+
+const prefixOf = (env?: string) => (env ? `env.${env}.` : '');

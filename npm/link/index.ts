@@ -4,8 +4,8 @@
 // registry, so the app would not find it. This file locates the folders in which the app may look, and registry.ts
 // copies the files between them. Both `sealpost dev` and the Vite plugin use it.
 //
-// Three folders recur as parameters: `app` (shop/), `project` with Sealpost's wrangler.toml (shop/mail/), and `home`
-// with the stack's data (usually shop/mail/.sealpost/).
+// Three folders recur as parameters: `app` (shop/), `project` with Sealpost's wrangler.toml (shop/mail/), and
+// `dataFolder` with the stack's data (usually shop/mail/.sealpost/).
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -27,6 +27,32 @@ const READY = 'sealpost ready';
 
 /** Which of these a dev server reads depends on its tool and version. */
 const REGISTRY_VARIABLES = ['CLOUDFLARE_DEV_REGISTRY_PATH', 'WRANGLER_REGISTRY_PATH', 'MINIFLARE_REGISTRY_PATH'];
+
+/** Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. */
+export function linkStack(project: string, dataFolder: string): string {
+  const enclosingApp = appAround(dirname(project));
+  const app = enclosingApp ?? project;
+  // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
+  const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
+  const conflicts = syncAll(registries, dataFolder);
+  // Inside an app, `readiness` reports the conflicts instead.
+  if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
+  keepInSync(registries, dataFolder, conflicts[0]);
+  return readiness(project, app, conflicts);
+}
+
+/** Synchronises until this process ends, and tells the user when a conflict begins, changes or ends. */
+function keepInSync(registries: Registries[], dataFolder: string, reportedConflict?: string): void {
+  setInterval(() => {
+    const [conflict] = syncAll(registries, dataFolder);
+    if (conflict !== reportedConflict)
+      sayPart('binding', conflict ?? 'the other stack has ended, and the app now reaches this one');
+    reportedConflict = conflict;
+  }, POLL_MS).unref();
+  process.once('exit', () => {
+    for (const each of registries) each.removeCopies();
+  });
+}
 
 let lastRead = { stamp: '', config: {} as RawConfig };
 
@@ -69,12 +95,9 @@ export function registriesOf(app: string): Registries[] {
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
 
-/**
- * Links the stack whose data is in `home` with each of these registries. Returns the conflicts: a warning for each
- * binding that misses its target, as when it reaches another stack.
- */
-export function syncAll(registries: Registries[], home: string): string[] {
-  return registries.flatMap((each) => each.sync(registryOf(home), configIn(home)));
+/** Links the stack with each registry. Returns the conflicts: a warning for each binding that misses its target. */
+export function syncAll(registries: Registries[], dataFolder: string): string[] {
+  return registries.flatMap((each) => each.sync(registryOf(dataFolder), configIn(dataFolder)));
 }
 
 /** Returns the app's bindings to Sealpost in all environments, since `vite preview` runs whichever was built. */
@@ -106,28 +129,4 @@ export function readiness(project: string, app: string, conflicts: string[] = []
   const remoteWarning = remoteBinding(project, app) ?? devScriptOf(app).remoteWarning;
   const obstacles = new Set([upgradesFor(app), remoteWarning ?? [], conflicts].flat());
   return obstacles.size === 0 ? READY : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
-}
-
-/**
- * Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. `home` is the folder
- * with the stack's data, including its own registry.
- */
-export function linkStack(project: string, home: string): string {
-  const enclosingApp = appAround(dirname(project));
-  const app = enclosingApp ?? project;
-  // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
-  const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
-  let conflicts = syncAll(registries, home);
-  // Inside an app, `readiness` reports the conflicts instead.
-  if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
-  setInterval(() => {
-    const before = conflicts;
-    conflicts = syncAll(registries, home);
-    if (conflicts[0] !== before[0])
-      sayPart('binding', conflicts[0] ?? 'the other stack has ended, and the app now reaches this one');
-  }, POLL_MS).unref();
-  process.once('exit', () => {
-    for (const each of registries) each.removeCopies();
-  });
-  return readiness(project, app, conflicts);
 }

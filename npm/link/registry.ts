@@ -11,21 +11,12 @@
 //   machine's   auth         shop and shop-mail, unless another checkout holds those names
 //
 // The one local Sealpost serves all environments, so its entry is also copied as `shop-mail-staging`, for example.
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+
+import { join } from 'node:path';
 import { bindingIn, environmentsOf, type RawConfig, workerOf } from '../init/config.ts';
+import { Copies, type Entries, type Entry } from './copies.ts';
 
-/** Miniflare regularly updates the modification time of its entries, and drops entries that are older than this. */
-const STALE_MS = 90_000;
-
-interface Entry {
-  text: string;
-  modifiedAt: Date;
-  /**
-   * Set only in a copy of a Sealpost's entry: the registry folder of its stack, and the process that wrote the copy.
-   */
-  owner?: { stack: string; pid: number };
-}
+type NamedEntry = [name: string, entry: Entry];
 
 /** The names of a project's Workers in all environments. */
 export const workersOf = (project: RawConfig): string[] =>
@@ -34,8 +25,7 @@ export const workersOf = (project: RawConfig): string[] =>
 export class Registries {
   readonly #appRegistry: string | undefined;
   readonly #machineRegistry: string;
-  /** The copies that this instance has written, by path. */
-  readonly #copies = new Map<string, Entry>();
+  readonly #copies = new Copies();
   /** The names of the app's Workers. They stay reserved while a restarting Worker has no entry. */
   readonly #appNames = new Set<string>();
   /** The last entry of the stack's Worker. It is kept during a restart, or another checkout would claim the name. */
@@ -52,69 +42,47 @@ export class Registries {
    * Returns a warning for each binding that does not reach its target.
    */
   sync(stack: string, project: RawConfig): string[] {
-    const appEntries = this.#originals(this.#appRegistry);
-    const machineEntries = this.#originals(this.#machineRegistry);
-    const sealpostNames = workersOf(project);
-    // Look for another Sealpost under one of our names in the machine's registry: an app without a private registry
-    // would send its mails there. An entry whose `owner` is our stack is no conflict, because it is a copy by a second
-    // dev server that shares the stack.
-    const conflictingName = sealpostNames.find(
-      (name) => machineEntries.has(name) && machineEntries.get(name)?.owner?.stack !== stack,
-    );
-    if (conflictingName && !this.#appRegistry) {
+    const appEntries = this.#copies.foreignEntries(this.#appRegistry);
+    const machineEntries = this.#copies.foreignEntries(this.#machineRegistry);
+    // An app with a private registry never sees another Sealpost.
+    const conflict = this.#appRegistry ? undefined : conflictWarning(machineEntries, stack, project);
+    if (conflict) {
       this.removeCopies();
-      const pid = machineEntries.get(conflictingName)?.owner?.pid;
-      return [
-        `Another ${conflictingName} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
-      ];
+      return [conflict];
     }
 
     for (const name of appEntries.keys()) this.#appNames.add(name);
-    // Until the app has registered, an entry on the machine could be the same app in another checkout.
-    const hasAppRegistered = !this.#appRegistry || this.#appNames.size > 0;
-    const unrelatedEntries = new Map(
-      [...machineEntries].filter(
-        ([name]) => hasAppRegistered && !this.#appNames.has(name) && !sealpostNames.includes(name),
-      ),
-    );
+    const unrelatedEntries = this.#unrelatedAmong(machineEntries, project);
     const sealpostEntries = this.#sealpostEntries(stack, project);
-
-    const warnings: string[] = [];
-    const wantedCopies = new Map<string, Entry>();
-    // The copies for the app's registry.
-    if (this.#appRegistry)
-      for (const [name, entry] of [...unrelatedEntries, ...sealpostEntries])
-        wantedCopies.set(join(this.#appRegistry, name), entry);
-    // The copies for the machine's registry.
-    for (const [name, entry] of [...appEntries, ...sealpostEntries])
-      if (!machineEntries.has(name)) wantedCopies.set(join(this.#machineRegistry, name), entry);
-    // The copies for the stack's registry.
-    for (const { binding, service } of project.services ?? []) {
-      // The stack runs the top level of wrangler.toml, but the app may run under any environment's name. Use the
-      // first such Worker that runs, and prefer the app's own registry.
-      const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
-      const firstTargetIn = (entries: Map<string, Entry>) => targets.map((name) => entries.get(name)).find(Boolean);
-      const entry = firstTargetIn(appEntries) ?? firstTargetIn(unrelatedEntries);
-      if (entry) wantedCopies.set(join(stack, String(service)), entry);
-      else if (/^APP_EVENTS/.test(binding) && appEntries.size > 0) {
-        warnings.push(
-          `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...appEntries.keys()].join(', ')}.`,
-        );
-      }
-    }
-    this.#writeCopies(wantedCopies);
+    const { targets, warnings } = bindingTargets(project, appEntries, unrelatedEntries);
+    const missingOnMachine = [...appEntries, ...sealpostEntries].filter(([name]) => !machineEntries.has(name));
+    this.#copies.replaceWith(
+      new Map([
+        ...copiesIn(this.#appRegistry, [...unrelatedEntries, ...sealpostEntries]),
+        ...copiesIn(this.#machineRegistry, missingOnMachine),
+        ...copiesIn(stack, targets),
+      ]),
+    );
     return warnings;
   }
 
-  /** Removes the copies. If the process is killed instead, they expire after `STALE_MS`. */
+  /** Removes the copies. If the process is killed instead, Miniflare lets them expire. */
   removeCopies(): void {
-    this.#writeCopies(new Map());
+    this.#copies.replaceWith(new Map());
+  }
+
+  /** Returns the Workers that are neither the app nor its Sealpost. */
+  #unrelatedAmong(machineEntries: Entries, project: RawConfig): Entries {
+    // Until the app has registered, an entry on the machine could be the same app in another checkout.
+    if (this.#appRegistry && this.#appNames.size === 0) return new Map();
+    const ownNames = [...this.#appNames, ...workersOf(project)];
+    return new Map([...machineEntries].filter(([name]) => !ownNames.includes(name)));
   }
 
   /** Returns the entry of the stack's Worker, marked with its owner, once under each environment's Worker name. */
-  #sealpostEntries(stack: string, project: RawConfig): [name: string, entry: Entry][] {
+  #sealpostEntries(stack: string, project: RawConfig): NamedEntry[] {
     // The Worker registers under the name at the top level of wrangler.toml, which is the environment ''.
-    const original = this.#originals(stack).get(workerOf(project, ''));
+    const original = this.#copies.foreignEntries(stack).get(workerOf(project, ''));
     if (original) {
       const owner = { stack, pid: process.pid };
       this.#workerEntry = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
@@ -125,66 +93,38 @@ export class Registries {
       .filter((name) => !this.#appNames.has(name))
       .map((name) => [name, entry]);
   }
-
-  /** Writes these copies, by path. Deletes all earlier ones, unless another process has overwritten them. */
-  #writeCopies(wantedCopies: Map<string, Entry>): void {
-    for (const [path, { text }] of this.#copies) {
-      if (wantedCopies.has(path)) continue;
-      if (entryAt(path)?.text === text) rmSync(path, { force: true });
-      this.#copies.delete(path);
-    }
-    for (const [path, entry] of wantedCopies) {
-      const onDisk = entryAt(path);
-      const lastWritten = this.#copies.get(path);
-      // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
-      // one that started later keeps receiving the events.
-      if (onDisk && lastWritten?.text === entry.text) {
-        const isOverwritten = onDisk.text !== entry.text;
-        const isCurrent = +lastWritten.modifiedAt === +entry.modifiedAt;
-        if (isOverwritten || isCurrent) continue;
-      }
-      ignoringErrors(() => {
-        mkdirSync(dirname(path), { recursive: true });
-        if (onDisk?.text !== entry.text) writeFileSync(path, entry.text);
-        this.#copies.set(path, entry);
-        utimesSync(path, entry.modifiedAt, entry.modifiedAt);
-      });
-    }
-  }
-
-  /**
-   * Reads all entries of a registry that this instance did not write, by name. Besides the Workers' own entries, these
-   * include the copies made by other dev servers.
-   */
-  #originals(folder: string | undefined): Map<string, Entry> {
-    const entries = new Map<string, Entry>();
-    if (!folder) return entries;
-    for (const name of ignoringErrors(() => readdirSync(folder)) ?? []) {
-      const entry = entryAt(join(folder, name));
-      if (entry && entry.text !== this.#copies.get(join(folder, name))?.text) entries.set(name, entry);
-    }
-    return entries;
-  }
 }
 
-/** Reads an entry. Returns undefined if it is stale, half written, or left by a stack that was killed. */
-function entryAt(path: string): Entry | undefined {
-  return ignoringErrors(() => {
-    const modifiedAt = statSync(path).mtime;
-    const text = readFileSync(path, 'utf8');
-    const owner = JSON.parse(text).sealpost;
-    const isAlive = Date.now() - +modifiedAt < STALE_MS && (!owner || isRunning(owner.pid));
-    return isAlive ? { modifiedAt, text, owner } : undefined;
-  });
+/** Returns a warning if another Sealpost holds one of the project's names in the machine's registry. */
+function conflictWarning(machineEntries: Entries, stack: string, project: RawConfig): string | undefined {
+  for (const name of workersOf(project)) {
+    const entry = machineEntries.get(name);
+    // An entry that our stack owns is a copy by a second dev server that shares the stack.
+    if (!entry || entry.owner?.stack === stack) continue;
+    const pid = entry.owner?.pid;
+    return `Another ${name} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`;
+  }
+  return undefined;
 }
 
-export const isRunning = (pid: number): boolean => ignoringErrors(() => process.kill(pid, 0)) ?? false;
-
-/** Ignores errors, because other processes change these folders at any time. The next `sync` sees the new state. */
-function ignoringErrors<Value>(step: () => Value): Value | undefined {
-  try {
-    return step();
-  } catch {
-    return undefined;
+/** Finds the Worker behind each of Sealpost's own service bindings, and names it as that binding does. */
+function bindingTargets(project: RawConfig, appEntries: Entries, unrelatedEntries: Entries) {
+  const targets: NamedEntry[] = [];
+  const warnings: string[] = [];
+  for (const { binding, service } of project.services ?? []) {
+    // The stack runs the top level of wrangler.toml, but the app may run under any environment's name.
+    const possibleNames = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
+    const firstRunningIn = (entries: Entries) => possibleNames.map((name) => entries.get(name)).find(Boolean);
+    const entry = firstRunningIn(appEntries) ?? firstRunningIn(unrelatedEntries);
+    if (entry) targets.push([String(service), entry]);
+    else if (/^APP_EVENTS/.test(binding) && appEntries.size > 0)
+      warnings.push(
+        `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...appEntries.keys()].join(', ')}.`,
+      );
   }
+  return { targets, warnings };
+}
+
+function copiesIn(registry: string | undefined, entries: NamedEntry[]): [path: string, entry: Entry][] {
+  return registry ? entries.map(([name, entry]) => [join(registry, name), entry]) : [];
 }

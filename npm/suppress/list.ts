@@ -2,8 +2,9 @@
 // be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
+import { decodeFile, rowsOf } from './file.ts';
 import { type Field, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
-import { decodeFile, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
+import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
 import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, REPLIES, type Reason } from './words.ts';
 
 /** Captures an address, loosely: the Worker validates it. */

@@ -17,8 +17,9 @@ import { isProject } from '../lib/folders.mjs';
 import { pinnedNode, sealpostCommand } from '../lib/paths.mjs';
 import { clearStaleRecord, isUp, readRecord } from '../lib/record.mjs';
 import { addressLines } from '../lib/welcome.mjs';
+import { isRunning } from '../link/copies.ts';
 import { POLL_MS, readiness, registriesOf, remoteBinding, syncAll } from '../link/index.ts';
-import { isRunning, Registries } from '../link/registry.ts';
+import { Registries } from '../link/registry.ts';
 import { sourcesStamp } from '../local/stamp.ts';
 import type { Config, Server } from './vite.ts';
 

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { appName } from '../../npm/init/app.ts';
 import { Changes } from '../../npm/init/changes.ts';
-import { parseConfig, withItem } from '../../npm/init/config.ts';
+import { parseConfig } from '../../npm/init/config.ts';
+import { withItem } from '../../npm/init/config-edit.ts';
 import { addHandler } from '../../npm/init/handler.ts';
 import {
   configPathIn,

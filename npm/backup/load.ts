@@ -1,0 +1,69 @@
+import { counted } from './advice.ts';
+import type { BackupFile } from './file.ts';
+import type { State } from './state.ts';
+import type { Cell, Worker } from './worker.ts';
+
+/** Characters of the texts in one request, unless a single row has more. */
+const REQUEST_CHARS_MAX = 500_000;
+
+/**
+ * Replaces all rows, uploads the attachments and reopens the database. Returns whether the Worker has paused sending.
+ */
+export async function load(worker: Worker, { tables }: State, file: BackupFile): Promise<boolean> {
+  // In reverse order, rows are deleted before those that they refer to.
+  for (const [table] of tables.toReversed()) {
+    while ((await worker.step<{ deleted: number }>('clear', { table })).deleted > 0)
+      worker.progress('restore', `emptying ${table}`);
+  }
+  const counts = Object.fromEntries(tables.map(([table]) => [table, file.count(table)]));
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  let rowsDone = 0;
+  for (const [table] of tables) {
+    const columns = file.columnNames(table);
+    for (const batch of batchesOf(file.rows(table, columns), worker)) {
+      // `rowsMax` shrinks when a request fails, so one batch may take several requests.
+      for (let inserted = 0; inserted < batch.length; )
+        inserted += await worker.insert(table, columns, batch.slice(inserted));
+      rowsDone += batch.length;
+      worker.progress('restore', `${Math.floor((rowsDone * 100) / total)} % of ${counted(total, 'row')}`);
+    }
+  }
+  const keys = file.attachmentKeys();
+  for (const [index, key] of keys.entries()) {
+    if (!(await worker.file('HEAD', key))) await worker.file('PUT', key, file.readFile(key));
+    worker.progress('restore', `file ${index + 1} of ${keys.length}`);
+  }
+  const finishArguments = {
+    // True if the database was closed for this backup, so that the backup lacks no later change.
+    isFinal: file.info()?.isFinal ?? false,
+    counts,
+    sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
+  };
+  // If the backup is outdated, its waiting mails may have been sent since. Each call sets a batch of them aside in the
+  // state `unknown`, for an operator to decide. The last call opens the database.
+  for (;;) {
+    const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>(
+      'finish',
+      finishArguments,
+    );
+    if (isOpen) return isPaused;
+    worker.progress('restore', 'setting the waiting mails aside');
+  }
+}
+
+/** Groups rows into batches that fit into one request. */
+function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
+  let batch: Cell[][] = [];
+  let chars = 0;
+  for (const row of rows) {
+    const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
+    if (batch.length >= worker.rowsMax || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
+      yield batch;
+      batch = [];
+      chars = 0;
+    }
+    batch.push(row);
+    chars += rowChars;
+  }
+  yield batch;
+}

@@ -1,0 +1,78 @@
+import { join, relative } from 'node:path';
+import type { WorkerApp } from './app.ts';
+import type { Changes } from './changes.ts';
+import { bindingIn, type RawConfig, workerOf } from './config.ts';
+import { formatList, withItem } from './config-edit.ts';
+
+/** The Sealpost project inside the app. */
+export interface Project {
+  folder: string;
+  /** Its wrangler.toml. */
+  config: RawConfig;
+}
+
+/**
+ * Plans the binding for one environment of the app; `env` is '' for the top level. If anything is left to decide, the
+ * user gets instructions in place of an edit.
+ */
+export function addBinding(app: WorkerApp, env: string, project: Project, changes: Changes): void {
+  const oldBinding = bindingIn(tableOf(app.config, env), 'SEALPOST');
+  // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
+  if (oldBinding?.entrypoint) return;
+
+  // If the project lacks this environment, its top level stands in, but only for production or an old binding.
+  const projectEnv = tableOf(project.config, env) ? env : '';
+  if (projectEnv !== env && env !== 'production' && !oldBinding) {
+    changes.addManualStep(
+      `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
+      `npx sealpost init --env ${env}`,
+    );
+    return;
+  }
+
+  const allowedApps = bindingAppsOf(project.config, projectEnv);
+  const binding = bindingTo(oldBinding?.service ?? workerOf(project.config, projectEnv), allowedApps);
+  const path = app.wranglerConfig;
+  const keys = keysOf(env, 'services');
+  const lines = formatList(path, keys, binding);
+  const isUnambiguous = !oldBinding && projectEnv === env && allowedApps.length === 1;
+  if (path && isUnambiguous) {
+    changes.add(path, `the binding SEALPOST${inEnv(env)} to ${binding.service}`, lines, (text) =>
+      withItem(path, text, keys, binding),
+    );
+    return;
+  }
+
+  const file = path ? relative('', path) : "the app's wrangler file";
+  if (allowedApps.length > 0) {
+    changes.addManualStep(
+      `To send through ${binding.service} without a token, ${file} needs this binding${inEnv(env)}${oldBinding ? ', in place of its SEALPOST' : ''}:`,
+      lines,
+    );
+    return;
+  }
+
+  // Without BINDING_APPS, Sealpost accepts only tokens, so it has to change before the app does.
+  changes.addManualStep(
+    `The app${inEnv(env)} needs its token, as before. To do without, add this to ${relative('', join(project.folder, 'wrangler.toml'))}. "app" must be the token's name in \`npx sealpost token list --env ${env || 'production'}\`, or a repeated request could be a second mail:`,
+    `# under [${keysOf(projectEnv, 'vars').join('.')}]\nBINDING_APPS = "app"`,
+  );
+  changes.addManualStep(
+    `Deploy Sealpost. Then give ${file} this binding${inEnv(env)}${oldBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
+    lines,
+  );
+}
+
+function bindingAppsOf(config: RawConfig, env: string): string[] {
+  return String(tableOf(config, env)?.vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
+}
+
+/** Unless exactly one app is allowed, the app's name is a placeholder for the user. */
+function bindingTo(service: string, allowedApps: string[]) {
+  const app = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
+  return { binding: 'SEALPOST', service, entrypoint: 'SealpostBinding', props: { app } };
+}
+
+const tableOf = (config: RawConfig, env: string) => (env ? config.env?.[env] : config);
+const keysOf = (env: string, key: string) => (env ? ['env', env, key] : [key]);
+const inEnv = (env: string) => (env ? ` in env.${env}` : '');

@@ -1,0 +1,106 @@
+// Finds nodes in Babel's syntax tree of a user's module, and builds insertions of text that match the module's style.
+// `sealpost init` edits an app's source with these.
+import { parse } from '@babel/parser';
+import type { CallExpression, Node, ObjectExpression, Program } from '@babel/types';
+import { type Insertion, indentAt } from './text.ts';
+
+/** Parses a module. Returns undefined on a syntax error. */
+export function programOf(text: string): Program | undefined {
+  // A cast such as `<T>value` conflicts with JSX, so parse without JSX first, and then with it.
+  for (const jsx of [[], ['jsx' as const]]) {
+    try {
+      return parse(text, {
+        sourceType: 'module',
+        createParenthesizedExpressions: true,
+        plugins: ['typescript', 'decorators', ...jsx],
+      }).program;
+    } catch {}
+  }
+  return undefined;
+}
+
+/** Maps every descendant of `node` to its parent. */
+export function parentsIn(node: Node, found = new Map<Node, Node>()): Map<Node, Node> {
+  for (const child of Object.values(node).flat())
+    if (typeof child?.type === 'string') parentsIn(child, found.set(child, node));
+  return found;
+}
+
+export const nodesIn = (program?: Program): Node[] => (program ? [...parentsIn(program).keys()] : []);
+
+export function nameOf(node?: Node | null): string | undefined {
+  if (node?.type === 'Identifier') return node.name;
+  return node?.type === 'StringLiteral' ? node.value : undefined;
+}
+
+/** Returns "f" for both `f()` and `object.f()`. */
+export const calledName = ({ callee }: CallExpression) =>
+  nameOf(callee.type === 'MemberExpression' ? callee.property : callee);
+
+/** Whether this is an object literal without a spread, so that all its properties are visible. */
+export const isPlainObject = (node: Node): node is ObjectExpression =>
+  node.type === 'ObjectExpression' && node.properties.every(({ type }) => type !== 'SpreadElement');
+
+export const importsOf = (program: Program) => program.body.filter((node) => node.type === 'ImportDeclaration');
+
+/** The calls of a package's function, under whatever name it was imported. */
+export function callsOf(program: Program | undefined, from: string, name: string): CallExpression[] {
+  const nodes = nodesIn(program);
+  if (!nodes.some((node) => nameOf(node) === from)) return [];
+  const specifier = nodes
+    .filter((node) => node.type === 'ImportSpecifier')
+    .find(({ imported }) => nameOf(imported) === name);
+  const localName = specifier?.local.name ?? name;
+  return nodes.filter((node) => node.type === 'CallExpression').filter((call) => calledName(call) === localName);
+}
+
+export function property(object: Node | undefined, name: string): Node | undefined {
+  if (object?.type !== 'ObjectExpression') return undefined;
+  return object.properties.filter((each) => each.type === 'ObjectProperty').findLast(({ key }) => nameOf(key) === name)
+    ?.value;
+}
+
+/** Adapts `code` to the indentation, quotation marks and semicolons that the module `text` uses first. */
+export function inStyleOf(text: string, code: string): string {
+  const step = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
+  const indented = code.replace(/^( {2})+/gm, (spaces) => step.repeat(spaces.length / 2));
+  const nodes = nodesIn(programOf(text));
+  const string = nodes.find(({ type }) => type === 'StringLiteral');
+  const statement = nodes.find(({ type }) => /^(ImportDeclaration|ReturnStatement|ExpressionStatement)$/.test(type));
+  const semicolon = statement && text[(statement.end ?? 0) - 1] !== ';' ? '' : ';';
+  const quote = text[string?.start ?? -1] ?? "'";
+  return indented.replaceAll("'", quote).replace(/;$/gm, semicolon);
+}
+
+/** Inserts `line` after the import `last`, and after any comment on the same line. */
+export function importAfter(last: Node, line: string, text: string): Insertion {
+  // Undefined if more code follows on that line, which then needs a line break of its own.
+  const rest = /^[ \t]*(\/\/.*)?(?=[\r\n])/.exec(text.slice(last.end ?? 0))?.[0];
+  return [(last.end ?? 0) + (rest?.length ?? 0), `\n${inStyleOf(text, line)}${rest === undefined ? '\n' : ''}`];
+}
+
+/** Puts code before an item of a list or an object. A comment above that item stays with it. */
+export function itemBefore(item: Node, code: string, text: string): Insertion {
+  const at =
+    item.leadingComments?.find(({ start }) => indentAt(text, start ?? 0) !== undefined)?.start ?? item.start ?? 0;
+  const indent = indentAt(text, at);
+  return [at, `${inStyleOf(text, code)},${indent === undefined ? ' ' : `\n${indent}`}`];
+}
+
+/**
+ * Adds a nested property. Returns undefined if it exists, or if an object on the path is computed or has a spread that
+ * could override the value.
+ */
+export function propertyAt(
+  object: Node,
+  [key = '', ...rest]: string[],
+  value: string,
+  text: string,
+): Insertion | undefined {
+  if (!isPlainObject(object)) return undefined;
+  const existingValue = property(object, key);
+  if (existingValue) return rest.length > 0 ? propertyAt(existingValue, rest, value, text) : undefined;
+  const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
+  const [first] = object.properties;
+  return first ? itemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
+}
