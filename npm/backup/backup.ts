@@ -5,7 +5,7 @@ import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { newId, requireNoFile, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
-import { ANY_BACKUP, type State } from './state.ts';
+import { isIncomplete, needsRestore, reportsMoves, type State } from './state.ts';
 import { type Cell, type Rows, Worker } from './worker.ts';
 
 /** Time between two polls of a closed database whose last mails are still being sent. */
@@ -44,19 +44,33 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const { file: path = '', secrets } = options;
   const shouldClose = options.close === 'true';
   const worker = new Worker(options);
-  const { command, deploy } = worker.commands;
-  const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireNoFile(path);
   const state = await worker.step<State>('state');
-  const { move: replacementDatabase, awaits: awaitedBackup, isLoading: isPartlyRestored } = state;
-  // A Worker before 0.5.0 cannot record a move. Later ones send null if there is none.
-  if (replacementDatabase === undefined && shouldClose) throw new Refusal(upgradeFirst(worker.commands));
+  if (shouldClose && !reportsMoves(state)) throw new Refusal(upgradeFirst(worker.commands));
   const adviceIfClosed = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
-  const wasLost = state.expects?.startsWith(ANY_BACKUP);
-  const lacksMails = awaitedBackup || isPartlyRestored || wasLost;
-  if (lacksMails || (replacementDatabase && shouldClose)) throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
+  if (isIncomplete(state) || (shouldClose && state.move)) throw new Refusal(`No backup was taken. ${adviceIfClosed}`);
 
+  const file = await saveBackup(worker, state, path, shouldClose);
+
+  const summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
+  const missingFiles = file.missingFiles().length;
+  sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
+  if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
+  // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
+  if (secrets) reportSecrets(state, secrets);
+  // Failing keeps a nightly job from storing this as the newest backup.
+  if (state.move) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
+  const isClosedAsAsked = shouldClose && !needsRestore(state);
+  if (adviceIfClosed && !isClosedAsAsked) sayPart('warning', adviceIfClosed);
+  else if (shouldClose)
+    say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${worker.commands.deploy()}.
+To stay, run ${worker.commands.command('restore --reopen')}.`);
+}
+
+/** Writes the backup to `path`. If it fails or is interrupted after closing the database, the user is told so. */
+async function saveBackup(worker: Worker, state: State, path: string, shouldClose: boolean): Promise<BackupFile> {
+  const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${worker.commands.command('restore --reopen')}.`;
   worker.backup = newId();
   // The copy is built in a temporary file, and saved by way of a `.part` file. Git is told to ignore both names.
   const scratch = new Scratch(path);
@@ -88,20 +102,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
     // If this fails, the Worker's scheduled job ends the backup after an hour.
     await worker.step('end', { isSaved }).catch(() => {});
   }
-
-  const summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
-  const missingFiles = file.missingFiles().length;
-  sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
-  if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
-  // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
-  if (secrets) reportSecrets(state, secrets);
-  // Failing keeps a nightly job from storing this as the newest backup.
-  if (replacementDatabase) throw new Refusal(`${path} is of a former database. ${adviceIfClosed}`);
-  // Warn if the database was closed already. With `--close`, that matters only if it cannot simply be reopened.
-  if (adviceIfClosed && (!shouldClose || state.mayReopen === false)) sayPart('warning', adviceIfClosed);
-  else if (shouldClose)
-    say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${deploy()}.
-To stay, run ${command('restore --reopen')}.`);
+  return file;
 }
 
 /** Copies the tables and the attachments in R2. If `close` is given, it is called before the last changes are read. */

@@ -7,6 +7,10 @@ import { firstIn, foldersAbove } from '../lib/folders.mjs';
 import { WrongArguments } from '../lib/say.mjs';
 import { writing } from './scratch.ts';
 
+// Exit codes of `git check-ignore`. Any other means that there is no Git or no repository.
+const IGNORED = 0;
+const NOT_IGNORED = 1;
+
 /** Escapes a name for a Git ignore pattern. A line break cannot be escaped, so it becomes the wildcard `?`. */
 const escapePattern = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
 
@@ -15,12 +19,7 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
-  /** Returns undefined without Git or a repository. */
-  function isIgnored(): boolean | undefined {
-    const { status } = git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`);
-    if (status === 0) return true;
-    return status === 1 ? false : undefined;
-  }
+  const checkIgnore = () => git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status;
 
   const refusal = new WrongArguments(
     `Git would commit ${path}, and a backup holds personal data. Choose another name.`,
@@ -28,17 +27,20 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
   // Ignore rules do not apply to a file that is already tracked.
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
   // `info/exclude` is tried first, because it is local to the clone and leaves nothing to commit.
-  if (isIgnored() === false)
+  if (checkIgnore() === NOT_IGNORED)
     appendRule(
       resolve(folder, revParse('--git-path', 'info/exclude')),
       `/${escapePattern(revParse('--show-prefix'))}${pattern}`,
     );
+  const status = checkIgnore();
+  if (status === IGNORED) return;
   // If Git cannot be asked, a rule is needed only inside a project, which may be committed later.
   const isInProject = foldersAbove(folder).some((each) => firstIn(each, ['.git', 'wrangler.toml', 'package.json']));
-  if (isIgnored() ?? !isInProject) return;
+  const needsRule = status === NOT_IGNORED || isInProject;
+  if (!needsRule) return;
   // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
   appendRule(join(folder, '.gitignore'), `/${pattern}`);
-  if (isIgnored() === false) throw refusal;
+  if (checkIgnore() === NOT_IGNORED) throw refusal;
 }
 
 /** Appends a line unless the file has it. `writing` turns a file error into a message for the user. */

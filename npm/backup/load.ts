@@ -21,7 +21,7 @@ export async function load(worker: Worker, { tables }: State, file: BackupFile):
   for (const [table] of tables) {
     const columns = file.columnNames(table);
     for (const batch of batchesOf(file.rows(table, columns), worker)) {
-      // `rowsMax` shrinks when a request fails, so one batch may take several requests.
+      // `batchSize` shrinks when a request fails, so one batch may take several requests.
       for (let inserted = 0; inserted < batch.length; )
         inserted += await worker.insert(table, columns, batch.slice(inserted));
       rowsDone += batch.length;
@@ -57,7 +57,7 @@ function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]>
   let chars = 0;
   for (const row of rows) {
     const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
-    if (batch.length >= worker.rowsMax || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
+    if (batch.length >= worker.batchSize.rows || (batch.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
       yield batch;
       batch = [];
       chars = 0;

@@ -1,7 +1,13 @@
 import { counted } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';
+import { losslessBackupId } from './state.ts';
 import type { Cell, Rows, Worker } from './worker.ts';
+
+// The rows of the Worker's lists.
+type CanceledMail = [id: string, isPurged: number];
+type Erasure = [cursor: number, addressHash: string, time: Cell];
+type AcceptedMail = [cursor: number, id: string, isWaiting: number];
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
@@ -36,7 +42,7 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
         ]
       : [];
   const mails = await findCanceledMails(worker, file);
-  const ids = mails.flatMap(([id = null, isPurged]) => (isPurged ? [] : [id]));
+  const ids = mails.flatMap(([id, isPurged]) => (isPurged ? [] : [id]));
   const purged = mails.length - ids.length;
   return [
     ...redoAdvice('cancellation', ids, 'cancel ID'),
@@ -48,23 +54,23 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
 
 /**
  * Whether nothing has happened since this backup. `backup --close` stops the database and marks the file `isFinal`, and
- * the database remembers that backup's id in `expects`.
+ * the database remembers that backup's id.
  */
-function lacksNothing({ expects }: State, file: BackupFile): boolean {
+function lacksNothing(state: State, file: BackupFile): boolean {
   const info = file.info();
-  return info?.isFinal === true && info.id === expects;
+  return info?.isFinal === true && info.id === losslessBackupId(state);
 }
 
-/** Returns `[id, isPurged]` for each mail that is unfinished in the backup and has been canceled since. */
-async function findCanceledMails(worker: Worker, file: BackupFile): Promise<Cell[][]> {
+/** Returns each mail that is unfinished in the backup and has been canceled since. */
+async function findCanceledMails(worker: Worker, file: BackupFile): Promise<CanceledMail[]> {
   // Neither finished, nor resolved by an operator, nor canceled.
   const unfinishedIds = file.column(
     'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
   );
-  const found: Cell[][] = [];
+  const found: CanceledMail[] = [];
   while (unfinishedIds.length > 0) {
-    const ids = unfinishedIds.splice(0, worker.rowsMax);
-    const [, ...rows]: Rows = await worker.step('canceled', { ids });
+    const ids = unfinishedIds.splice(0, worker.batchSize.rows);
+    const [, ...rows]: Rows<CanceledMail> = await worker.step('canceled', { ids });
     found.push(...rows);
   }
   return found;
@@ -73,12 +79,13 @@ async function findCanceledMails(worker: Worker, file: BackupFile): Promise<Cell
 /** Returns the address hashes of the people whose data was erased after the backup. */
 async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[]> {
   const erasuresInBackup = new Set(
-    file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String),
+    file
+      .all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'")
+      .map(([hash, at]) => `${hash},${at}`),
   );
   const hashes = new Set<Cell>();
-  // Each row is `[seq, hash, time]`.
-  for await (const rows of pagesOf(worker, 'erasures', 0)) {
-    for (const [, hash = null, at] of rows) if (!erasuresInBackup.has(`${hash},${at}`)) hashes.add(hash);
+  for await (const rows of pagesOf<Erasure>(worker, 'erasures', 0)) {
+    for (const [, hash, at] of rows) if (!erasuresInBackup.has(`${hash},${at}`)) hashes.add(hash);
   }
   return [...hashes];
 }
@@ -91,17 +98,16 @@ async function describeDroppedMails(
   { mayReopen, isLoading, holdsData }: State,
   file: BackupFile,
 ): Promise<string> {
-  // A Worker that omits `mayReopen` is too old to list its mails.
-  if (mayReopen === undefined || isLoading || !holdsData)
+  const isTooOldToList = mayReopen === undefined;
+  if (isTooOldToList || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
   let mails = 0;
   let waiting = 0;
-  // Each row is `[seq, id, isWaiting]`.
-  for await (const rows of pagesOf(worker, 'mails', null)) {
+  for await (const rows of pagesOf<AcceptedMail>(worker, 'mails', null)) {
     const idsInBackup = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
     );
-    const missingMails = rows.filter(([, id = null]) => !idsInBackup.has(id));
+    const missingMails = rows.filter(([, id]) => !idsInBackup.has(id));
     mails += missingMails.length;
     waiting += missingMails.filter(([, , isWaiting]) => isWaiting).length;
     if (idsInBackup.size > 0) break;
@@ -111,10 +117,12 @@ async function describeDroppedMails(
 }
 
 /** Reads a list from the Worker until a page is empty. The first column is the cursor. */
-async function* pagesOf(worker: Worker, step: string, after?: Cell): AsyncGenerator<Cell[][]> {
-  while (after !== undefined) {
-    const [, ...rows]: Rows = await worker.step(step, { after });
+async function* pagesOf<Row extends Erasure | AcceptedMail>(worker: Worker, step: string, after: Cell) {
+  for (;;) {
+    const [, ...rows]: Rows<Row> = await worker.step(step, { after });
     yield rows;
-    after = rows.at(-1)?.[0];
+    const lastRow = rows.at(-1);
+    if (!lastRow) return;
+    after = lastRow[0];
   }
 }

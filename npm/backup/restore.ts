@@ -8,7 +8,6 @@
 //    in the backup may have gone out since.
 //
 // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries. `State` is the Worker's report on its database.
-
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
 import { type Commands, closedAdvice, counted, upgradeFirst } from './advice.ts';
 import type { BackupFile } from './file.ts';

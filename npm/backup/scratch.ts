@@ -29,43 +29,46 @@ export class Scratch {
   /** The temporary name under which `save` writes the file before renaming it. */
   readonly part: string;
   readonly #descriptor: number;
-  readonly #path: string;
+  readonly #destination: string;
 
-  /** Creates the file in the folder of `path`, as a copy of `source` if that is given. */
-  constructor(path: string, source?: string) {
-    removeLeftOvers(path);
-    const temporaryPath = newPartPath(path);
-    this.#path = path;
-    this.part = newPartPath(path);
-    this.#descriptor = writing(path, () => openSync(temporaryPath, 'wx+', 0o600));
-    this.file = new BackupFile(temporaryPath);
+  /** Creates the file in the folder of `destination`, as a copy of `source` if that is given. */
+  constructor(destination: string, source?: string) {
+    removeLeftOvers(destination);
+    const pathUntilUnlinked = newPartPath(destination);
+    this.#destination = destination;
+    this.part = newPartPath(destination);
+    this.#descriptor = writing(destination, () => openSync(pathUntilUnlinked, 'wx+', 0o600));
+    this.file = new BackupFile(pathUntilUnlinked);
     // Windows cannot unlink an open database, so there it is removed at exit.
-    if (!remove(temporaryPath))
+    if (!remove(pathUntilUnlinked))
       process.once('exit', () => {
         this.file.close();
-        remove(temporaryPath);
+        remove(pathUntilUnlinked);
       });
-    if (source) {
-      const from = openSync(source, 'r');
-      writing(path, () => copy(from, this.#descriptor));
-      closeSync(from);
-      // Turn off the copy's write-ahead log, which would be a second file on disk.
-      writeSync(this.#descriptor, Buffer.of(1, 1), 0, 2, LOG_MODE_AT);
-    }
+    if (source) this.#fillFrom(source);
     this.file.run('PRAGMA journal_mode = OFF');
   }
 
-  /** Copies the database to the constructor's `path`, where it appears completely or not at all. */
+  /** The file has no name by now, so it is written through its descriptor, before SQLite runs any statement on it. */
+  #fillFrom(source: string): void {
+    const from = openSync(source, 'r');
+    writing(this.#destination, () => copy(from, this.#descriptor));
+    closeSync(from);
+    // Turn off the copy's write-ahead log, which would be a second file on disk.
+    writeSync(this.#descriptor, Buffer.of(1, 1), 0, 2, LOG_MODE_AT);
+  }
+
+  /** Copies the database to its destination, where it appears completely or not at all. */
   save(): void {
     try {
-      writing(this.#path, () => {
+      writing(this.#destination, () => {
         const to = openSync(this.part, 'wx', 0o600);
         copy(this.#descriptor, to);
         fsyncSync(to);
         closeSync(to);
       });
-      requireNoFile(this.#path);
-      writing(this.#path, () => renameSync(this.part, this.#path));
+      requireNoFile(this.#destination);
+      writing(this.#destination, () => renameSync(this.part, this.#destination));
     } finally {
       remove(this.part);
     }
@@ -93,9 +96,11 @@ const newPartPath = (path: string): string => `${path}.${newId()}.part`;
 
 function copy(from: number, to: number): void {
   const chunk = Buffer.alloc(CHUNK_BYTES);
-  for (let at = 0, bytes = 1; bytes > 0; at += bytes) {
-    bytes = readSync(from, chunk, 0, CHUNK_BYTES, at);
+  for (let position = 0; ; ) {
+    const bytes = readSync(from, chunk, 0, CHUNK_BYTES, position);
+    if (bytes === 0) return;
     writeFileSync(to, chunk.subarray(0, bytes));
+    position += bytes;
   }
 }
 

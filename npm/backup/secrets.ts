@@ -7,21 +7,23 @@ import type { SecretHashes, State } from './state.ts';
 
 const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 
-/**
- * Returns where this machine stores the wanted secret. `secrets` is a JSON list of the places that hold secrets, each
- * with the hashes of its values.
- */
-function placeOf(name: (typeof NAMES)[number], wanted: SecretHashes, secrets = '[]'): string | undefined {
+/** A place on this machine that holds secrets. The command passes a JSON list of these as the option `secrets`. */
+interface SecretPlace extends SecretHashes {
+  place: string;
+}
+
+/** Returns where this machine stores the wanted secret. */
+function placeOf(name: (typeof NAMES)[number], wanted: SecretHashes, placesJson = '[]'): string | undefined {
   const has = (candidate: SecretHashes): boolean =>
     name === 'KEY_SECRETS'
       ? wanted.keySecrets.every((hash) => candidate.keySecrets.includes(hash))
       : candidate.recipientSecret === wanted.recipientSecret;
-  return (JSON.parse(secrets) as (SecretHashes & { place: string })[]).find(has)?.place;
+  return (JSON.parse(placesJson) as SecretPlace[]).find(has)?.place;
 }
 
 /** Reports after a backup whether this machine has the secrets that a restore will need. */
-export function reportSecrets(state: State, secrets: string): void {
-  const places = NAMES.map((name) => placeOf(name, state, secrets));
+export function reportSecrets(state: State, placesJson: string): void {
+  const places = NAMES.map((name) => placeOf(name, state, placesJson));
   const missingNames = NAMES.filter((_, at) => !places[at]).join(' and ');
   if (missingNames)
     sayPart(
@@ -35,11 +37,12 @@ export function reportSecrets(state: State, secrets: string): void {
     );
 }
 
-/**
- * Refuses to restore a backup into a Worker that has other secrets. `env` is the value of `--env`, if given, and
- * `secrets` is the same JSON list as for `placeOf`.
- */
-export function checkSecrets(backup: SecretHashes, state: State, { env, secrets }: Record<string, string>): void {
+/** Refuses to restore a backup into a Worker that has other secrets. The last parameter has the command's options. */
+export function checkSecrets(
+  backup: SecretHashes,
+  state: State,
+  { env, secrets: placesJson }: Record<string, string>,
+): void {
   const sharedKeys = backup.keySecrets.filter((hash) => state.keySecrets.includes(hash));
   const matches = {
     KEY_SECRETS: sharedKeys.length > 0,
@@ -66,10 +69,10 @@ ${advice}`);
     throw refusal(
       'The database is empty, so its Worker can be given those values. Run this command with --env to see how.',
     );
-  const commands = mismatchedNames.map(
-    (name) =>
-      `\n  ${findEnvironment(env).wrangler(`secret put ${name}`)}   # the value is ${placeOf(name, backup, secrets)?.replace(/^/, 'in ') ?? 'not on this machine'}`,
-  );
+  const commands = mismatchedNames.map((name) => {
+    const place = placeOf(name, backup, placesJson);
+    return `\n  ${findEnvironment(env).wrangler(`secret put ${name}`)}   # the value is ${place === undefined ? 'not on this machine' : `in ${place}`}`;
+  });
   throw refusal(
     `The database is empty. If ${env} is to have these mails, give it the backup's values while no app sends, and keep them in place of its present ones:${commands.join('')}`,
   );

@@ -95,3 +95,6 @@ export const reportsMoves = (state: State) => state.move !== undefined;
 export const needsRestore = (state: State) => state.mayReopen === false;
 
 export const losslessBackupId = (state: State) => state.expects;
+
+/** Whether the database awaits the backup of a move, is partly restored, or was lost. */
+export const isIncomplete = (state: State) => state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);

@@ -5,19 +5,13 @@ import { parseBody } from '../deploy/worker.ts';
 import { exchange } from '../lib/http.mjs';
 import { Failure, Refusal, sayPart } from '../lib/say.mjs';
 import { type Commands, commandsFor } from './advice.ts';
+import { BatchSize } from './batch-size.ts';
 
 /** How long one step may take. */
 const TIMEOUT_MS = 120_000;
 /** The attempts at one step, and the delay before the second, which doubles each time. */
 const ATTEMPTS_MAX = 8;
 const PAUSE_MS = 250;
-/** The bounds of `rowsMax`, the rows per request. Repeated failures halve it, because the free plan limits CPU time. */
-const ROWS = { most: 1_000, least: 10 };
-/**
- * `rowsMax` doubles again after a run of successes. Each request that fails twice doubles the length of that run, up to
- * this limit.
- */
-const SUCCESSES_TO_GROW_MAX = 8;
 /** How often progress is printed. */
 const PROGRESS_MS = 2_000;
 
@@ -34,7 +28,7 @@ function permanentFailure(code: string, detail: string, { deploy }: Commands): s
 export type Cell = string | number | null;
 
 /** The names of the columns, and then the rows. */
-export type Rows = [string[], ...Cell[][]];
+export type Rows<Row = Cell[]> = [string[], ...Row[]];
 
 interface RawResponse {
   status: number;
@@ -45,15 +39,13 @@ interface RawResponse {
 export class Worker {
   /** The id of the backup that is being taken or restored. */
   backup = '';
-  rowsMax = ROWS.most;
+  readonly batchSize = new BatchSize();
   readonly url: string;
   readonly commands: Commands;
   readonly #token: string;
   readonly #report: typeof sayPart;
   #hasResponded = false;
   #reportedAt = Date.now();
-  #successesToGrow = 1;
-  #successes = 0;
 
   constructor(options: Record<string, string>, report: (part: string, text: string) => void = sayPart) {
     this.#report = report;
@@ -64,21 +56,21 @@ export class Worker {
 
   /** Posts to `/v1/backup/NAME`. */
   async step<Result>(name: string, parameters?: object): Promise<Result> {
-    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...parameters }));
+    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.batchSize.rows, ...parameters }));
   }
 
   /** Inserts the first rows, as many as one request may hold. Returns their number. */
   async insert(table: string, columns: string[], rows: Cell[][]): Promise<number> {
     let limit = 0;
     await this.post('backup/insert', () => {
-      limit = this.rowsMax;
+      limit = this.batchSize.rows;
       return { backup: this.backup, limit, table, columns, rows: rows.slice(0, limit) };
     });
     return Math.min(limit, rows.length);
   }
 
   /**
-   * Posts to any path below /v1. `body` is called for each attempt, since `rowsMax` may change. The `cause` of a
+   * Posts to any path below /v1. `body` is called for each attempt, since `batchSize` may change. The `cause` of a
    * failure is the Worker's error code.
    */
   async post<Result>(path: string, body: () => object): Promise<Result> {
@@ -103,12 +95,6 @@ export class Worker {
     this.#report(part, text);
   }
 
-  #recordSuccess(): void {
-    this.#hasResponded = true;
-    this.#successes += 1;
-    if (this.#successes % this.#successesToGrow === 0) this.rowsMax = Math.min(ROWS.most, this.rowsMax * 2);
-  }
-
   async #request(
     method: string,
     path: string,
@@ -129,7 +115,8 @@ export class Worker {
       }));
       const { status } = response;
       if (acceptedStatuses.includes(status)) {
-        this.#recordSuccess();
+        this.#hasResponded = true;
+        this.batchSize.recordSuccess();
         return response;
       }
       const { code = String(status), detail = '' } = parseBody(response.text);
@@ -143,12 +130,7 @@ export class Worker {
         const message = `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`;
         throw new ErrorClass(reason ?? message.trimEnd(), { cause: code });
       }
-      // One failure may be chance. From the second on, the request is probably too large.
-      if (attempts > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
-      if (attempts === 2) {
-        this.#successes = 0;
-        this.#successesToGrow = Math.min(SUCCESSES_TO_GROW_MAX, this.#successesToGrow * 2);
-      }
+      this.batchSize.recordFailure(attempts);
       this.progress('worker', `fails (${code}); trying again`);
       await sleep(PAUSE_MS * 2 ** (attempts - 1));
     }

@@ -1,6 +1,5 @@
 // Adds an item to a list in a user's configuration file (JSON, JSON with comments or TOML), preserving comments and
 // layout. `keys` is the path to the list: ['env', 'staging', 'services'] for a service binding, for example.
-
 import { isDeepStrictEqual } from 'node:util';
 import { findNodeAtLocation, type Node, parseTree, stripComments } from 'jsonc-parser';
 import { isToml, parseConfig, withoutBom } from './config.ts';

@@ -1,7 +1,6 @@
 // Plans the edits with which `sealpost init --in-app` connects an app to the Sealpost project inside it: the Vite
 // plugin, service bindings, an event handler, types, and exceptions for linters. The names of Workers and apps come
 // from the project's wrangler.toml.
-
 import { dirname, join, resolve } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import { addBinding, type Project } from './binding.ts';

@@ -1,5 +1,4 @@
 // Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app.
-
 import { appendFileSync, cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { giveOuterHome, hasOuterHome, homeOf } from '../lib/home.mjs';

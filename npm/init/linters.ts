@@ -1,6 +1,5 @@
 // Makes an app's linters and formatters skip the Sealpost project, during `sealpost init --in-app`. The project has
 // generated code, and Jinja templates that a formatter would garble.
-
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { firstIn } from '../lib/folders.mjs';

@@ -1,7 +1,6 @@
 // Inspects and edits an app's JavaScript or TypeScript for `sealpost init`: its main module, and its Vite, Vitest and
 // ESLint configurations. Babel finds the place, and an edit only inserts text, so comments and layout are preserved.
 // Each `with…` function returns the new text, or undefined if it cannot make the edit safely.
-
 import type { Node } from '@babel/types';
 import {
   calledName,

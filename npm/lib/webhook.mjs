@@ -80,18 +80,21 @@ export function localEndpoints(config, appPort, overrideUrl, apps = []) {
  * @param {Endpoint[]} [handlers] The `onEvent` endpoints, whose event types must be kept too.
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
-  // Reduce APP_WEBHOOK_EVENTS to the given endpoints and handlers, as pairs of name and event type. The Worker's parser
-  // returns event types for each name in APP_WEBHOOK_URL, so it gets a temporary list that includes the handlers.
-  const temporaryUrls = formatSetting([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
-  const subscriptions = parseSettings({ APP_WEBHOOK_URL: temporaryUrls, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap(
-    (endpoint) => endpoint.types.map((type) => [endpoint.name, type]),
-  );
   return {
-    // The common endpoint's event types have no name prefix, so they must come first in the list.
-    ...(types && { APP_WEBHOOK_EVENTS: formatSetting(subscriptions.sort(([a], [b]) => a.localeCompare(b))) }),
+    ...(types && { APP_WEBHOOK_EVENTS: eventsSettingFor([...endpoints, ...handlers], types) }),
     APP_WEBHOOK_URL: formatSetting(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
     APP_WEBHOOK_SECRETS: formatSetting(endpoints.map(({ name }) => [name, secret])),
   };
+}
+
+/** Reduces a value of `APP_WEBHOOK_EVENTS` to the items of these endpoints. */
+function eventsSettingFor(endpoints, APP_WEBHOOK_EVENTS) {
+  // The Worker's parser returns event types only for the names in APP_WEBHOOK_URL, so each endpoint needs some URL.
+  const APP_WEBHOOK_URL = formatSetting(endpoints.map(({ name, url = BOUND_URL }) => [name, url]));
+  const subscribers = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS }).endpoints;
+  // The common endpoint's event types have no name prefix, so they must come first in the list.
+  subscribers.sort((a, b) => a.name.localeCompare(b.name));
+  return formatSetting(subscribers.flatMap(({ name, types }) => types.map((type) => [name, type])));
 }
 
 export function isOnThisMachine(url) {

@@ -11,7 +11,6 @@
 //   machine's   auth         shop and shop-mail, unless another checkout holds those names
 //
 // The one local Sealpost serves all environments, so its entry is also copied as `shop-mail-staging`, for example.
-
 import { join } from 'node:path';
 import { bindingIn, environmentsOf, type RawConfig, workerOf } from '../init/config.ts';
 import { Copies, type Entries, type Entry } from './copies.ts';

@@ -60,28 +60,23 @@ export class Preview {
     const family = requestedFamily || previews[0]?.family;
     const variants = previews.filter((each) => each.family === family);
     const mail = selectVariant(url, variants);
-    if (part)
-      return mail && part === 'html'
-        ? frameReply(url, mail.html, { key: PICTURES, sandbox: MEASURABLE_SANDBOX })
-        : errorReply(404, 'there is no such preview');
+    if (part === 'html' && mail) return frameReply(url, mail.html, { key: PICTURES, sandbox: MEASURABLE_SANDBOX });
+    if (part) return errorReply(404, 'there is no such preview');
 
-    const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, variants]) => {
-      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${selectVariant(url, variants)?.subject}</span>`;
-      return html`<li>${link(withQuery(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
-    });
     const errors = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
 ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></div>`;
     const noTemplateNotice = html`<div class="sheet"><h1>No template</h1><p>${requestedFamily ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
+    const hasNoTemplate = !mail && !this.#errors;
     return {
       title: family ?? 'Templates',
       kind: 'preview',
-      side: html`<ul id="templates" class="list" data-live>${families}</ul>`,
+      side: sidebar(url, previews, family),
       main: [
         this.#errors && errors,
         warnings.map((warning) => html`<pre class="note">${warning}</pre>`),
-        mail ? renderPreview(url, mail, variants) : !this.#errors && noTemplateNotice,
+        mail ? renderPreview(url, mail, variants) : hasNoTemplate && noTemplateNotice,
       ],
-      status: mail || !requestedFamily || this.#errors ? 200 : 404,
+      status: requestedFamily && hasNoTemplate ? 404 : 200,
     };
   }
 
@@ -103,6 +98,14 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></
       this.#errors = (error as Error).message;
     }
   }
+}
+
+function sidebar(url: URL, previews: Rendered[], selectedFamily?: string): Markup {
+  const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, variants]) => {
+    const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${selectVariant(url, variants)?.subject}</span>`;
+    return html`<li>${link(withQuery(url, { sample: undefined }, `/preview/${name}`), line, name === selectedFamily)}</li>`;
+  });
+  return html`<ul id="templates" class="list" data-live>${families}</ul>`;
 }
 
 /** Selects the sample and the language that the URL names, or else the family's first. */

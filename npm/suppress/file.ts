@@ -1,5 +1,4 @@
 // Detects the encoding and the format (JSON, CSV or plain text) of the file that `sealpost suppress --file` imports.
-
 import { isUtf8 } from 'node:buffer';
 import { WrongArguments } from '../lib/say.mjs';
 import { jsonRows } from './json-rows.ts';

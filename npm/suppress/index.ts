@@ -55,7 +55,7 @@ interface Counts {
  * suppression is one that was removed in Sealpost earlier; an import does not restore it.
  */
 interface BatchResponse extends Counts {
-  /** The batch's entries, which `sendBatch` adds. */
+  /** The batch's entries, which `postBatch` adds. */
   sent: Entry[];
   lifted: number[];
   invalid: number[];
@@ -116,39 +116,46 @@ async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
   return /^y(es)?$/i.test(response?.trim() ?? '');
 }
 
-/** Sends as many of the first entries as one request holds, and takes them out of `waiting`. */
+/** Like `postBatch`, but if the Worker is too old to accept `importId`, the job goes on without one. */
 async function sendBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } = {}): Promise<BatchResponse> {
-  const { worker, options, importId, dryRun } = job;
-  let addresses: string[] = [];
   try {
-    // The body is built anew for each attempt, because the client lowers `rowsMax` after repeated failures.
-    const response = await worker.post<BatchResponse>('suppressions/import', () => {
-      addresses = addressesThatFit(waiting.slice(0, worker.rowsMax));
-      return {
-        addresses,
-        reason: waiting[0]?.reason,
-        family: options.family,
-        note: options.note,
-        importId,
-        undo,
-        dryRun,
-      };
-    });
-    return { ...response, sent: waiting.splice(0, addresses.length) };
+    return await postBatch(job, waiting, undo);
   } catch (error) {
-    // A Worker up to 0.5.0 refuses `importId` with the code `order_invalid`. An import is then repeated without it.
-    if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
+    // This is the response of a Worker up to 0.5.0.
+    const isImportIdRefused = job.importId && hasCode(error, 'order_invalid');
+    if (!isImportIdRefused) throw error;
     if (undo)
       throw new Failure(
         `The Worker is of an earlier release, whose imports cannot be taken back. ${MANUAL_UNDO_ADVICE}`,
       );
     printNotice(
-      `The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`,
+      `The Worker is of an earlier release. Only an import after ${job.worker.commands.deploy()} can be taken back.`,
     );
     job.importId = undefined;
-    return sendBatch(job, waiting);
+    return postBatch(job, waiting);
   }
 }
+
+/** Posts as many of the first entries as one request holds, and takes them out of `waiting`. */
+async function postBatch({ worker, options, importId, dryRun }: Job, waiting: Entry[], undo?: true) {
+  let addresses: string[] = [];
+  // The body is built anew for each attempt, because the client lowers `batchSize` after repeated failures.
+  const response = await worker.post<BatchResponse>('suppressions/import', () => {
+    addresses = addressesThatFit(waiting.slice(0, worker.batchSize.rows));
+    return {
+      addresses,
+      reason: waiting[0]?.reason,
+      family: options.family,
+      note: options.note,
+      importId,
+      undo,
+      dryRun,
+    };
+  });
+  return { ...response, sent: waiting.splice(0, addresses.length) };
+}
+
+const hasCode = (error: unknown, code: string) => error instanceof Failure && error.cause === code;
 
 const withResumeAdvice = (error: unknown, done: number, { dryRun }: Job): unknown =>
   error instanceof Failure && !dryRun && done > 0
@@ -205,9 +212,8 @@ async function sendImport(job: Job): Promise<Outcome> {
         );
       }
     } catch (error) {
-      // Without --family, `family_unknown` means that no family allows unsubscribing. Skip only these entries.
-      if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined)
-        throw withResumeAdvice(error, done, job);
+      const noFamilyAllowsUnsubscribing = options.family === undefined && hasCode(error, 'family_unknown');
+      if (!noFamilyAllowsUnsubscribing) throw withResumeAdvice(error, done, job);
       for (const { at } of waiting)
         report.leftOut.push({
           at,

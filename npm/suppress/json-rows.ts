@@ -1,5 +1,4 @@
 // Turns a provider's JSON export of suppressed addresses into rows, one for each entry, for `sealpost suppress --file`.
-
 import { WrongArguments } from '../lib/say.mjs';
 import { type LeftOut, type Row, refuseTooMany } from './rows.ts';
 import { COLUMNS, normalise } from './words.ts';

@@ -9,14 +9,11 @@ import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, REPLIES, type Rea
 
 /** Captures an address, loosely: the Worker validates it. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
-/**
- * Matches `Name <a@b>` or `a@b`, and the separator after it. An unquoted name must not begin with three digits, as the
- * SMTP reply `550 <a@b>` does.
- */
-const MAILBOX = new RegExp(
-  String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`,
-  'giy',
-);
+/** Matches `Name <a@b>`. An unquoted name must not begin with three digits, as the SMTP reply `550 <a@b>` does. */
+const NAMED_EMAIL = String.raw`(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>`;
+const BARE_EMAIL = `["'‘“]?${EMAIL}["'’”]?`;
+/** Matches either form, and the separator after it. */
+const MAILBOX = new RegExp(String.raw`(?:${NAMED_EMAIL}|${BARE_EMAIL})(?:[\s,;]+|$)`, 'giy');
 
 export interface Entry {
   /** The number of the line or JSON entry, from 1. `List.unit` says which. */
@@ -49,9 +46,9 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     }
     // The columns may change within a file.
     if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName, mentionsReason);
-    const addresses = addressesOf(row, layout);
-    if (typeof addresses === 'string') {
-      list.leftOut.push({ at: row.at, why: addresses });
+    const addresses = layout.names.length > 0 ? addressesByHeader(row, layout) : addressesWithoutHeader(row);
+    if ('why' in addresses) {
+      list.leftOut.push({ at: row.at, why: addresses.why });
       continue;
     }
     const verdict = judgeRow(fieldsOf(row, layout), defaultReason ?? layout.reason, layout.isPlain);
@@ -67,7 +64,12 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     throw new WrongArguments(
       `The file does not say why its addresses are suppressed; blocks, soft bounces and contacts should not be.\nIf you are sure of them, add --reason with one of: ${REASONS.join(', ')}.`,
     );
-  // A second pass, because a row that reactivates an address also overrules the rows before it.
+  addEntries(list, candidateEntries, reactivated);
+  return list;
+}
+
+/** Adds each entry once, unless any row of the file, even a later one, reactivates its address. */
+function addEntries(list: List, candidateEntries: Entry[], reactivated: Set<string>): void {
   const seen = new Set<string>();
   for (const entry of candidateEntries) {
     const key = `${entry.reason} ${entry.address}`;
@@ -76,7 +78,6 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
     else list.entries.push(entry);
     seen.add(key);
   }
-  return list;
 }
 
 /** The information that the header and the file's name give about all rows. */
@@ -107,19 +108,31 @@ function layoutOf(names: string[], fileName: string, mentionsReason: boolean): L
   return { names, roles, isPlain, reason: REASONS.find((reason) => kinds.length === 1 && kinds[0] === reason) };
 }
 
-/** Returns the row's addresses, or a string that explains why the row is left out. */
-function addressesOf({ cells }: Row, { roles }: Layout): string[] | string {
-  const hasHeader = roles.length > 0;
-  if (hasHeader && !roles.includes('address')) return 'no column is known as that of the recipients: name it "email"';
-  if (hasHeader && cells.slice(roles.length).some(Boolean)) return 'it has more fields than the header';
-  const candidates = cells.filter((cell, column) => cell && (!hasHeader || roles[column] === 'address'));
-  const lists = candidates.map(mailboxes).filter((list) => list.length > 0);
-  if (lists.length === 0) return 'it has no address that can be read';
-  const isOnlyAddresses = !hasHeader && lists.length === candidates.length;
-  if (!isOnlyAddresses && new Set(lists.map(String)).size > 1)
-    return 'it has several addresses among other fields, and one may not be a recipient';
-  if (!hasHeader && candidates.some((cell) => /^\S*@\S*$/.test(cell) && mailboxes(cell).length === 0))
-    return 'one of its addresses cannot be read';
+/** A row's addresses, or why the row is left out. */
+type Addresses = string[] | { why: string };
+
+function addressesByHeader({ cells }: Row, { roles }: Layout): Addresses {
+  if (!roles.includes('address')) return { why: 'no column is known as that of the recipients: name it "email"' };
+  if (cells.slice(roles.length).some(Boolean)) return { why: 'it has more fields than the header' };
+  return agreedAddresses(cells.filter((_, column) => roles[column] === 'address').map(mailboxes));
+}
+
+function addressesWithoutHeader({ cells }: Row): Addresses {
+  const addressesByCell = cells.filter(Boolean).map(mailboxes);
+  const isOnlyAddresses = addressesByCell.length > 0 && addressesByCell.every((list) => list.length > 0);
+  if (isOnlyAddresses) return addressesByCell.flat();
+  const addresses = agreedAddresses(addressesByCell);
+  if ('why' in addresses) return addresses;
+  const hasUnreadable = cells.some((cell) => /^\S*@\S*$/.test(cell) && mailboxes(cell).length === 0);
+  return hasUnreadable ? { why: 'one of its addresses cannot be read' } : addresses;
+}
+
+/** All cells that hold addresses must hold the same ones. */
+function agreedAddresses(addressesByCell: string[][]): Addresses {
+  const lists = addressesByCell.filter((list) => list.length > 0);
+  if (lists.length === 0) return { why: 'it has no address that can be read' };
+  if (new Set(lists.map(String)).size > 1)
+    return { why: 'it has several addresses among other fields, and one may not be a recipient' };
   return lists.flat();
 }
 

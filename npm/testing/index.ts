@@ -94,28 +94,11 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   // This client bypasses the lock, because `deliver` uses it while the lock is already held.
   const unlockedClient = createClient({
     token,
-    fetcher: { fetch: (url, init) => respond(new Request(url, init), boundApp) },
+    fetcher: { fetch: (url, init) => respond(core, new Request(url, init), boundApp) },
   });
   // Each loop over this feed continues where the previous one ended.
   const handlersFeed = settings.onEvent ? unlockedClient.events() : [];
-  const pendingEvents: MailEvent[] = [];
-  const handlerErrors: unknown[] = [];
-
-  /** Passes a request to the core. `app` is the caller's name if it comes through a service binding. */
-  async function respond(request: Request, app: string | undefined): Promise<Response> {
-    const { pathname, search } = new URL(request.url);
-    const bytes = new Uint8Array(await request.arrayBuffer());
-    const text = await core.respond(
-      request.method,
-      pathname,
-      search.slice(1) || undefined,
-      [...request.headers].flat(),
-      bytes,
-      app,
-    );
-    const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
-    return new Response(body || null, { status, headers });
-  }
+  const handlerQueue = eventQueue(settings);
 
   /** Sends the mails that are due, adds them to `mails`, and collects the new events for `onEvent`. */
   async function deliver(): Promise<void> {
@@ -123,33 +106,18 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     const newMails = host.accepted.slice(mails.length);
     const families = new Map((await unlockedClient.status(newMails.map(idOf))).map(({ id, family }) => [id, family]));
     mails.push(...newMails.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
-    for await (const event of handlersFeed) pendingEvents.push(event);
-  }
-
-  /** Runs outside the lock, because a handler may send a mail. As in the Worker, its errors fail no request. */
-  async function handleEvents(): Promise<void> {
-    for (const event of pendingEvents.splice(0)) {
-      try {
-        await settings.onEvent?.(event);
-      } catch (error) {
-        handlerErrors.push(error);
-      }
-    }
-  }
-
-  function throwHandlerError(): void {
-    if (handlerErrors.length > 0) throw handlerErrors.shift();
+    for await (const event of handlersFeed) handlerQueue.pending.push(event);
   }
 
   function fetchAs(app: string | undefined): TestClient['fetch'] {
     return async (input, init) => {
       const response = await withLock(async () => {
         const request = new Request(input, init);
-        const result = await respond(request, app);
+        const result = await respond(core, request, app);
         if (request.method !== 'GET') await deliver();
         return result;
       });
-      await handleEvents();
+      await handlerQueue.drain();
       return response;
     };
   }
@@ -170,26 +138,14 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       );
     // Give each provider event its own timestamp, so that their order is defined.
     host.pass(1);
-    const at = new Date(host.nowMs()).toISOString();
-    const defaults = {
-      bounce: { type: 'Permanent', subType: 'General' },
-      click: { link: linksOf(mail.html, mail.text)[0], timestamp: at },
-    };
-    const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
-    const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...defaults, ...(details as object) };
+    const providerEvent = resendEvent(mail, type, new Date(host.nowMs()).toISOString(), details);
     const feed = client.events();
     // Skip the existing events, so that the loop below sees only new ones.
     for await (const _ of feed);
     const response = await fetch(
-      signedRequest(
-        'http://localhost/v1/receipts/resend',
-        randomUUID(),
-        { type, created_at: at, data },
-        providerSecret,
-        host.nowMs(),
-      ),
+      signedRequest('http://localhost/v1/receipts/resend', randomUUID(), providerEvent, providerSecret, host.nowMs()),
     );
-    throwHandlerError();
+    handlerQueue.throwNextError();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost created no event "${type}" from this report: ${await response.text()}`);
   }
@@ -200,7 +156,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       host.pass(ms);
       return deliver();
     });
-    return delivered.then(handleEvents).then(throwHandlerError);
+    return delivered.then(handlerQueue.drain).then(handlerQueue.throwNextError);
   }
 
   return { ...client, mails, secret, token, binding, fetch, advance, report, sign };
@@ -218,6 +174,62 @@ export function testBinding(settings: TestSettings = {}): TestBinding {
   // first request reports the error.
   if (process.env.VITEST) createTestClient(settings).catch(() => {});
   return serveClients(() => createTestClient(settings)) as TestBinding;
+}
+
+type Core = Awaited<ReturnType<typeof openMemory>>['core'];
+
+/** Passes a request to the core. `app` is the caller's name if it comes through a service binding. */
+async function respond(core: Core, request: Request, app: string | undefined): Promise<Response> {
+  const { pathname, search } = new URL(request.url);
+  const bytes = new Uint8Array(await request.arrayBuffer());
+  const text = await core.respond(
+    request.method,
+    pathname,
+    search.slice(1) || undefined,
+    [...request.headers].flat(),
+    bytes,
+    app,
+  );
+  const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
+  return new Response(body || null, { status, headers });
+}
+
+/** Holds the events for the test's `onEvent`, and its errors. As in the Worker, those fail no request. */
+function eventQueue(settings: TestSettings) {
+  const pending: MailEvent[] = [];
+  const errors: unknown[] = [];
+  return {
+    pending,
+    /** Must run outside the client's lock, because a handler may send a mail. */
+    async drain() {
+      for (const event of pending.splice(0)) {
+        try {
+          await settings.onEvent?.(event);
+        } catch (error) {
+          errors.push(error);
+        }
+      }
+    },
+    throwNextError() {
+      if (errors.length > 0) throw errors.shift();
+    },
+  };
+}
+
+/** Builds the event that the provider Resend would post about a mail. */
+function resendEvent(
+  mail: AcceptedMail & { messageId: string },
+  type: ReportType,
+  at: string,
+  details: unknown,
+): object {
+  const defaults = {
+    bounce: { type: 'Permanent', subType: 'General' },
+    click: { link: linksOf(mail.html, mail.text)[0], timestamp: at },
+  };
+  const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
+  const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...defaults, ...(details as object) };
+  return { type, created_at: at, data };
 }
 
 function idOf({ tags }: AcceptedMail): string {

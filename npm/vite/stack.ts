@@ -47,7 +47,8 @@ export class Stack {
   #child: (ChildProcess & { home: string }) | undefined;
   /** Chains the calls of `#run`, so that a stack starts only after the previous one has ended. */
   #running = Promise.resolve();
-  #isStarting = false;
+  /** The app's requests wait while the stack or its Worker starts, until it is ready or has failed. */
+  #holdsRequests = false;
 
   constructor(config: Config) {
     this.#logger = config.logger;
@@ -75,8 +76,7 @@ export class Stack {
     const remoteBindingError = remoteBinding(folders.project, config.root);
     if (remoteBindingError) throw new Error(remoteBindingError);
     this.#newestServer = httpServer;
-    // Hold the app's requests while the stack starts.
-    middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
+    middlewares.use((_request, _response, next) => void until(() => !this.#holdsRequests).then(next));
     httpServer?.once('listening', () => {
       this.#logger = config.logger;
       this.#setTarget({ ...folders, appPort: (httpServer.address() as AddressInfo).port });
@@ -88,7 +88,7 @@ export class Stack {
   #setTarget(target: Target | undefined): void {
     if (this.#child?.connected && isDeepStrictEqual(target, this.#target)) return;
     this.#target = target;
-    this.#isStarting = Boolean(target);
+    this.#holdsRequests = Boolean(target);
     // Closing the IPC channel makes the child stop.
     if (this.#child?.connected) this.#child.disconnect();
     if (!target) return;
@@ -97,41 +97,44 @@ export class Stack {
       .catch((error) => this.#giveUp(`${error.message} Restart Vite.`));
   }
 
-  /**
-   * Keeps a stack running until `#setTarget` replaces this target. Each pass uses one stack until it ends: one that is
-   * running already, or else a new child. If the child exits by itself, the next pass waits until the user edits the
-   * project or starts a stack.
-   */
+  /** Keeps a stack running until `#setTarget` replaces this target. Each pass uses one stack until it ends. */
   async #run(target: Target): Promise<void> {
-    const { project, home } = target;
-    const isReplaced = (): boolean => this.#target !== target;
-    while (!isReplaced()) {
-      this.#isStarting = true;
-      const existingPid = stackPidOf(home);
-      if (await isUp(home)) {
-        this.#logger.info(`Sealpost runs already (process ${existingPid}), and the app uses it.`);
-        await this.#announce(home);
-        await until(() => isReplaced() || stackPidOf(home) !== existingPid || !isRunning(Number(existingPid)));
-      } else if (!isReplaced()) {
-        const fingerprint = await this.#runChild(target);
-        if (isReplaced()) return;
-        // The child may have exited because another stack started at the same time.
-        if (await isUp(home)) continue;
-        await clearStaleRecord(home);
-        this.#giveUp(
-          `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
-        );
-        await until(() => isReplaced() || sourcesStamp(project) !== fingerprint || Boolean(stackPidOf(home)));
-      }
+    while (!this.#isReplaced(target)) {
+      this.#holdsRequests = true;
+      const existingPid = stackPidOf(target.home);
+      if (await isUp(target.home)) await this.#followExistingStack(target, existingPid);
+      else if (!this.#isReplaced(target)) await this.#runOwnStack(target);
     }
   }
 
-  /**
-   * Runs `sealpost dev` until it exits. Returns a fingerprint of the project's files, with which the caller detects the
-   * next edit. If the start failed, it dates from before the start, so that a fix saved in the meantime counts.
-   */
-  async #runChild({ project, home, appPort }: Target): Promise<string> {
-    const fingerprint = sourcesStamp(project);
+  #isReplaced(target: Target): boolean {
+    return this.#target !== target;
+  }
+
+  async #followExistingStack(target: Target, pid?: number): Promise<void> {
+    this.#logger.info(`Sealpost runs already (process ${pid}), and the app uses it.`);
+    await this.#announce(target.home);
+    await until(() => this.#isReplaced(target) || stackPidOf(target.home) !== pid || !isRunning(Number(pid)));
+  }
+
+  /** Runs a child. If it exits by itself, this waits until the user edits the project or starts a stack. */
+  async #runOwnStack(target: Target): Promise<void> {
+    const { project, home } = target;
+    const sourcesAtStart = sourcesStamp(project);
+    const wasReady = await this.#runChild(target);
+    // After a failed start, a fix that was saved in the meantime counts as an edit.
+    const failedSources = wasReady ? sourcesStamp(project) : sourcesAtStart;
+    // The child may have exited because another stack started at the same time.
+    if (this.#isReplaced(target) || (await isUp(home))) return;
+    await clearStaleRecord(home);
+    this.#giveUp(
+      `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
+    );
+    await until(() => this.#isReplaced(target) || sourcesStamp(project) !== failedSources || Boolean(stackPidOf(home)));
+  }
+
+  /** Runs `sealpost dev` until it exits. Returns whether it ever became ready. */
+  async #runChild({ project, home, appPort }: Target): Promise<boolean> {
     this.#logger.info('Sealpost is starting; requests wait for it.');
     const env = {
       SEALPOST_APP_PORT: String(appPort),
@@ -155,17 +158,17 @@ export class Stack {
     const ended = Promise.all([exited, this.#print(child.stdout, 'info'), this.#print(child.stderr, 'error')]);
     // The child's first message means that it is ready. Later ones report restarts of its Worker.
     const isReady = await Promise.race([
-      new Promise((resolve) => child.once('message', () => resolve(true))),
+      new Promise<boolean>((resolve) => child.once('message', () => resolve(true))),
       ended.then(() => false),
     ]);
     if (isReady) await this.#announce(home);
     child.on('message', (state) => {
       this.#syncRegistries();
-      this.#isStarting = state !== 'ready';
+      this.#holdsRequests = state !== 'ready';
     });
     await ended;
     this.#child = undefined;
-    return isReady ? sourcesStamp(project) : fingerprint;
+    return isReady;
   }
 
   async #print(input: Readable | null, level: 'info' | 'error'): Promise<void> {
@@ -179,12 +182,12 @@ export class Stack {
     await sleep(POLL_MS);
     const record = readRecord(home);
     if (record) this.#logger.info([...addressLines(record, record), readiness(home, this.#root)].join('\n'));
-    this.#isStarting = false;
+    this.#holdsRequests = false;
   }
 
   #giveUp(advice: string): void {
     this.#logger.error(`Sealpost is not running, so the app cannot send mail. ${advice}`);
-    this.#isStarting = false;
+    this.#holdsRequests = false;
   }
 
   /**

@@ -35,21 +35,26 @@ interface Rule {
 export class MimeProviders {
   readonly #callModel: Ask;
   /** The original recipients of each SES mail, by idempotency key, until `restore` passes them to the inbox. */
-  readonly #recipients = new Map<string | null, Recipients>();
+  readonly #unmergedRecipients = new Map<string | null, Recipients>();
   #topic: Topic | undefined;
 
   constructor(callModel: Ask) {
     this.#callModel = callModel;
-    // The model posts Resend events for every mail with the global `fetch`. Intercept them: an SES mail's events become
-    // SNS notifications, and an SMTP mail's are dropped, since SMTP has none.
+    this.#interceptEvents();
+  }
+
+  /**
+   * The model posts Resend events for every mail with the global `fetch`. An SES mail's events become SNS
+   * notifications, and an SMTP mail's are dropped, since SMTP has none.
+   */
+  #interceptEvents(): void {
     const realFetch = fetch;
     globalThis.fetch = async (url, init) => {
       const event = JSON.parse(String(init?.body)) as Partial<ResendEvent>;
       const provider = event.data?.tags?.[TAG];
       if (!provider) return realFetch(url, init);
-      const body =
-        provider === 'ses' &&
-        this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
+      if (provider !== 'ses') return new Response();
+      const body = this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
       if (!body) return new Response();
       // The Worker's webhook for SES is beside that for Resend: the URL's last segment becomes "ses".
       const sesUrl = new URL('ses', String(url));
@@ -84,8 +89,8 @@ export class MimeProviders {
   /** Restores the `to`, `cc` and `bcc` of an SES mail, which `#submit` merged into `to`. */
   restore({ mail }: Change): void {
     if (!mail) return;
-    Object.assign(mail, this.#recipients.get(mail.idempotencyKey));
-    this.#recipients.delete(mail.idempotencyKey);
+    Object.assign(mail, this.#unmergedRecipients.get(mail.idempotencyKey));
+    this.#unmergedRecipients.delete(mail.idempotencyKey);
   }
 
   async #submit(provider: string, mime: Buffer, envelope: string[], tags: object[] = []): Promise<Outcome> {
@@ -93,7 +98,7 @@ export class MimeProviders {
     const key = `${provider}-${randomUUID()}`;
     const { to, cc, bcc, ...mail } = await requestOf(mime, envelope);
     // SES reports events for every recipient, but the model only for addresses in `to`, so merge them all into `to`.
-    if (provider === 'ses') this.#recipients.set(key, { to, cc, bcc });
+    if (provider === 'ses') this.#unmergedRecipients.set(key, { to, cc, bcc });
     const recipients = provider === 'ses' ? { to: [...to, ...cc, ...bcc] } : { to, cc, bcc };
     const body = JSON.stringify({ ...mail, ...recipients, tags: [...tags, { name: TAG, value: provider }] });
     const headers = ['authorization', `Bearer re_${provider}`, 'user-agent', provider, 'idempotency-key', key];
@@ -101,7 +106,7 @@ export class MimeProviders {
     const { id, name, message } = (json ?? {}) as Record<string, string | undefined>;
     // An injected fault can hide an acceptance behind an error, so without an id consult the model's request log.
     const isTaken = Boolean(id) || (await this.#wasAccepted(key));
-    if (!isTaken) this.#recipients.delete(key);
+    if (!isTaken) this.#unmergedRecipients.delete(key);
     return { status, isTaken, id, name, message };
   }
 
@@ -111,15 +116,7 @@ export class MimeProviders {
    */
   async #smtpOutage(): Promise<Outcome | undefined> {
     const { rules } = (await this.#callModel('GET', '/_/faults')).json as { rules: Rule[] };
-    const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>
-      OUTAGE.test(kind) &&
-      count === -1 &&
-      skipped >= skip &&
-      !accepts &&
-      !match?.to &&
-      // Every SMTP mail's key begins with "smtp-", so any part of that prefix matches them all.
-      'smtp-'.includes(match?.key ?? '');
-    return rules.some(refusesAll) ? this.#submit('smtp', Buffer.alloc(0), []) : undefined;
+    return rules.some(refusesAllSmtp) ? this.#submit('smtp', Buffer.alloc(0), []) : undefined;
   }
 
   async #wasAccepted(key: string): Promise<boolean> {
@@ -129,4 +126,11 @@ export class MimeProviders {
     }[];
     return requests.some(({ idempotencyKey, outcome }) => idempotencyKey === key && outcome === 'accepted');
   }
+}
+
+function refusesAllSmtp({ kind, count, skip, skipped, accepts, match }: Rule): boolean {
+  const appliesFromNowOn = count === -1 && skipped >= skip;
+  // A rule matches the keys that contain `match.key`, and every SMTP mail's key begins with "smtp-".
+  const matchesEveryMail = !match?.to && 'smtp-'.includes(match?.key ?? '');
+  return OUTAGE.test(kind) && !accepts && appliesFromNowOn && matchesEveryMail;
 }
