@@ -272,8 +272,8 @@ test('the deployed app and Sealpost sign a user in, send a receipt and handle a 
     assert.equal((await placeOrder(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
     await waitForMailText(/for order A-1/);
   }
-  // Deploys to a mock of Cloudflare, calls `send`, bounces the first mail, and expects `heard` in the app's log.
-  await deployBoth(context, { folder: reader.app, env, command, send, heard: /Bounced: \w+/ });
+  // Deploys to a mock of Cloudflare, calls `send`, bounces the first mail, and expects `bounceLog` in the app's log.
+  await deployBoth(context, { folder: reader.app, env, command, send, bounceLog: /Bounced: \w+/ });
 });
 
 test('an app that followed the guide of 0.4.0 works unchanged', async () => {

@@ -41,15 +41,15 @@ mock.method(console, 'error', () => {});
 /** Counts how often the Worker has replaced its Wasm instance. */
 const countReplacements = () => log.mock.calls.filter((call) => /Reinitializing/.test(call.arguments[0])).length;
 
-/** Runs `work` so that `terminate` can interrupt it, and returns whether it was interrupted. */
-function isTerminated(work) {
+/** Runs `work` so that `terminate` can interrupt it. */
+function runInterruptibly(work) {
   globalThis.work = work;
   try {
     runInThisContext('work()', { breakOnSigint: true });
-    return false;
+    return 'finished';
   } catch (error) {
     if (error.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED') throw error;
-    return true;
+    return 'terminated';
   }
 }
 
@@ -71,63 +71,77 @@ const HANDLERS = {
   scheduled: (env) => new Worker({}, env).scheduled({ cron: '* * * * *', type: 'scheduled', scheduledTime: 0 }),
 };
 
-/**
- * Starts an invocation that will never finish, with `queueMicrotask` replaced by `queue`. `queue` receives the task,
- * the real `queueMicrotask`, and a callback to call once it has interrupted the invocation.
- */
-async function startAndInterrupt(invoke, env, queue) {
-  const { promise, resolve } = Promise.withResolvers();
-  const realQueueMicrotask = queueMicrotask;
-  globalThis.queueMicrotask = (task) => queue(task, realQueueMicrotask, resolve);
-  invoke(env);
-  await promise;
+/** The ways to interrupt an invocation. Each is called with one of `HANDLERS`. */
+const INTERRUPTIONS = {
+  'while Rust runs': terminateInRust,
+  'by dropping the microtask of its next step': dropNextStep,
+  'by a Wasm trap, as after a panic': causeTrap,
+  'while a promise wakes Rust': terminateWhileWaking,
+};
+
+// Rust schedules each of its steps with `queueMicrotask`, so replacing that function intercepts them.
+const realQueueMicrotask = queueMicrotask;
+
+async function terminateInRust(invoke) {
+  const terminated = Promise.withResolvers();
+  globalThis.queueMicrotask = (step) =>
+    realQueueMicrotask(() => {
+      if (runInterruptibly(step) === 'terminated') terminated.resolve();
+    });
+  const envThatTerminatesOnRead = new Proxy({}, { get: terminate });
+  invoke(envThatTerminatesOnRead);
+  await terminated.promise;
   globalThis.queueMicrotask = realQueueMicrotask;
 }
 
-/** The ways to interrupt an invocation. `invoke` is one of `HANDLERS`. */
-const INTERRUPTIONS = {
-  // The `env` is a proxy that terminates the invocation as soon as Rust reads a setting.
-  'while Rust runs': (invoke) =>
-    startAndInterrupt(invoke, new Proxy({}, { get: terminate }), (task, realQueueMicrotask, done) =>
-      realQueueMicrotask(() => isTerminated(task) && done()),
-    ),
-  'by dropping the microtask of its next step': (invoke) =>
-    startAndInterrupt(invoke, {}, (_task, _realQueueMicrotask, done) => done()),
-  async 'by a Wasm trap, as after a panic'(invoke) {
-    // Rust's heap and statics become garbage, so the next call into this instance traps.
-    const memory = new Uint8Array(wasmExports.memory.buffer);
-    for (let offset = 0; offset < memory.length; offset += 1) if (memory[offset] !== 0) memory[offset] = 255;
-    await assert.rejects(invoke({}), WebAssembly.RuntimeError);
-  },
-  async 'while a promise wakes Rust'() {
-    // Rust awaits the first chunk of the request body. Capture the callback that it registers on that promise, and
-    // terminate the callback when it tries to queue Rust's next step.
-    const { promise, resolve } = Promise.withResolvers();
-    const env = {
-      ENVIRONMENT: 'test',
-      DATABASE_URL: 'http://127.0.0.1:1',
-      PROVIDER_URL: 'http://127.0.0.1:1',
-      PUBLIC_URL: 'http://127.0.0.1:1',
-      MAIL_FROM: 'a@example.com',
-      QUEUE_NAME: 'a',
-      DEAD_LETTER_QUEUE_NAME: 'b',
-      RESEND_API_KEY: 'c',
-      KEY_SECRETS: `k1:${'A'.repeat(24)}`,
-      RECIPIENT_SECRET: 'A'.repeat(24),
-    };
-    const body = new ReadableStream();
-    // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
-    body.getReader = () => ({ read: () => ({ then: resolve }) });
-    new Worker({ waitUntil() {} }, env).fetch(
-      new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }),
-    );
-    const wake = await promise;
-    const realQueueMicrotask = queueMicrotask;
-    globalThis.queueMicrotask = terminate;
-    assert.ok(isTerminated(() => wake({ done: true })));
-    globalThis.queueMicrotask = realQueueMicrotask;
-  },
-};
+async function dropNextStep(invoke) {
+  const dropped = Promise.withResolvers();
+  globalThis.queueMicrotask = () => dropped.resolve();
+  invoke({});
+  await dropped.promise;
+  globalThis.queueMicrotask = realQueueMicrotask;
+}
+
+async function causeTrap(invoke) {
+  // Rust's heap and statics become garbage, so the next call into this instance traps.
+  const memory = new Uint8Array(wasmExports.memory.buffer);
+  for (let offset = 0; offset < memory.length; offset += 1) if (memory[offset] !== 0) memory[offset] = 255;
+  await assert.rejects(invoke({}), WebAssembly.RuntimeError);
+}
+
+async function terminateWhileWaking() {
+  const wake = await startRequestAndCaptureWaker();
+  globalThis.queueMicrotask = terminate;
+  assert.equal(
+    runInterruptibly(() => wake({ done: true })),
+    'terminated',
+  );
+  globalThis.queueMicrotask = realQueueMicrotask;
+}
+
+/** Starts a request whose body never arrives. Resolves to the callback with which Rust awaits the first chunk. */
+function startRequestAndCaptureWaker() {
+  const env = {
+    ENVIRONMENT: 'test',
+    DATABASE_URL: 'http://127.0.0.1:1',
+    PROVIDER_URL: 'http://127.0.0.1:1',
+    PUBLIC_URL: 'http://127.0.0.1:1',
+    MAIL_FROM: 'a@example.com',
+    QUEUE_NAME: 'a',
+    DEAD_LETTER_QUEUE_NAME: 'b',
+    RESEND_API_KEY: 'c',
+    KEY_SECRETS: `k1:${'A'.repeat(24)}`,
+    RECIPIENT_SECRET: 'A'.repeat(24),
+  };
+  const { promise, resolve } = Promise.withResolvers();
+  const body = new ReadableStream();
+  // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
+  body.getReader = () => ({ read: () => ({ then: resolve }) });
+  new Worker({ waitUntil() {} }, env).fetch(
+    new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }),
+  );
+  return promise;
+}
 
 for (const [interruption, interrupt] of Object.entries(INTERRUPTIONS)) {
   for (const [name, invoke] of Object.entries(HANDLERS)) {
@@ -144,7 +158,7 @@ for (const [interruption, interrupt] of Object.entries(INTERRUPTIONS)) {
 
 test('a replacement instance does not repeat the warm-up', async () => {
   const before = countReplacements();
-  await INTERRUPTIONS['while Rust runs'](HANDLERS.fetch);
+  await terminateInRust(HANDLERS.fetch);
   // The warm-up is sample work that the Worker runs at start-up. It calls `Date.now`, whereas a request without
   // settings does not.
   const now = mock.method(Date, 'now');

@@ -1,6 +1,6 @@
 // Tests `sealpost backup` and `sealpost restore` as an operator runs them from a fresh clone: the files that they
 // leave, their messages, and whether the commands that they recommend work. The tests share one stack, and run in
-// order.
+// order: the last ones restore mail.db and present.db, which the test of the dry run saves.
 //
 // `backup --close` also closes the database to new mail, which a restore requires.
 // `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on.
@@ -23,7 +23,11 @@ import { startStack, until } from '../e2e/harness.mjs';
 
 // The command's exit codes.
 const OK = 0;
+const FAILED = 1;
 const REFUSED = 3;
+const NOT_CONFIRMED = 4;
+const NOT_CANCELED = 6;
+const INTERRUPTED = 130;
 
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
@@ -99,7 +103,7 @@ test('a killed backup or restore leaves no file, and warns of a closed database 
   writeFileSync(join(folder, `mail.db.bkp_${'0'.repeat(24)}.part`), 'of an earlier run');
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGKILL']) {
     const output = await assertInNewProcess(
-      signal === 'SIGKILL' ? signal : 130,
+      signal === 'SIGKILL' ? signal : INTERRUPTED,
       `backup --close --file killed/mail.db --url ${await startKillingProxy(context, 'close', signal)}`,
     );
     if (signal !== 'SIGKILL')
@@ -144,7 +148,7 @@ test('an outdated deployed.json overrides neither URL nor token, and a missing s
   const savedFile = join(clone, '.sealpost', 'deployed.json');
   const formerWorker = await serve('127.0.0.1:0', async (_call, response) => response.writeHead(404).end());
   context.after(formerWorker.close);
-  assert.match(await assertInNewProcess(1, 'stats --env staging'), /no address of staging/);
+  assert.match(await assertInNewProcess(FAILED, 'stats --env staging'), /no address of staging/);
   writeFileSync(
     savedFile,
     JSON.stringify({
@@ -164,29 +168,46 @@ test('an outdated deployed.json overrides neither URL nor token, and a missing s
 });
 
 test('a dry run predicts the restore, and the mails that become unknown can be resolved in bulk', async () => {
-  // Pause sending, so that the backup has 103 due mails and a scheduled one. A restore marks due mails as `unknown`,
-  // because they may have been sent since the backup.
+  const { dueIds, scheduledId } = await backUpWaitingMails();
+  await changeAfterBackup(dueIds[0]);
+  await assertDryRunAndClose();
+  const output = await assertCommand(OK, 'restore --file mail.db');
+  await resolveUnknownMails(output);
+  await repeatUndoneChanges(output, { canceledId: dueIds[0], scheduledId });
+  await assertCommand(OK, `${suggestedCommand(output, 'lift-pause')} --yes`);
+  // Of the three mails to send again, one was canceled.
+  await until(async () => (await stack.accepted()).length === dueIds.length - 1);
+});
+
+/** Pauses sending, and saves mail.db with 103 due mails (3 notices and 100 reports) and a scheduled one. */
+async function backUpWaitingMails() {
   await asOperator('/v1/pauses', {
     scope: '*',
     until: new Date(Date.now() + 86_400_000).toISOString(),
     reason: 'manual',
   });
-  const ids = await record(stack, notices('waiting', 3));
+  const dueIds = await record(stack, notices('waiting', 3));
   await record(stack, notices('report', 100, { family: 'report' }));
-  const [scheduled] = await record(
+  const [scheduledId] = await record(
     stack,
     notices('scheduled', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }),
   );
   // `forget` erases a person's data. This erasure precedes the backup, so the restore must not list it as undone.
   await assertCommand(OK, 'forget --address earlier@example.org --yes');
   await assertCommand(OK, 'backup --file mail.db');
-  // Make changes that the backup lacks: two cancellations (one by `forget`), an erasure, a bulk cancellation (`purge`),
-  // a blocked address and two new mails.
-  await assertCommand(OK, `cancel ${ids[0]} --yes`);
+  return { dueIds, scheduledId };
+}
+
+/** Cancels two mails (one by an erasure), cancels the reports in bulk, blocks an address and adds two mails. */
+async function changeAfterBackup(canceledId) {
+  await assertCommand(OK, `cancel ${canceledId} --yes`);
   await assertCommand(OK, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
   await assertCommand(OK, 'purge --family report --note wrong --yes');
   await assertCommand(OK, 'suppress --address left@example.org --yes');
   await record(stack, notices('later', 2));
+}
+
+async function assertDryRunAndClose() {
   const dryRunOutput = await assertCommand(OK, 'restore --file mail.db --dry-run');
   assert.match(
     dryRunOutput,
@@ -204,41 +225,43 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
     await assertCommand(OK, 'restore --file present.db --dry-run'),
     /0 accepted mails would be dropped, and 0 would/,
   );
-  const output = await assertCommand(OK, 'restore --file mail.db');
+}
+
+/** A restore marks the due mails as `unknown`, because they may have been sent since the backup. */
+async function resolveUnknownMails(output) {
   assert.match(await assertCommand(OK, suggestedCommand(output, 'resolve')), /mails\s+103/i);
-  // Without --yes, the command must change nothing.
-  await assertCommand(4, 'resolve --restored --verdict send_again --note asked');
+  await assertCommand(NOT_CONFIRMED, 'resolve --restored --verdict send_again --note asked');
   /** Decides all unknown mails with this verdict, and returns their number. `send_again` creates a replacement mail. */
   const resolveAndCount = async (args) => {
     const json = await assertCommand(OK, `resolve --restored --note decided --yes --json --verdict ${args}`);
     return /"resolved": ?(\d+)/.exec(json)[1];
   };
-  assert.deepEqual(
-    [
-      await resolveAndCount('not_sent --family report'),
-      await resolveAndCount('send_again'),
-      await resolveAndCount('send_again'),
-    ],
-    ['100', '3', '0'],
-  );
+  assert.equal(await resolveAndCount('not_sent --family report'), '100');
+  assert.equal(await resolveAndCount('send_again'), '3');
+  assert.equal(await resolveAndCount('send_again'), '0');
+}
+
+/** Cancels and erases again, with the commands that the restore's `output` recommends. */
+async function repeatUndoneChanges(output, { canceledId, scheduledId }) {
   // The restore lists what it has undone, on indented lines: the canceled mails' ids, then the erased address's hash.
-  const [erasedHash, ...canceled] = output.match(/(?<=^ {2})\w+$/gm).toReversed();
-  assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
-  // Repeat these with the recommended commands. `ids[0]` is unknown and stays so (exit code 6), but its replacement is
-  // canceled.
-  for (const id of canceled)
-    await assertCommand(id === scheduled ? 0 : 6, `${suggestedCommand(output, 'cancel').replace('ID', id)} --yes`);
-  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [ids[0]]), [
+  const undone = output.match(/(?<=^ {2})\w+$/gm);
+  const canceled = undone.slice(0, -1);
+  const erasedHash = undone.at(-1);
+  assert.deepEqual(canceled.toSorted(), [canceledId, scheduledId].toSorted());
+  // The mail `canceledId` is unknown and stays so, but its replacement is canceled.
+  for (const id of canceled.toReversed())
+    await assertCommand(
+      id === scheduledId ? OK : NOT_CANCELED,
+      `${suggestedCommand(output, 'cancel').replace('ID', id)} --yes`,
+    );
+  assert.deepEqual(await stack.sql('SELECT status FROM outbox WHERE resend_of = ?', [canceledId]), [
     { status: 'canceled' },
   ]);
   await assertCommand(OK, `${suggestedCommand(output, 'forget').replace('HASH', erasedHash)} --yes`);
   // The content (`letters`) is erased again, and the blocked address has survived the restore.
-  assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
+  assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduledId]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
-  await assertCommand(OK, `${suggestedCommand(output, 'lift-pause')} --yes`);
-  // Of the three mails to send again, one was canceled.
-  await until(async () => (await stack.accepted()).length === ids.length - 1);
-});
+}
 
 test('a refused restore never advises other secrets for a database with mails, and says how to open it again', async () => {
   await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });

@@ -1,6 +1,6 @@
 // Tests a Durable Object ("the object"), the Worker's database, as it fills up. Sending a mail writes more rows, so the
 // object must refuse new mails while it still has space to send the accepted ones, and must allow a backup even when
-// full. Also tests the Worker's retries when the object is reset or overloaded.
+// full.
 //
 // - `TEST_PAGES` makes SQLite fail at 3 MB. `DATABASE_LIMIT_MB` tells the object its limit; otherwise it measures it.
 // - `fillFreeSpace` pads the database with a table named `weight`. The table `letters` holds the mails' content.
@@ -9,10 +9,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { mailHtml } from '../../benches/html.ts';
-import { callObject } from '../../crates/worker/src/object/calls.ts';
-import { Capacity } from '../../crates/worker/src/object/capacity.ts';
-import { freeBytes } from '../../crates/worker/src/object/free-space.ts';
-import { DAY_MS, daysLeft, HOUR_MS, withSize } from '../../crates/worker/src/object/growth.ts';
+import { DAY_MS } from '../../crates/worker/src/object/growth.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
 import { assertSentOnce, notices, record, settled, states } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -239,72 +236,3 @@ for (const { bytesLeft, failure } of [
     assert.equal((await stack.accepted()).length, ids.length);
   });
 }
-
-test('the estimate of days until the object is full uses the fastest growth of the last week', () => {
-  const sizes = (...dailyBytes) =>
-    dailyBytes.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
-  // The limit is 100 bytes. The first two cases grow by 10 a day; in the third, all growth is over a week old.
-  assert.equal(daysLeft(sizes(0), { at: 12 * HOUR_MS, bytes: 5 }, 100), 9);
-  assert.equal(daysLeft(sizes(90, 10, 20), { at: 2 * DAY_MS, bytes: 20 }, 100), 8);
-  assert.equal(daysLeft(sizes(0, ...Array(8).fill(50)), { at: 8 * DAY_MS, bytes: 50 }, 100), Number.POSITIVE_INFINITY);
-});
-
-describe('a call of the object', async () => {
-  const { stack } = await startObjectStack();
-  after(() => stack.stop());
-  // Fails the next call whose SQL contains `text`. The hook `object-calls` returns the times of all matching calls.
-  const failNextCall = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
-  const waitForLog = (code) => until(() => stack.workerLog().includes(`"${code}"`));
-
-  test('is repeated after a reset', async () => {
-    await failNextCall('INTO letters', { retryable: true });
-    await settled(stack, await record(stack, notices('reset', 1)));
-    await waitForLog('database_reset');
-  });
-
-  test('is not repeated after an overload, and the next one waits', async () => {
-    await failNextCall('INTO letters', { retryable: true, overloaded: true });
-    assert.deepEqual(statusAndCode(await stack.intents(notices('overload', 1))), [503, 'database_ambiguous']);
-    await settled(stack, await record(stack, notices('overload', 1)));
-    const [first, second, ...laterCalls] = await stack.knock('object-calls');
-    assert.deepEqual([second - first >= 1_000, laterCalls], [true, []]);
-    await waitForLog('database_overloaded');
-  });
-
-  test("is repeated after an overload if it stores the provider's response", async () => {
-    await failNextCall('UPDATE attempts', { overloaded: true });
-    const ids = await record(stack, notices('settle', 1));
-    await settled(stack, ids);
-    await assertSentOnce(stack, ids);
-    assert.equal((await stack.knock('object-calls')).length, 2);
-  });
-});
-
-test("Cloudflare's own limit is recognised by its message, even if only the Worker gets the error", async () => {
-  const throwSizeError = () => {
-    throw new Error('Exceeded the maximum database size.');
-  };
-  assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec: throwSizeError } }, 1e6), 0);
-  // This fake storage of 1 GB accepts every write, so the object cannot find the limit itself. `run` stands in for the
-  // object: the first call fails, the Worker reports that in its next call (`wasRefused`), and the object then treats
-  // its current size as the limit.
-  const sql = { exec() {}, databaseSize: 1e9 };
-  const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
-  const run = async (_body, _version, _offer, _limitBytes, wasRefused) => {
-    if (!wasRefused) throwSizeError();
-    capacity.hitPlanLimit();
-    return capacity.report();
-  };
-  // The arguments are an empty request, the schema version, the timeout, and a configured limit of 10 GB.
-  const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
-  await assert.rejects(call, (fault) => fault === 'full');
-  // `isShort` means that space is so scarce that the Worker prunes finished mails early.
-  assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
-  sql.databaseSize = 9e8;
-  capacity.hitPlanLimit();
-  assert.equal(capacity.report().limitBytes, 1e9, 'a late report changes nothing');
-  // Setting a higher DATABASE_LIMIT_MB, as after a plan upgrade, discards the learned limit.
-  capacity.settingBytes = 9e9;
-  capacity.prepare(0);
-  assert.equal(capacity.report().limitBytes, 9e9);
-});

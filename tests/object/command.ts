@@ -2,13 +2,12 @@
 // Tests that need signals or a real environment start their own process instead.
 import { mock } from 'node:test';
 import { backup, restore } from '../../npm/backup/index.ts';
-import { Machine, sealpost } from '../../npm/lib/machine.mjs';
-import { main } from '../../npm/lib/say.mjs';
+import { Machine as NodeHost, sealpost as runCli } from '../../npm/lib/machine.mjs';
+import { main as reportErrors } from '../../npm/lib/say.mjs';
 
-// The command line is parsed in Wasm, which reaches Node through a `Machine` and hands these two commands back to this
-// callback. `main` prints any error and sets the exit code.
-const machine = new Machine(async (verb, options) => {
-  await main(() => (verb === 'backup' ? backup : restore)(options));
+// The command line is parsed in Wasm, which hands `backup` and `restore` back to Node through this callback.
+const host = new NodeHost(async (verb, options) => {
+  await reportErrors(() => (verb === 'backup' ? backup : restore)(options));
   return Number(process.exitCode);
 });
 
@@ -24,7 +23,7 @@ export async function run(
   for (const stream of [process.stdout, process.stderr])
     mock.method(stream, 'write', (text: string) => texts.push(text) > 0);
   try {
-    return { code: await sealpost(machine, args), output: texts.join('') };
+    return { code: await runCli(host, args), output: texts.join('') };
   } finally {
     mock.reset();
     // Remove the command's signal handlers, which would otherwise pile up in this process.

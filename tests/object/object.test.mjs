@@ -12,6 +12,8 @@ import { buildLimited } from '../contract/builds.mjs';
 import { notices, record, SHORT, STEADY, TICK_POLL_MS } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 
+const MIB = 2 ** 20;
+
 async function countByStatus(stack) {
   const rows = await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1');
   return Object.fromEntries(rows.map(({ status, mails }) => [status, mails]));
@@ -21,6 +23,56 @@ async function countByStatus(stack) {
 async function wasOfferAccepted(stack, id) {
   const logLine = await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0]);
   return JSON.parse(logLine).hasTaken;
+}
+
+/** Returns four mails of the maximum size, and the file that two of them attach. */
+function largestMails() {
+  const html = `<p>${'é"'.repeat(699_000)}</p>`;
+  const file = randomBytes(2 * MIB);
+  const toAttachments = (contents) =>
+    contents.map((content, index) => ({ filename: `${index}.pdf`, content: content.toString('base64') }));
+  const report = (id, attachments) => ({
+    family: 'report',
+    idempotencyKey: id,
+    to: 'large@example.org',
+    content: { subject: id, text: 'a' },
+    attachments,
+  });
+  const quarters = [0, 1, 2, 3].map((index) => file.subarray((index * MIB) / 2, ((index + 1) * MIB) / 2));
+  const intents = {
+    text: {
+      ...notices('text', 1)[0],
+      to: 'large@example.org',
+      content: { subject: 'text', html: 'h'.repeat(2 * MIB - 500), text: 't'.repeat(2 * MIB - 500) },
+    },
+    quotes: { ...notices('quotes', 1)[0], to: 'large@example.org', content: { subject: 'quotes', html } },
+    oneFile: report('one', toAttachments([file])),
+    severalFiles: report('several', toAttachments(quarters)),
+  };
+  return { intents, file };
+}
+
+async function assertArrivedWhole(stack, { intents, file }) {
+  const mails = (await stack.accepted()).filter(({ to }) => to[0] === 'large@example.org');
+  const withSubject = (subject) => mails.find((mail) => mail.subject === subject);
+  const text = await stack.content(withSubject('text'));
+  const quotes = await stack.content(withSubject('quotes'));
+  assert.ok(text.html === intents.text.content.html);
+  assert.ok(text.text === intents.text.content.text);
+  assert.ok(quotes.html === intents.quotes.content.html);
+  assert.deepEqual(
+    [withSubject('one').attachments.map(({ sha256 }) => sha256), withSubject('several').attachments.length],
+    [[createHash('sha256').update(file).digest('hex')], 4],
+  );
+}
+
+async function assertRowsAreSplit(stack) {
+  // Long contents (`letters`) and attachments are split into `object_parts` and `object_pieces`, so that every row
+  // stays below 2 MB.
+  const [{ longest, parts }] =
+    await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
+      FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
+  assert.ok(longest < 1_900_000 && parts > 0);
 }
 
 describe('the object', async () => {
@@ -97,53 +149,20 @@ describe('the object', async () => {
   });
 
   test('sends, shows and erases mails of the maximum size', async () => {
-    const html = `<p>${'é"'.repeat(699_000)}</p>`;
-    const file = randomBytes(2 * 2 ** 20);
-    const toAttachments = (contents) =>
-      contents.map((content, index) => ({ filename: `${index}.pdf`, content: content.toString('base64') }));
-    const report = (id, attachments) => ({
-      family: 'report',
-      idempotencyKey: id,
-      to: 'large@example.org',
-      content: { subject: id, text: 'a' },
-      attachments,
-    });
-    const intents = [
-      {
-        ...notices('text', 1)[0],
-        to: 'large@example.org',
-        content: { subject: 'text', html: 'h'.repeat(2 * 2 ** 20 - 500), text: 't'.repeat(2 * 2 ** 20 - 500) },
-      },
-      { ...notices('quotes', 1)[0], to: 'large@example.org', content: { subject: 'quotes', html } },
-      report('one', toAttachments([file])),
-      report(
-        'several',
-        toAttachments([0, 1, 2, 3].map((index) => file.subarray(index * 2 ** 19, (index + 1) * 2 ** 19))),
-      ),
-    ];
-    const ids = [];
-    for (const intent of intents) ids.push(...(await record(stack, [intent])));
-    for (const id of ids) await waitUntilSent(id);
-    const mails = (await stack.accepted()).filter(({ to }) => to[0] === 'large@example.org');
-    const withSubject = (subject) => mails.find((mail) => mail.subject === subject);
-    const text = await stack.content(withSubject('text'));
-    const quotes = await stack.content(withSubject('quotes'));
-    assert.ok(text.html === intents[0].content.html && text.text === intents[0].content.text && quotes.html === html);
-    assert.deepEqual(
-      [withSubject('one').attachments.map(({ sha256 }) => sha256), withSubject('several').attachments.length],
-      [[createHash('sha256').update(file).digest('hex')], 4],
-    );
-    assert.equal((await asOperator(`/v1/intents/${ids[2]}/message`, {})).body.files[0].bytes, file.length);
+    const mails = largestMails();
+    const ids = {};
+    for (const [name, intent] of Object.entries(mails.intents)) [ids[name]] = await record(stack, [intent]);
+    for (const id of Object.values(ids)) await waitUntilSent(id);
+    await assertArrivedWhole(stack, mails);
 
-    const resent = await asOperator(`/v1/intents/${ids[1]}/send-again`, {});
+    const shown = await asOperator(`/v1/intents/${ids.oneFile}/message`, {});
+    assert.equal(shown.body.files[0].bytes, mails.file.length);
+
+    const resent = await asOperator(`/v1/intents/${ids.quotes}/send-again`, {});
     await waitUntilSent(resent.body.id);
-    assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
-    // Long contents (`letters`) and attachments are split into `object_parts` and `object_pieces`, so that every row
-    // stays below 2 MB.
-    const [{ longest, parts }] =
-      await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
-      FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
-    assert.ok(longest < 1_900_000 && parts > 0);
+    assert.ok((await stack.content((await stack.accepted()).at(-1))).html === mails.intents.quotes.content.html);
+
+    await assertRowsAreSplit(stack);
     await asOperator('/v1/recipients/forget', { address: 'large@example.org' });
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
@@ -163,8 +182,8 @@ describe('the object', async () => {
       'SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?',
       [id],
     );
-    // The content had about 30 kB. A second row in `object_mark` records that compression is in use.
-    assert.ok(bytes < 8_500 && marks === 2);
+    assert.ok(bytes < 8_500, 'the content of about 30 kB has shrunk');
+    assert.equal(marks, 2, 'a second row in object_mark records that compression is in use');
     assert.equal(
       (await asOperator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
         .letters,
@@ -255,29 +274,15 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
     ),
   );
   const intents = notices('killed', 1_000);
-  // 80 batches of ten, and 200 single mails, which the object can send inline. Sorting by the last digit of the
-  // recipient's number, just before "@example.org", spreads out the single mails.
-  const lastDigit = (mails) => (mails[0] ?? mails).to.split('@')[0].at(-1);
-  const requests = [
-    ...Array.from({ length: 80 }, (_, index) => intents.slice(index * 10, index * 10 + 10)),
-    ...intents.slice(800),
-  ].sort((one, other) => lastDigit(one).localeCompare(lastDigit(other)));
+  // The first 800 go in batches of ten. The rest go singly, so that the object can send them inline.
+  const batches = Array.from({ length: 80 }, (_, index) => intents.slice(index * 10, index * 10 + 10));
+  const singles = intents.slice(800).map((mail) => [mail]);
+  const requests = interleave(batches, singles);
   const ids = [];
   let kills = 0;
-  const post = async (mails) => {
-    if (Array.isArray(mails)) return (await stack.intents(mails)).body.intents.map(({ id }) => id);
-    const headers = { 'idempotency-key': mails.idempotencyKey };
-    const { body } = await stack.fetch('/emails', {
-      method: 'POST',
-      token: stack.secrets.producerToken,
-      headers,
-      body: { to: mails.to, ...mails.content },
-    });
-    return body.id && [body.id];
-  };
   const submitAll = async () => {
     for (let mails = requests.pop(); mails; mails = requests.pop())
-      ids.push(...(await until(() => post(mails), { what: 'the request is answered' })));
+      ids.push(...(await until(() => submitMails(stack, mails), { what: 'the request is answered' })));
   };
   const killRepeatedly = async () => {
     for (const recorded of [150, 400, 650, 900]) {
@@ -304,3 +309,23 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
   // Guard against a vacuous pass: the kills, half of the faults and an inline send must have happened.
   assert.ok(kills === 4 && hits >= 40 && /"hasTaken":true/.test(stack.workerLog()), `${kills} kills, ${hits} faults`);
 });
+
+/** Mixes two lists of requests, by sorting on the last digit of the number in each one's first recipient. */
+function interleave(batches, singles) {
+  const lastDigit = ([mail]) => mail.to.split('@')[0].at(-1);
+  return [...batches, ...singles].sort((one, other) => lastDigit(one).localeCompare(lastDigit(other)));
+}
+
+/** Submits the mails in one request, and returns their ids. Throws if the request fails, so that `until` repeats it. */
+async function submitMails(stack, mails) {
+  if (mails.length > 1) return (await stack.intents(mails)).body.intents.map(({ id }) => id);
+  const [{ idempotencyKey, to, content }] = mails;
+  const { body } = await stack.fetch('/emails', {
+    method: 'POST',
+    token: stack.secrets.producerToken,
+    headers: { 'idempotency-key': idempotencyKey },
+    body: { to, ...content },
+  });
+  assert.ok(body.id);
+  return [body.id];
+}

@@ -1,5 +1,8 @@
 // Helpers for tests that run the Worker on a Durable Object of 3 MB, which a few hundred mails can fill.
-import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { buildDir, pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
@@ -30,4 +33,18 @@ export async function fillFreeSpace(stack, freeBytes = 0) {
   const { bytes } = (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.database;
   // The table itself needs two pages.
   await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${(TEST_PAGES - 2) * PAGE_BYTES - bytes - freeBytes})`);
+}
+
+/**
+ * Restarts the stack on the same data, with the object that the module `source` exports. That module can import
+ * today's object from ./worker.js, and the one of release 0.5.0 from ./released.js.
+ */
+export async function deployObject(stack, source) {
+  const build = join(stack.home, 'build');
+  cpSync(buildDir, build, { recursive: true });
+  writeFileSync(join(build, 'released.js'), gunzipSync(readFileSync(join(root, 'tests', 'stored', 'object-21.js.gz'))));
+  const worker = "import './project.js'; export { default, SealpostBinding } from './worker.js';";
+  writeFileSync(join(build, 'index.js'), worker + source);
+  await stack.stopWorker();
+  await stack.startWorker(undefined, { build });
 }

@@ -32,106 +32,40 @@ import { startNewEngine } from './new-engine.mjs';
 import { newProject, suggestedCommand } from './project.mjs';
 
 const bucketOf = ({ metadata }) => metadata.bindings.find(({ name }) => name === 'FILES')?.bucket_name;
+const savedPath = ({ home }) => join(home, '.sealpost', 'deployed.json');
+const assertRefused = (project, line, ...patterns) => project.assertCommand(line, 1, ...patterns);
 
 suite('a deployment', { concurrency: 2 }, () => {
   test("through Cloudflare's own binding on the free plan, and without R2: production, then staging", async (context) => {
     const project = await newProject(context, { init: '--env staging --provider cloudflare', isFree: true });
-    const { account, assertCommand } = project;
+    const { account } = project;
     addReportFamily(project);
     // Add a BOM and CRLF line ends, as an editor on Windows does.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
-    // R2 is unavailable in both environments, each time for another reason (`r2`).
-    for (const { name, table, worker, secretsFile, r2, bucketMessage } of [
-      {
-        name: '',
-        table: 'vars',
-        worker: 'sealpost',
-        secretsFile: 'deployed',
-        r2: { mayUseR2: false },
-        bucketMessage: /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m,
-      },
-      {
-        name: 'staging',
-        table: STAGING_VARS,
-        worker: 'sealpost-staging',
-        secretsFile: 'deployed-staging',
-        r2: { mayUseR2: true, hasR2: false },
-        bucketMessage: /^bucket +none, since .* no R2.* turn it on/m,
-      },
-    ]) {
-      Object.assign(account, r2);
-      const edge = await project.startEdge(worker);
-      const domain = `${name || 'mail'}.acme.example`;
-      project.setVars(
-        { DATABASE_URL: (await project.startDatabase()).url, PUBLIC_URL: edge.url, MAIL_FROM: `mail@${domain}` },
-        table,
-      );
-      const output = await assertCommand(
-        `DATABASE_TOKEN=database-token npx sealpost deploy ${name}`,
-        0,
-        /^plan +free/m,
-        new RegExp(`email sending enable ${domain} --config wrangler.toml --env=`),
-        /DMARC policy p=reject/,
-        bucketMessage,
-      );
-      // On the free plan, queues keep messages for one day and deliver batches of five.
-      assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([5])]);
-      assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
-      assert.deepEqual(
-        [
-          bucketOf(account.workers[worker]),
-          readdirSync(project.home).filter((entry) => entry.startsWith('.wrangler-')),
-        ],
-        [undefined, []],
-      );
-      // Remove any subscription to provider events, and check that the suggested command for creating one works.
-      account.subscriptions.length = 0;
-      await assertCommand(suggestedCommand(output, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
 
-      if (name === 'staging') {
-        assert.match(
-          output,
-          /^recipients staging mails nobody yet\. .*ALLOWED_RECIPIENTS under \[env\.staging\.vars\]/m,
-        );
-        await assertCommand(
-          suggestedCommand(output, 'sealpost check'),
-          1,
-          /mails nobody yet/,
-          /stopped at "sent".*does not name its recipient.*REDIRECT_TO/,
-        );
-        project.setVars({ ALLOWED_RECIPIENTS: 'ada@example.org, @staging.acme.example' }, STAGING_VARS);
-        account.hasR2 = true;
-        const laterOutput = await assertCommand(
-          'npx sealpost deploy staging',
-          0,
-          /staging mails only ada@example\.org, @staging\.acme\.example; everybody else is left out/,
-        );
-        assert.doesNotMatch(laterOutput, /Left to do|^queue .*was made/m);
-        assert.deepEqual(
-          [account.buckets, bucketOf(account.workers[worker])],
-          [['sealpost-staging-files'], 'sealpost-staging-files'],
-        );
-      }
+    const production = await deployWithoutR2(project, {
+      name: '',
+      table: 'vars',
+      worker: 'sealpost',
+      secretsFile: 'deployed',
+      r2: { mayUseR2: false },
+      bucketMessage: /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m,
+    });
+    await assertSendsFile(project, production);
+    await assertCheckPasses(project, production);
 
-      await sendFile(edge.url, project.readSaved(secretsFile));
-      const sentFile = () =>
-        join(
-          edge.sentFolder,
-          readdirSync(edge.sentFolder, { recursive: true }).find((entry) => entry.endsWith('.pdf')),
-        );
-      // Miniflare writes the file after it has responded.
-      await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
+    const staging = await deployWithoutR2(project, {
+      name: 'staging',
+      table: STAGING_VARS,
+      worker: 'sealpost-staging',
+      secretsFile: 'deployed-staging',
+      r2: { mayUseR2: true, hasR2: false },
+      bucketMessage: /^bucket +none, since .* no R2.* turn it on/m,
+    });
+    await allowRecipientsAndAddR2(project, staging);
+    await assertSendsFile(project, staging);
+    await assertCheckPasses(project, staging);
 
-      // `check` waits for a delivery event. Send one as soon as it prints the provider's message id.
-      let eventSent;
-      const checked = await project.sh(suggestedCommand(output, 'sealpost check'), (outputSoFar) => {
-        const [, messageId] = /took it as (.*)\n/.exec(outputSoFar) ?? [];
-        if (messageId) eventSent ??= edge.tellDelivered(messageId, `mail@${domain}`);
-      });
-      await eventSent;
-      assert.match(checked.output, CHECK_PASSED);
-      assert.equal(checked.code, 0);
-    }
     // Each environment has three queues: for mails, dead letters and provider events.
     assert.equal(Object.keys(account.queues).length, 6);
     assert.deepEqual(new Set(batchSizes(account)), new Set([5]), 'a later deployment still fits');
@@ -139,11 +73,9 @@ suite('a deployment', { concurrency: 2 }, () => {
 
   test('names each mistake, and uploads nothing', async (context) => {
     const project = await newProject(context, { init: '--env staging' });
-    const { account, assertCommand } = project;
-    const assertRefused = (line, ...patterns) => assertCommand(line, 1, ...patterns);
-    await assertRefused('npx sealpost deploy', /DATABASE_URL: .*init --database cloudflare/, /MAIL_FROM: /);
-    await assertRefused('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
-    await assertRefused('npx sealpost check', /npx sealpost deploy` first/);
+    await assertRefused(project, 'npx sealpost deploy', /DATABASE_URL: .*init --database cloudflare/, /MAIL_FROM: /);
+    await assertRefused(project, 'npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
+    await assertRefused(project, 'npx sealpost check', /npx sealpost deploy` first/);
 
     // Start a database that accepts only the token "right".
     const database = await project.stopAfterTest(
@@ -157,95 +89,14 @@ suite('a deployment', { concurrency: 2 }, () => {
         stop: server.close,
       })),
     );
-    // Two environments may share a bucket if their ENVIRONMENT differs, because it prefixes their files' names.
-    project.editConfig('sealpost-staging-files', 'sealpost-files');
-    const validVars = {
-      ENVIRONMENT: 'production',
-      DATABASE_URL: database.url,
-      PUBLIC_URL: (await project.startEdge('sealpost')).url,
-      MAIL_FROM,
-      QUEUE_NAME: 'sealpost-outbox',
-    };
-    for (const [mistake, pattern] of [
-      [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],
-      [{ ENVIRONMENT: 'staging' }, /staging has the same bucket and the same ENVIRONMENT/],
-      [{ QUEUE_NAME: 'outbox' }, /QUEUE_NAME names a queue that no \[\[queues\.consumers\]\] reads/],
-      [{ PUBLIC_URL: 'https://mail.acme.workers.dev' }, /PUBLIC_URL is the address of another Worker/],
-    ]) {
-      project.setVars({ ...validVars, ...mistake });
-      await assertRefused('CLOUDFLARE_API_TOKEN= npx sealpost deploy', pattern);
-    }
-    project.setVars({ ...validVars, PUBLIC_URL: 'https://change-me.invalid' });
-    account.subdomain = undefined;
-    await assertRefused('npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
-    account.subdomain = 'acme';
-    const originalConfig = project.config();
-    // `deploy` cannot rewrite a multi-line TOML string.
-    project.editConfig(/^PUBLIC_URL = .*$/m, 'PUBLIC_URL = """\nhttps://change-me.invalid"""');
-    await assertRefused(
-      `${FIRST_SECRETS} DATABASE_TOKEN=right npx sealpost deploy`,
-      /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/,
-    );
-    writeFileSync(join(project.home, 'wrangler.toml'), originalConfig);
-    project.setVars(validVars);
+    await assertSettingMistakes(project, database);
 
-    // Mistakes in the Cloudflare login and account.
-    await assertRefused('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
-    await assertRefused(
-      'CLOUDFLARE_API_TOKEN=expired npx sealpost deploy',
-      /Cloudflare refuses your token.*\nCloudflare said: .*\[code: \d+\]/,
-    );
-    // Imitate a Worker that exists but has no uploaded version: listing its secrets fails with code 10222.
-    account.withoutVersion = 'sealpost/secrets';
-    await assertRefused('npx sealpost deploy', /delete that empty Worker.*code: 10222/s);
-    account.withoutVersion = undefined;
-    account.accounts = 2;
-    // Clear wrangler's cache, which still selects the first account.
-    rmSync(join(project.home, 'wrangler-cache'), { recursive: true });
-    await assertRefused('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
-    await assertRefused(`CF_ACCOUNT_ID=${'2'.repeat(32)} npx sealpost deploy`, /DATABASE_TOKEN is missing/);
-    account.accounts = 1;
-    // Missing or malformed secrets, and the settings that need them.
-    await assertRefused('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
-    project.editConfig('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
-    await assertCommand(
-      `${FIRST_SECRETS} DATABASE_TOKEN=right npx sealpost deploy --dry-run`,
-      0,
-      /^warning .*token add blog --app/m,
-    );
-    project.setVars({ PRODUCER_RULES: 'app: resend=contacts' });
-    await assertRefused(`${FIRST_SECRETS} npx sealpost deploy`, /RESEND_ACCOUNT_KEY is missing: the rule resend=/);
-    project.setVars({ PRODUCER_RULES: 'app: mails=own' });
-    project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
-    await assertRefused('npx sealpost deploy', /APP_WEBHOOK_URL must be/);
-    project.setVars({ APP_WEBHOOK_URL: 'http://127.0.0.1:9/hook' });
-    await assertRefused(
-      `${FIRST_SECRETS} DATABASE_TOKEN=right APP_WEBHOOK_SECRETS=secret npx sealpost deploy`,
-      /APP_WEBHOOK_SECRETS must have/,
-    );
-    await assertRefused(
-      `${FIRST_SECRETS} RESEND_API_KEY=producer_a npx sealpost deploy`,
-      /RESEND_API_KEY is an app's token/,
-    );
-    await assertRefused(
-      `${FIRST_SECRETS} DATABASE_TOKEN=right WEBHOOK_SECRETS=secret npx sealpost deploy`,
-      /WEBHOOK_SECRETS must be/,
-    );
-    await assertRefused(
-      `${FIRST_SECRETS} npx sealpost deploy`,
-      /the database refuses the token/,
-      /DATABASE_TOKEN=… npx sealpost deploy/,
-    );
+    await assertAccountMistakes(project);
+    await assertSecretMistakes(project);
     project.setVars({ DATABASE_URL: (await project.stopAfterTest(startNewEngine())).url });
-    await assertRefused(`${FIRST_SECRETS} npx sealpost deploy`, /Turso's new engine/);
-    // Staging inherits this top-level route, and must not take it from production.
-    project.editConfig(/^/, 'routes = [{ pattern = "mail.acme.example", custom_domain = true }]\n');
-    for (const PUBLIC_URL of ['https://change-me.invalid', 'https://sealpost-staging.acme.workers.dev']) {
-      project.setVars({ DATABASE_URL: database.url, PUBLIC_URL, MAIL_FROM }, STAGING_VARS);
-      await assertRefused('npx sealpost deploy staging', /staging would take the domain mail\.acme\.example/);
-      assert.doesNotMatch(project.config(), /https:\/\/mail\.acme\.example/);
-    }
-    assert.deepEqual(account.writes, []);
+    await assertRefused(project, `${FIRST_SECRETS} npx sealpost deploy`, /Turso's new engine/);
+    await assertStagingCannotTakeRoute(project, database);
+    assert.deepEqual(project.account.writes, []);
   });
 
   test('through SES with SMTP as its fallback', async (context) => {
@@ -256,17 +107,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       response.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'),
     );
     context.after(ses.close);
-    const passwords = [];
-    const smtp = new SMTPServer({
-      allowInsecureAuth: true,
-      disableReverseLookup: true,
-      closeTimeout: 1,
-      onAuth: ({ password }, _session, done) => done(null, { user: passwords.push(password) }),
-      onData: (stream, _session, done) => stream.resume().on('end', done),
-    });
-    await once(smtp.listen(0, '127.0.0.1'), 'listening');
-    context.after(() => smtp.close());
-    const smtpUrl = `smtp://acme:hush-smtp@127.0.0.1:${smtp.server.address().port}`;
+    const { smtpUrl, passwords } = await startSmtpServer(context);
     const keys = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=hush-aws';
     const deploy = async (secretVariables, code, ...patterns) => {
       const output = await assertCommand(`${secretVariables} npx sealpost deploy`, code, ...patterns);
@@ -406,76 +247,295 @@ suite('a deployment', { concurrency: 2 }, () => {
     const call = await until(() => calls[0], { what: 'the app receives an event' });
     new Webhook(appSecret).verify(call.body, call.headers);
 
-    // A further endpoint gets a secret of its own, and the first keeps its secret.
-    project.setVars({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
-    const output = await assertCommand(
-      'npx sealpost deploy',
-      0,
-      /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/,
-    );
-    assert.ok(
-      output.includes(
-        `its webhook to ${emptyEdge.url}/v1/receipts/resend must now lead to\n  ${edge.url}/v1/receipts/resend`,
-      ),
-      output,
-    );
-    const [sharedSecret, appOnlySecret] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
-    assert.deepEqual(
-      [
-        sharedSecret,
-        appOnlySecret === sharedSecret,
-        output.includes(appOnlySecret),
-        project.readSaved().APP_WEBHOOK_SECRETS,
-      ],
-      [appSecret, false, false, `${sharedSecret},app:${appOnlySecret}`],
-    );
+    await addSecondEndpoint(project, { app, appSecret, edge, emptyEdge });
 
-    // The large attachment is in R2, so each deployment that would lose access to the bucket is refused.
-    const workerWithFiles = account.workers.sealpost;
-    for (const { right, wrong, pattern } of [
-      { right: '"FILES"', wrong: '"OTHER"', pattern: /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/ },
-      {
-        right: '"sealpost-files"',
-        wrong: '"other-files"',
-        pattern: /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/,
-      },
-    ]) {
-      project.editConfig(right, wrong);
-      await assertCommand('npx sealpost deploy', 1, pattern);
-      project.editConfig(wrong, right);
-    }
-    account.hasR2 = false;
-    await assertCommand(
-      'npx sealpost deploy',
-      1,
-      /have files in the bucket sealpost-files, but your Cloudflare account has no R2/,
-    );
-    assert.equal(account.workers.sealpost, workerWithFiles, 'nothing was uploaded');
+    await assertBucketCannotBeLost(project);
 
-    // Somebody else deployed it: this machine knows no secrets, and its token may not use R2.
-    Object.assign(account, { hasR2: true, mayUseR2: false });
-    const savedPath = join(project.home, '.sealpost', 'deployed.json');
-    rmSync(savedPath);
-    await assertCommand(
-      'DATABASE_TOKEN=database-token npx sealpost deploy',
-      0,
-      /operators are with whoever deployed it first/,
-      /verifies them is with whoever/,
-    );
-    assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
-    assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
+    await deployWithoutSavedSecrets(project);
 
-    // The Worker was deleted, and its mails are still in the database.
-    account.workers = {};
-    await assertCommand(
-      `${FIRST_SECRETS} npx sealpost deploy`,
-      1,
-      /has mails already.*keySecrets and recipientSecret/s,
-    );
-    assert.deepEqual(account.workers, {});
-    writeFileSync(savedPath, JSON.stringify({ keySecrets, recipientSecret }));
-    await assertCommand(`${FIRST_SECRETS} npx sealpost deploy`, 0);
-    const { KEY_SECRETS, RECIPIENT_SECRET } = account.workers.sealpost.secrets;
-    assert.deepEqual([KEY_SECRETS, RECIPIENT_SECRET], [keySecrets, recipientSecret]);
+    await redeployDeletedWorker(project, { keySecrets, recipientSecret });
   });
 });
+
+/** Deploys the environment `name` on the free plan. `r2` changes the account so that R2 is unavailable. */
+async function deployWithoutR2(project, { name, table, worker, secretsFile, r2, bucketMessage }) {
+  const { account, assertCommand } = project;
+  Object.assign(account, r2);
+  const edge = await project.startEdge(worker);
+  const domain = `${name || 'mail'}.acme.example`;
+  project.setVars(
+    { DATABASE_URL: (await project.startDatabase()).url, PUBLIC_URL: edge.url, MAIL_FROM: `mail@${domain}` },
+    table,
+  );
+  const output = await assertCommand(
+    `DATABASE_TOKEN=database-token npx sealpost deploy ${name}`,
+    0,
+    /^plan +free/m,
+    new RegExp(`email sending enable ${domain} --config wrangler.toml --env=`),
+    /DMARC policy p=reject/,
+    bucketMessage,
+  );
+  // On the free plan, queues keep messages for one day and deliver batches of five.
+  assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([5])]);
+  assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
+  assert.equal(bucketOf(account.workers[worker]), undefined);
+  assert.deepEqual(
+    readdirSync(project.home).filter((entry) => entry.startsWith('.wrangler-')),
+    [],
+  );
+  // Remove any subscription to provider events, and check that the suggested command for creating one works.
+  account.subscriptions.length = 0;
+  await assertCommand(suggestedCommand(output, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
+
+  return { worker, secretsFile, edge, domain, output };
+}
+
+/** Staging mails nobody at first. Its next deployment names the recipients, and gets a bucket. */
+async function allowRecipientsAndAddR2(project, { worker, output }) {
+  const { account, assertCommand } = project;
+  assert.match(output, /^recipients staging mails nobody yet\. .*ALLOWED_RECIPIENTS under \[env\.staging\.vars\]/m);
+  await assertCommand(
+    suggestedCommand(output, 'sealpost check'),
+    1,
+    /mails nobody yet/,
+    /stopped at "sent".*does not name its recipient.*REDIRECT_TO/,
+  );
+  project.setVars({ ALLOWED_RECIPIENTS: 'ada@example.org, @staging.acme.example' }, STAGING_VARS);
+  account.hasR2 = true;
+  const laterOutput = await assertCommand(
+    'npx sealpost deploy staging',
+    0,
+    /staging mails only ada@example\.org, @staging\.acme\.example; everybody else is left out/,
+  );
+  assert.doesNotMatch(laterOutput, /Left to do|^queue .*was made/m);
+  assert.deepEqual(
+    [account.buckets, bucketOf(account.workers[worker])],
+    [['sealpost-staging-files'], 'sealpost-staging-files'],
+  );
+}
+
+async function assertSendsFile(project, { edge, secretsFile }) {
+  await sendFile(edge.url, project.readSaved(secretsFile));
+  const sentFile = () =>
+    join(
+      edge.sentFolder,
+      readdirSync(edge.sentFolder, { recursive: true }).find((entry) => entry.endsWith('.pdf')),
+    );
+  // Miniflare writes the file after it has responded.
+  await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
+}
+
+async function assertCheckPasses(project, { edge, domain, output }) {
+  // `check` waits for a delivery event. Send one as soon as it prints the provider's message id.
+  let eventSent;
+  const checked = await project.sh(suggestedCommand(output, 'sealpost check'), (outputSoFar) => {
+    const [, messageId] = /took it as (.*)\n/.exec(outputSoFar) ?? [];
+    if (messageId) eventSent ??= edge.tellDelivered(messageId, `mail@${domain}`);
+  });
+  await eventSent;
+  assert.match(checked.output, CHECK_PASSED);
+  assert.equal(checked.code, 0);
+}
+
+/** Tries wrong settings in wrangler.toml, and leaves valid ones. */
+async function assertSettingMistakes(project, database) {
+  const { account } = project;
+  // Two environments may share a bucket if their ENVIRONMENT differs, because it prefixes their files' names.
+  project.editConfig('sealpost-staging-files', 'sealpost-files');
+  const validVars = {
+    ENVIRONMENT: 'production',
+    DATABASE_URL: database.url,
+    PUBLIC_URL: (await project.startEdge('sealpost')).url,
+    MAIL_FROM,
+    QUEUE_NAME: 'sealpost-outbox',
+  };
+  for (const [mistake, pattern] of [
+    [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],
+    [{ ENVIRONMENT: 'staging' }, /staging has the same bucket and the same ENVIRONMENT/],
+    [{ QUEUE_NAME: 'outbox' }, /QUEUE_NAME names a queue that no \[\[queues\.consumers\]\] reads/],
+    [{ PUBLIC_URL: 'https://mail.acme.workers.dev' }, /PUBLIC_URL is the address of another Worker/],
+  ]) {
+    project.setVars({ ...validVars, ...mistake });
+    await assertRefused(project, 'CLOUDFLARE_API_TOKEN= npx sealpost deploy', pattern);
+  }
+  project.setVars({ ...validVars, PUBLIC_URL: 'https://change-me.invalid' });
+  account.subdomain = undefined;
+  await assertRefused(project, 'npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
+  account.subdomain = 'acme';
+  const originalConfig = project.config();
+  // `deploy` cannot rewrite a multi-line TOML string.
+  project.editConfig(/^PUBLIC_URL = .*$/m, 'PUBLIC_URL = """\nhttps://change-me.invalid"""');
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} DATABASE_TOKEN=right npx sealpost deploy`,
+    /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/,
+  );
+  writeFileSync(join(project.home, 'wrangler.toml'), originalConfig);
+  project.setVars(validVars);
+}
+
+async function assertAccountMistakes(project) {
+  const { account } = project;
+  await assertRefused(project, 'unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
+  await assertRefused(
+    project,
+    'CLOUDFLARE_API_TOKEN=expired npx sealpost deploy',
+    /Cloudflare refuses your token.*\nCloudflare said: .*\[code: \d+\]/,
+  );
+  // Imitate a Worker that exists but has no uploaded version: listing its secrets fails with code 10222.
+  account.withoutVersion = 'sealpost/secrets';
+  await assertRefused(project, 'npx sealpost deploy', /delete that empty Worker.*code: 10222/s);
+  account.withoutVersion = undefined;
+  account.accounts = 2;
+  // Clear wrangler's cache, which still selects the first account.
+  rmSync(join(project.home, 'wrangler-cache'), { recursive: true });
+  await assertRefused(project, 'npx sealpost deploy', /several Cloudflare accounts.*account_id/);
+  await assertRefused(project, `CF_ACCOUNT_ID=${'2'.repeat(32)} npx sealpost deploy`, /DATABASE_TOKEN is missing/);
+  account.accounts = 1;
+}
+
+/** Tries missing or malformed secrets, and the settings that need them. */
+async function assertSecretMistakes(project) {
+  const { assertCommand } = project;
+  await assertRefused(project, 'npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
+  // A rule for an app that has no token yet causes only a warning.
+  project.editConfig('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
+  await assertCommand(
+    `${FIRST_SECRETS} DATABASE_TOKEN=right npx sealpost deploy --dry-run`,
+    0,
+    /^warning .*token add blog --app/m,
+  );
+  project.setVars({ PRODUCER_RULES: 'app: resend=contacts' });
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} npx sealpost deploy`,
+    /RESEND_ACCOUNT_KEY is missing: the rule resend=/,
+  );
+  project.setVars({ PRODUCER_RULES: 'app: mails=own' });
+  project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
+  await assertRefused(project, 'npx sealpost deploy', /APP_WEBHOOK_URL must be/);
+  project.setVars({ APP_WEBHOOK_URL: 'http://127.0.0.1:9/hook' });
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} DATABASE_TOKEN=right APP_WEBHOOK_SECRETS=secret npx sealpost deploy`,
+    /APP_WEBHOOK_SECRETS must have/,
+  );
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} RESEND_API_KEY=producer_a npx sealpost deploy`,
+    /RESEND_API_KEY is an app's token/,
+  );
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} DATABASE_TOKEN=right WEBHOOK_SECRETS=secret npx sealpost deploy`,
+    /WEBHOOK_SECRETS must be/,
+  );
+  await assertRefused(
+    project,
+    `${FIRST_SECRETS} npx sealpost deploy`,
+    /the database refuses the token/,
+    /DATABASE_TOKEN=… npx sealpost deploy/,
+  );
+}
+
+/** Staging inherits this top-level route, and must not take it from production. */
+async function assertStagingCannotTakeRoute(project, database) {
+  project.editConfig(/^/, 'routes = [{ pattern = "mail.acme.example", custom_domain = true }]\n');
+  for (const PUBLIC_URL of ['https://change-me.invalid', 'https://sealpost-staging.acme.workers.dev']) {
+    project.setVars({ DATABASE_URL: database.url, PUBLIC_URL, MAIL_FROM }, STAGING_VARS);
+    await assertRefused(project, 'npx sealpost deploy staging', /staging would take the domain mail\.acme\.example/);
+    assert.doesNotMatch(project.config(), /https:\/\/mail\.acme\.example/);
+  }
+}
+
+async function startSmtpServer(context) {
+  const passwords = [];
+  const smtp = new SMTPServer({
+    allowInsecureAuth: true,
+    disableReverseLookup: true,
+    closeTimeout: 1,
+    onAuth({ password }, _session, done) {
+      passwords.push(password);
+      done(null, { user: passwords.length });
+    },
+    onData: (stream, _session, done) => stream.resume().on('end', done),
+  });
+  await once(smtp.listen(0, '127.0.0.1'), 'listening');
+  context.after(() => smtp.close());
+  const smtpUrl = `smtp://acme:hush-smtp@127.0.0.1:${smtp.server.address().port}`;
+  return { smtpUrl, passwords };
+}
+
+/** A further endpoint gets a secret of its own, and the first keeps its secret. */
+async function addSecondEndpoint(project, { app, appSecret, edge, emptyEdge }) {
+  const { account, assertCommand } = project;
+  project.setVars({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
+  const output = await assertCommand(
+    'npx sealpost deploy',
+    0,
+    /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/,
+  );
+  assert.ok(
+    output.includes(
+      `its webhook to ${emptyEdge.url}/v1/receipts/resend must now lead to\n  ${edge.url}/v1/receipts/resend`,
+    ),
+    output,
+  );
+  const [sharedSecret, appOnlySecret] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
+  assert.equal(sharedSecret, appSecret);
+  assert.notEqual(appOnlySecret, sharedSecret);
+  assert.ok(!output.includes(appOnlySecret));
+  assert.equal(project.readSaved().APP_WEBHOOK_SECRETS, `${sharedSecret},app:${appOnlySecret}`);
+}
+
+/** The large attachment is in R2, so each deployment that would lose access to the bucket is refused. */
+async function assertBucketCannotBeLost(project) {
+  const { account, assertCommand } = project;
+  const workerWithFiles = account.workers.sealpost;
+  for (const { right, wrong, pattern } of [
+    { right: '"FILES"', wrong: '"OTHER"', pattern: /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/ },
+    {
+      right: '"sealpost-files"',
+      wrong: '"other-files"',
+      pattern: /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/,
+    },
+  ]) {
+    project.editConfig(right, wrong);
+    await assertCommand('npx sealpost deploy', 1, pattern);
+    project.editConfig(wrong, right);
+  }
+  account.hasR2 = false;
+  await assertCommand(
+    'npx sealpost deploy',
+    1,
+    /have files in the bucket sealpost-files, but your Cloudflare account has no R2/,
+  );
+  assert.equal(account.workers.sealpost, workerWithFiles, 'nothing was uploaded');
+}
+
+/** Somebody else deployed it: this machine knows no secrets, and its token may not use R2. */
+async function deployWithoutSavedSecrets(project) {
+  const { account, assertCommand } = project;
+  Object.assign(account, { hasR2: true, mayUseR2: false });
+  rmSync(savedPath(project));
+  await assertCommand(
+    'DATABASE_TOKEN=database-token npx sealpost deploy',
+    0,
+    /operators are with whoever deployed it first/,
+    /verifies them is with whoever/,
+  );
+  assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
+  assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
+}
+
+/** The Worker was deleted, and its mails are still in the database. */
+async function redeployDeletedWorker(project, { keySecrets, recipientSecret }) {
+  const { account, assertCommand } = project;
+  account.workers = {};
+  await assertCommand(`${FIRST_SECRETS} npx sealpost deploy`, 1, /has mails already.*keySecrets and recipientSecret/s);
+  assert.deepEqual(account.workers, {});
+  writeFileSync(savedPath(project), JSON.stringify({ keySecrets, recipientSecret }));
+  await assertCommand(`${FIRST_SECRETS} npx sealpost deploy`, 0);
+  const { KEY_SECRETS, RECIPIENT_SECRET } = account.workers.sealpost.secrets;
+  assert.deepEqual([KEY_SECRETS, RECIPIENT_SECRET], [keySecrets, recipientSecret]);
+}

@@ -24,31 +24,44 @@ export interface App {
   /** Makes the deployed app send a mail. Its static files are not served. `sent` collects the provider's requests. */
   send(url: string, sent: unknown[]): Promise<void>;
   /** Matches the line that the app's event handler logs for a bounce. */
-  heard: RegExp;
+  bounceLog: RegExp;
 }
 
 /** Fails the app's build if it can see one of Sealpost's secrets. */
 const SEES_NO_SECRET =
   "for (const name of ['RESEND_API_KEY', 'WEBHOOK_SECRETS', 'SEALPOST_OPERATOR_TOKEN']) if (process.env[name]) throw new Error(name);";
 
-export async function deployBoth(
-  context: TestContext,
-  { folder, env, command, send, heard: bounceLog }: App,
-): Promise<void> {
+type Scenario = Awaited<ReturnType<typeof startScenario>>;
+
+export async function deployBoth(context: TestContext, app: App): Promise<void> {
+  const scenario = await startScenario(context, app);
+  const { output, earlyCheckOutput } = await deployWithEarlyCheck(scenario, app.command);
+  await assertNoSecretLeaked(scenario, output);
+  await retryEarlyEvents(scenario, earlyCheckOutput);
+  await assertAppHandlesBounce(scenario, app);
+}
+
+/** Prepares the app's folder, and starts the mocks of Cloudflare and Resend. `edge` runs the uploaded Workers. */
+async function startScenario(context: TestContext, { folder, env, command }: App) {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const edit = (file: string, pattern: RegExp, text: string): void =>
     writeFileSync(join(folder, file), read(file).replace(pattern, text));
   edit('mail/wrangler.toml', /^MAIL_FROM = .*/m, `MAIL_FROM = "${MAIL_FROM}"`);
   edit('vite.config.ts', /$/, `\n${SEES_NO_SECRET}\n`);
-  // The names of Sealpost's Worker and of the app's Worker.
-  const [name, app] = [/^name = "(.*)"/m, /^service = "(.*)"/m].map(
-    (pattern) => pattern.exec(read('mail/wrangler.toml'))?.[1] ?? '',
-  );
+  const sealpostWorker = /^name = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] ?? '';
+  const appWorker = /^service = "(.*)"/m.exec(read('mail/wrangler.toml'))?.[1] ?? '';
 
   const home = mkdtempSync(join(tmpdir(), 'sealpost-both-'));
   const account = await startAccount();
   const resend = await startProvider({ home, ratePerSecond: 0 });
-  const edge = await startEdge({ account, name, app, home, resendUrl: resend.url, hosts: {} });
+  const edge = await startEdge({
+    account,
+    name: sealpostWorker,
+    app: appWorker,
+    home,
+    resendUrl: resend.url,
+    hosts: {},
+  });
   context.after(async () => {
     for (const part of [edge, resend, account]) await part.stop();
     rmSync(home, { recursive: true, force: true });
@@ -62,7 +75,7 @@ export async function deployBoth(
   };
   const variables = pooled({
     ...env,
-    ...accountEnv(account, home, { [`${name}.acme.workers.dev`]: edge.url }),
+    ...accountEnv(account, home, { [`${sealpostWorker}.acme.workers.dev`]: edge.url }),
     ...shellSecrets,
   });
   const PATH = [join(import.meta.dirname, 'quick'), join(folder, 'node_modules', '.bin'), env.PATH].join(delimiter);
@@ -78,33 +91,45 @@ export async function deployBoth(
     assert.match(stdout, pattern);
     return stdout;
   };
+  const readSaved = () => JSON.parse(read('mail/.sealpost/deployed.json'));
+  return { account, resend, edge, sealpostWorker, appWorker, secret, assertCommand, readSaved };
+}
 
-  // The uploads are Sealpost, the app, and Sealpost again with its binding to the app. Send a mail just before the
-  // third upload, when its events cannot be delivered yet. They are retried below.
+/**
+ * The uploads are Sealpost, the app, and Sealpost again with its binding to the app. `sealpost check` sends a mail just
+ * before the third upload, when its events cannot be delivered yet.
+ */
+async function deployWithEarlyCheck({ account, sealpostWorker, appWorker, assertCommand }: Scenario, command: string) {
   const uploads: string[] = [];
   let earlyCheck = Promise.resolve('');
   account.beforeUpload = async (worker: string) => {
-    if (uploads.push(worker) === 3)
+    uploads.push(worker);
+    if (uploads.length === 3)
       earlyCheck = assertCommand('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
     // A failure must not break the upload. It is thrown below, where `earlyCheck` is awaited again.
     await earlyCheck.catch(() => {});
   };
   const output = await assertCommand(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
-  assert.deepEqual(uploads, [name, app, name]);
+  assert.deepEqual(uploads, [sealpostWorker, appWorker, sealpostWorker]);
   assert.doesNotMatch(output, /producerToken|RESEND_BASE_URL|Left to do|^warning/m);
-  const { operatorToken, producerToken, keySecrets, recipientSecret } = JSON.parse(
-    read('mail/.sealpost/deployed.json'),
-  );
-  const { metadata, modules } = account.workers[app];
+  return { output, earlyCheckOutput: await earlyCheck };
+}
+
+async function assertNoSecretLeaked({ account, appWorker, secret, readSaved }: Scenario, output: string) {
+  const { operatorToken, producerToken, keySecrets, recipientSecret } = readSaved();
+  const { metadata, modules } = account.workers[appWorker];
   const uploaded =
     JSON.stringify(metadata) + (await Promise.all(modules.map(([, file]: [string, File]) => file.text())));
   for (const value of [operatorToken, producerToken, keySecrets, recipientSecret, secret])
     assert.ok(!(uploaded + output).includes(value), 'a secret is out');
+}
 
+async function retryEarlyEvents({ edge, assertCommand, readSaved }: Scenario, earlyCheckOutput: string) {
+  const { operatorToken } = readSaved();
   const getAsOperator = async (path: string) =>
     (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
   // The failed check printed its mail's id and a command that retries the events.
-  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await earlyCheck) ?? [];
+  const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(earlyCheckOutput) ?? [];
   await assertCommand(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
   await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
   // The app must accept both events of that mail: sent and delivered.
@@ -112,7 +137,9 @@ export async function deployBoth(
     const { timeline } = await getAsOperator(`/v1/intents/${id}/timeline`);
     return timeline.flatMap(({ outcome }: { outcome?: string }) => outcome ?? []).join() === 'accepted,accepted';
   });
+}
 
+async function assertAppHandlesBounce({ resend, edge, secret }: Scenario, { send, bounceLog }: App) {
   // Reconnect without `auto`, so that the mock provider does not report the next mail as delivered.
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
   await send(await edge.appUrl(), edge.toResend);
@@ -124,6 +151,8 @@ export async function deployBoth(
     type: 'email.bounced',
     data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } },
   });
-  // `until` retries while the assertion throws, and needs a truthy result to stop.
-  await until(() => assert.match(edge.logs.join('\n'), bounceLog) ?? true);
+  await until(() => {
+    assert.match(edge.logs.join('\n'), bounceLog);
+    return true;
+  });
 }

@@ -10,7 +10,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
@@ -40,6 +40,8 @@ function loggedIn({ home }) {
   );
   return `unset CLOUDFLARE_API_TOKEN; export HOME="${home}" WRANGLER_AUTH_DOMAIN=127.0.0.1:1;`;
 }
+
+const writeConfig = ({ home }, text) => writeFileSync(join(home, 'wrangler.toml'), text);
 
 /** Runs a line as on another machine, which lacks the saved secrets. */
 const onOtherMachine = (line) =>
@@ -150,36 +152,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     assert.equal(checked.code, 0);
 
     project.usesPool = true;
-    project.setVars({ MAIL_FROM: 'Acme <No-Reply@Shop.acme.example>' });
-    Object.assign(account, { sendingDomains: ['shop.acme.example'], hasMailPreviews: true });
-    await assertCommand(
-      'npx sealpost deploy',
-      0,
-      /^events +those of shop\.acme\.example/m,
-      /^warning .*Turn off "Email preview"/m,
-    );
-    assert.doesNotMatch(
-      await assertCommand('npx sealpost check', 0, /sending was not checked.*\n.*check --to /),
-      /^recorded/m,
-    );
-    // Each of the next three deployments would damage the running Worker, and must be refused.
-    const deployed = account.workers.sealpost;
-    delete deployed.secrets.KEY_SECRETS;
-    await assertCommand(
-      onOtherMachine('npx sealpost deploy'),
-      1,
-      /Durable Object may have mails already.*recorded with KEY_SECRETS/s,
-    );
-    writeFileSync(join(project.home, 'wrangler.toml'), initialConfig);
-    await assertCommand(
-      onOtherMachine('npx sealpost deploy'),
-      1,
-      /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s,
-    );
-    assert.equal(project.config(), initialConfig);
-    project.editConfig(/^name = .*$/m, 'name = "shop"');
-    await assertCommand(onOtherMachine('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
-    assert.deepEqual(account.workers, { sealpost: deployed });
+    await changeSenderDomain(project);
+    await assertRunningWorkerIsProtected(project, initialConfig);
   });
 
   test('runs under sealpost dev and under a plain wrangler dev', async (context) => {
@@ -210,151 +184,216 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
 
   test('creates its webhook at Resend, notifies an app in the same zone, and moves to Turso and back', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --from '${MAIL_FROM}'`, isFree: true });
-    const { account, assertCommand } = project;
+    const { assertCommand } = project;
     const resend = await project.stopAfterTest(startProvider({ home: project.home, ratePerSecond: 0 }));
     const edge = await project.startEdge('sealpost', resend.url);
-    const webhooks = [];
-    const secret = `whsec_${randomBytes(32).toString('base64')}`;
-    // A mock of Resend's webhook API, which accepts only the key with full access.
-    project.hosts['api.resend.com'] = await startJsonServer(context, ({ method, url, headers }, body) => {
-      if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
-      if (method === 'POST') webhooks.push({ id: 'a', signing_secret: secret, ...JSON.parse(body) });
-      if (method === 'PATCH' && url === '/webhooks/a') Object.assign(webhooks[0], JSON.parse(body));
-      return [method === 'POST' ? 201 : 200, url.includes('?') ? { data: webhooks } : webhooks[0]];
-    });
+    const { webhooks, secret } = await startResendWebhookApi(context, project);
     let appStatus = 401;
     project.hosts['app.acme.workers.dev'] = await startJsonServer(context, () => [appStatus, {}]);
     addReportFamily(project);
     // Projects of earlier releases lack the flag that lets a Worker call another in its zone, so `deploy` must add it.
     project.editConfig(/^compatibility_flags.*$/m, '');
     project.editConfig('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
-    // A key that may only send leaves the webhook to the user. With `re_full`, below, `deploy` creates it.
-    await assertCommand('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
-    // The free plan limits the Durable Object to 1 GB.
-    assert.equal(
-      account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
-      '1000',
-    );
-    // A mistyped URL must be refused before a webhook is created for it.
-    project.setVars({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
-    await assertCommand(
-      'RESEND_API_KEY=re_full npx sealpost deploy',
-      1,
-      /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/,
-    );
-    project.setVars({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
-    project.editConfig(/^DATABASE_LIMIT_MB.*$/m, '');
-    assert.doesNotMatch(
-      await assertCommand(
-        'RESEND_API_KEY=re_full npx sealpost deploy',
-        0,
-        /^events +Resend's webhook .* was made/m,
-        /set DATABASE_LIMIT_MB/,
-      ),
-      /Left to do/,
-    );
-    assert.deepEqual(
-      [webhooks.map(({ endpoint }) => endpoint), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
-      [['https://sealpost.acme.workers.dev/v1/receipts/resend'], secret],
-    );
+    await deployAndCreateWebhook(project, { webhooks, secret });
     await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret, auto: true });
     await assertCommand('npx sealpost check', 1, /stopped at "app".*http_401.*APP_WEBHOOK_SECRETS/);
     appStatus = 200;
     await assertCommand('npx sealpost retry-events --env production --yes', 0);
     await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted the event email\.delivered/m);
-    // Store a mail and an attachment, which must survive the moves below.
-    const { id } = (await postNotice(edge.url, project.readSaved())).body.intents[0];
-    await sendFile(edge.url, project.readSaved(), randomBytes(100_000));
 
-    // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones.
-    project.editConfig(/^/, 'keep_vars = true\n');
-    const objectConfig = project.config();
-    const deployed = account.workers.sealpost;
-    const switchToObject = () => writeFileSync(join(project.home, 'wrangler.toml'), objectConfig);
-    const deleteObject = () =>
-      appendFileSync(
-        join(project.home, 'wrangler.toml'),
-        '\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n',
-      );
-    const database = await project.startDatabase();
-    const switchToTurso = () => project.editConfig('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
-    // Renaming the Worker, deleting the object or simply switching to Turso would lose the mails, and must be refused.
-    project.editConfig(/^name = .*$/m, 'name = "mail"');
-    project.setVars({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
-    await assertCommand('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
-    await assertCommand(onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
-    switchToObject();
-    deleteObject();
-    await assertCommand('npx sealpost deploy', 1, /deletes or renames the class/);
-    account.hidesSettings = true;
-    await assertCommand('npx sealpost deploy', 1, /Cloudflare did not say which database/);
-    account.hidesSettings = false;
-    switchToObject();
-    switchToTurso();
-    const refused = await assertCommand(
-      'DATABASE_TOKEN=token npx sealpost deploy',
-      1,
-      /the first has mails\. Nothing was uploaded/,
-    );
-    assert.deepEqual([account.workers.sealpost === deployed, Object.keys(account.workers)], [true, ['sealpost']]);
+    await moveToTursoAndBack(project, edge);
+    await changePublicUrl(project, edge, webhooks);
 
-    /**
-     * A move has three commands: a backup that closes the old database to new mail, `deploy`, and a restore into the
-     * new database. This runs the first two.
-     */
-    const backUpAndDeploy = async (file) => {
-      await assertCommand(
-        suggestedCommand(refused, 'backup').replace('mail.db', file),
-        0,
-        /1 large file/,
-        /restore --reopen --env production/,
-      );
-      const output = await assertCommand('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
-      assert.doesNotMatch(output, /--reopen/);
-      return output;
-    };
-    // Abandon a move halfway: return to the object and reopen it.
-    await backUpAndDeploy('lost.db');
-    switchToObject();
-    await assertCommand(
-      suggestedCommand(await assertCommand('npx sealpost deploy', 0), '--reopen'),
-      0,
-      /of https:\/\/sealpost\.acme\.workers\.dev is open/,
-    );
-    switchToTurso();
-
-    const moveAndVerify = async (file) => {
-      const output = await backUpAndDeploy(file);
-      assert.equal((await postNotice(edge.url, project.readSaved())).status, 503);
-      await assertCommand(suggestedCommand(output, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
-      const [repeated] = (await postNotice(edge.url, project.readSaved())).body.intents;
-      assert.deepEqual([repeated.id, repeated.duplicate], [id, true]);
-    };
-    await moveAndVerify('there.db');
-    await assertCommand('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
-    switchToObject();
-    await assertCommand('npx sealpost deploy', 1, /the first has mails/);
-    await moveAndVerify('back.db');
-    // A later deployment at a new URL clears the move's variables, and updates the webhook.
-    project.hosts['mail.acme.example'] = edge.url;
-    project.setVars({ PUBLIC_URL: 'https://mail.acme.example' });
-    assert.doesNotMatch(await assertCommand('npx sealpost deploy', 0), /takes no mail|Left to do/);
-    const textOf = (name) => account.workers.sealpost.metadata.bindings.find((binding) => binding.name === name).text;
-    assert.deepEqual([textOf('AWAITED_BACKUP'), textOf('DATABASE_URL')], ['', '']);
-    assert.deepEqual([webhooks.length, webhooks[0].endpoint], [1, 'https://mail.acme.example/v1/receipts/resend']);
-
-    // A webhook that a person has added, with too few events.
-    const { events } = webhooks[0];
-    webhooks[0].events = ['contact.created', 'email.sent'];
-    delete account.workers.sealpost.secrets.WEBHOOK_SECRETS;
-    await assertCommand(
-      onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'),
-      0,
-      /is there, and now also has email\.delivered/,
-    );
-    assert.deepEqual(
-      [webhooks.map((webhook) => webhook.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
-      [[['contact.created', ...events]], secret],
-    );
+    await completeExistingWebhook(project, { webhooks, secret });
   });
 });
+
+async function changeSenderDomain(project) {
+  const { account, assertCommand } = project;
+  project.setVars({ MAIL_FROM: 'Acme <No-Reply@Shop.acme.example>' });
+  Object.assign(account, { sendingDomains: ['shop.acme.example'], hasMailPreviews: true });
+  await assertCommand(
+    'npx sealpost deploy',
+    0,
+    /^events +those of shop\.acme\.example/m,
+    /^warning .*Turn off "Email preview"/m,
+  );
+  assert.doesNotMatch(
+    await assertCommand('npx sealpost check', 0, /sending was not checked.*\n.*check --to /),
+    /^recorded/m,
+  );
+}
+
+/** Each of these three deployments would damage the running Worker, and must be refused. */
+async function assertRunningWorkerIsProtected(project, initialConfig) {
+  const { account, assertCommand } = project;
+  const deployed = account.workers.sealpost;
+  delete deployed.secrets.KEY_SECRETS;
+  await assertCommand(
+    onOtherMachine('npx sealpost deploy'),
+    1,
+    /Durable Object may have mails already.*recorded with KEY_SECRETS/s,
+  );
+  writeConfig(project, initialConfig);
+  await assertCommand(
+    onOtherMachine('npx sealpost deploy'),
+    1,
+    /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s,
+  );
+  assert.equal(project.config(), initialConfig);
+  project.editConfig(/^name = .*$/m, 'name = "shop"');
+  await assertCommand(onOtherMachine('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
+  assert.deepEqual(account.workers, { sealpost: deployed });
+}
+
+async function startResendWebhookApi(context, project) {
+  const webhooks = [];
+  const secret = `whsec_${randomBytes(32).toString('base64')}`;
+  // A mock of Resend's webhook API, which accepts only the key with full access.
+  project.hosts['api.resend.com'] = await startJsonServer(context, ({ method, url, headers }, body) => {
+    if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
+    if (method === 'POST') webhooks.push({ id: 'a', signing_secret: secret, ...JSON.parse(body) });
+    if (method === 'PATCH' && url === '/webhooks/a') Object.assign(webhooks[0], JSON.parse(body));
+    return [method === 'POST' ? 201 : 200, url.includes('?') ? { data: webhooks } : webhooks[0]];
+  });
+  return { webhooks, secret };
+}
+
+/** A key that may only send leaves the webhook to the user. With `re_full`, below, `deploy` creates it. */
+async function deployAndCreateWebhook(project, { webhooks, secret }) {
+  const { account, assertCommand } = project;
+  await assertCommand('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
+  // The free plan limits the Durable Object to 1 GB.
+  assert.equal(
+    account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
+    '1000',
+  );
+  // A mistyped URL must be refused before a webhook is created for it.
+  project.setVars({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
+  await assertCommand(
+    'RESEND_API_KEY=re_full npx sealpost deploy',
+    1,
+    /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/,
+  );
+  project.setVars({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
+  project.editConfig(/^DATABASE_LIMIT_MB.*$/m, '');
+  assert.doesNotMatch(
+    await assertCommand(
+      'RESEND_API_KEY=re_full npx sealpost deploy',
+      0,
+      /^events +Resend's webhook .* was made/m,
+      /set DATABASE_LIMIT_MB/,
+    ),
+    /Left to do/,
+  );
+  assert.deepEqual(
+    [webhooks.map(({ endpoint }) => endpoint), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
+    [['https://sealpost.acme.workers.dev/v1/receipts/resend'], secret],
+  );
+}
+
+async function moveToTursoAndBack(project, edge) {
+  const { assertCommand } = project;
+  // Store a mail and an attachment, which must survive the moves below.
+  const { id } = (await postNotice(edge.url, project.readSaved())).body.intents[0];
+  await sendFile(edge.url, project.readSaved(), randomBytes(100_000));
+
+  // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones.
+  project.editConfig(/^/, 'keep_vars = true\n');
+  const objectConfig = project.config();
+  const database = await project.startDatabase();
+  const tursoConfig = objectConfig.replace('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
+  const refusal = await assertMailsCannotBeLeft(project, { objectConfig, tursoConfig });
+  const backupCommand = suggestedCommand(refusal, 'backup');
+
+  // Abandon a move halfway: return to the object and reopen it.
+  await backUpAndDeploy(project, backupCommand, 'lost.db');
+  writeConfig(project, objectConfig);
+  await assertCommand(
+    suggestedCommand(await assertCommand('npx sealpost deploy', 0), '--reopen'),
+    0,
+    /of https:\/\/sealpost\.acme\.workers\.dev is open/,
+  );
+
+  const moveAndVerify = async (file) => {
+    const output = await backUpAndDeploy(project, backupCommand, file);
+    assert.equal((await postNotice(edge.url, project.readSaved())).status, 503);
+    await assertCommand(suggestedCommand(output, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
+    const [repeated] = (await postNotice(edge.url, project.readSaved())).body.intents;
+    assert.deepEqual([repeated.id, repeated.duplicate], [id, true]);
+  };
+  writeConfig(project, tursoConfig);
+  await moveAndVerify('there.db');
+  await assertCommand('npx sealpost check', 0, /^backup +the last was saved less than an hour ago/m);
+  writeConfig(project, objectConfig);
+  await assertCommand('npx sealpost deploy', 1, /the first has mails/);
+  await moveAndVerify('back.db');
+}
+
+/**
+ * Renaming the Worker, deleting the object or simply switching to Turso would lose the mails, and must be refused.
+ * Leaves `tursoConfig` in place, and returns its refusal, which lists the commands of a move.
+ */
+async function assertMailsCannotBeLeft(project, { objectConfig, tursoConfig }) {
+  const { account, assertCommand } = project;
+  const deployed = account.workers.sealpost;
+  project.editConfig(/^name = .*$/m, 'name = "mail"');
+  project.setVars({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
+  await assertCommand('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
+  await assertCommand(onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
+
+  writeConfig(project, `${objectConfig}\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n`);
+  await assertCommand('npx sealpost deploy', 1, /deletes or renames the class/);
+  account.hidesSettings = true;
+  await assertCommand('npx sealpost deploy', 1, /Cloudflare did not say which database/);
+  account.hidesSettings = false;
+
+  writeConfig(project, tursoConfig);
+  const refusal = await assertCommand(
+    'DATABASE_TOKEN=token npx sealpost deploy',
+    1,
+    /the first has mails\. Nothing was uploaded/,
+  );
+  assert.equal(account.workers.sealpost, deployed);
+  assert.deepEqual(Object.keys(account.workers), ['sealpost']);
+  return refusal;
+}
+
+/**
+ * A move has three commands: a backup that closes the old database to new mail, `deploy`, and a restore into the
+ * new database. This runs the first two.
+ */
+async function backUpAndDeploy({ assertCommand }, backupCommand, file) {
+  await assertCommand(backupCommand.replace('mail.db', file), 0, /1 large file/, /restore --reopen --env production/);
+  const output = await assertCommand('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
+  assert.doesNotMatch(output, /--reopen/);
+  return output;
+}
+
+/** A later deployment at a new URL clears the move's variables, and updates the webhook. */
+async function changePublicUrl(project, edge, webhooks) {
+  const { account, assertCommand } = project;
+  project.hosts['mail.acme.example'] = edge.url;
+  project.setVars({ PUBLIC_URL: 'https://mail.acme.example' });
+  assert.doesNotMatch(await assertCommand('npx sealpost deploy', 0), /takes no mail|Left to do/);
+  const textOf = (name) => account.workers.sealpost.metadata.bindings.find((binding) => binding.name === name).text;
+  assert.deepEqual([textOf('AWAITED_BACKUP'), textOf('DATABASE_URL')], ['', '']);
+  assert.deepEqual([webhooks.length, webhooks[0].endpoint], [1, 'https://mail.acme.example/v1/receipts/resend']);
+}
+
+/** A webhook that a person has added, with too few events. */
+async function completeExistingWebhook(project, { webhooks, secret }) {
+  const { account, assertCommand } = project;
+  const { events } = webhooks[0];
+  webhooks[0].events = ['contact.created', 'email.sent'];
+  delete account.workers.sealpost.secrets.WEBHOOK_SECRETS;
+  await assertCommand(
+    onOtherMachine('RESEND_API_KEY=re_full npx sealpost deploy'),
+    0,
+    /is there, and now also has email\.delivered/,
+  );
+  assert.deepEqual(
+    [webhooks.map((webhook) => webhook.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
+    [[['contact.created', ...events]], secret],
+  );
+}

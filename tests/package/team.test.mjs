@@ -22,6 +22,9 @@ const randomSecret = () => randomBytes(32).toString('base64');
 /** Wraps a shell line so that it runs as in a fresh clone, without the files that earlier commands have saved. */
 const inClone = (line) => `export SEALPOST_HOME="$PWD/clone"; ${line}; ended=$?; rm -rf clone; exit $ended`;
 
+/** Runs a line as in Workers Builds, Cloudflare's CI, in a build that belongs to `worker`. */
+const inWorkersBuild = (worker, line) => inClone(`CI=true WORKERS_CI=1 WRANGLER_CI_OVERRIDE_NAME=${worker} ${line}`);
+
 async function teamProject(context) {
   const project = await newProject(context, {
     init: `--env staging --database cloudflare --provider ses --from '${MAIL_FROM}'`,
@@ -38,7 +41,7 @@ async function teamProject(context) {
   /** Adds a variable to wrangler.toml. */
   const addVariable = (line) => project.editConfig('\n[vars]', `\n[vars]\n${line}`);
   addVariable(`SES_URL = "${ses.url}"`);
-  /** Submits the mail to `name`; a repetition is a duplicate. Returns the mail's state, or the HTTP error status. */
+  /** Submits the mail to `name`; a repetition is a duplicate. */
   async function submit(name, token = project.readSaved().producerToken) {
     const intents = [
       {
@@ -53,10 +56,10 @@ async function teamProject(context) {
       headers: { authorization: `Bearer ${token}` },
       body: { intents },
     });
-    return body.intents?.[0] ?? status;
+    return { httpStatus: status, mail: body.intents?.[0] };
   }
   const sendAndWait = (name, token) =>
-    until(async () => (await submit(name, token)).status === 'sent', { what: `the mail to ${name} is sent` });
+    until(async () => (await submit(name, token)).mail?.status === 'sent', { what: `the mail to ${name} is sent` });
   return { project, ...project, edge, sentTo, addVariable, submit, sendAndWait };
 }
 
@@ -69,39 +72,8 @@ suite('a team', { concurrency: 2 }, () => {
     const key = `k1:${randomSecret()}`;
     // The environment variables in which CI supplies all secrets and tokens.
     const secretVariables = `${AWS} KEY_SECRETS=${key} RECIPIENT_SECRET=${randomSecret()} SEALPOST_PRODUCER_TOKEN=${appToken} SEALPOST_OPERATOR_TOKEN=${adminToken}`;
-    /** Runs a line as in Workers Builds, Cloudflare's CI, in a build that belongs to `worker`. */
-    const inWorkersBuild = (worker, line) =>
-      inClone(`CI=true WORKERS_CI=1 WRANGLER_CI_OVERRIDE_NAME=${worker} ${line}`);
     const asAdmin = (args) => inClone(`SEALPOST_OPERATOR_TOKEN=${adminToken} npx sealpost ${args} --env production`);
-    await assertCommand('CLOUDFLARE_ENV=staging npx sealpost deploy', 1, /this would deploy production/);
-    await assertCommand(
-      inWorkersBuild('shop', `${secretVariables} npx sealpost deploy`),
-      1,
-      /belongs to the Worker shop/,
-    );
-    await assertCommand(
-      inWorkersBuild('sealpost', `${secretVariables} npx sealpost deploy staging`),
-      1,
-      /replace that with sealpost-staging/,
-    );
-    await assertCommand(
-      inWorkersBuild('sealpost', `${AWS} npx sealpost deploy`),
-      1,
-      /nobody would have .*KEY_SECRETS, RECIPIENT_SECRET/,
-    );
-    await assertCommand(
-      `${AWS} npx sealpost deploy --await-backup`,
-      1,
-      /RECIPIENT_SECRET=… npx sealpost deploy --await-backup$/m,
-    );
-    await assertCommand(
-      `CI=true ${AWS} npx sealpost deploy --dry-run`,
-      0,
-      /^warning +this looks like CI/m,
-      /^2\. reserve the name.*\n3\. create the queues/m,
-      /Nothing was changed/,
-    );
-    assert.deepEqual([account.writes, existsSync(join(project.home, '.sealpost', 'deployed.json'))], [[], false]);
+    await assertMistakesInCiChangeNothing(project, secretVariables);
 
     account.failsUploads = true;
     await assertCommand(
@@ -138,9 +110,9 @@ suite('a team', { concurrency: 2 }, () => {
       1,
       /lacks its earlier mails.*restore --file mail\.db --env production/s,
     );
-    assert.equal(await submit('ada', appToken), 503);
+    assert.equal((await submit('ada', appToken)).httpStatus, 503);
     await assertCommand(asAdmin('restore --file mail.db'), 0);
-    assert.deepEqual([(await submit('ada', appToken)).duplicate, sentTo], [true, ['ada']]);
+    assert.deepEqual([(await submit('ada', appToken)).mail.duplicate, sentTo], [true, ['ada']]);
     assert.doesNotMatch(await assertCommand(inClone('CI=true npx sealpost deploy'), 0), /restore|closed/);
   });
 
@@ -166,7 +138,7 @@ suite('a team', { concurrency: 2 }, () => {
       /^warning .*cannot confirm the value of KEY_SECRETS\./m,
     );
     await assertCommand(inClone(`${deploy(key, secret)} --leave-mails`), 0);
-    assert.deepEqual([(await submit('Ada')).duplicate, sentTo], [true, ['Ada']]);
+    assert.deepEqual([(await submit('Ada')).mail.duplicate, sentTo], [true, ['Ada']]);
   });
 
   test('can change the URL of its database, but is refused if the new URL leads to a copy', async (context) => {
@@ -197,58 +169,14 @@ suite('a team', { concurrency: 2 }, () => {
     context.after(proxy.close);
     project.setVars({ DATABASE_URL: proxy.url });
     await assertCommand('npx sealpost deploy', 0, /^1\. verify that/m);
-    assert.deepEqual([(await submit('ada')).duplicate, sentTo], [true, ['ada']]);
+    assert.deepEqual([(await submit('ada')).mail.duplicate, sentTo], [true, ['ada']]);
   });
 
   test('loses no secret to an outdated deployed.json, and sends no mail twice after a move and a rollback', async (context) => {
-    const { project, account, assertCommand, edge, sentTo, addVariable, submit, sendAndWait } =
-      await teamProject(context);
-    addVariable('APP_WEBHOOK_URL = "https://app.example/hook"');
-    await assertCommand(`${AWS} npx sealpost deploy`, 0);
-    // The colleague's copy of the secrets lacks that of the webhook added next.
-    cpSync(join(project.home, '.sealpost'), join(project.home, 'colleague'), { recursive: true });
-    project.setVars({ APP_WEBHOOK_URL: 'https://app.example/hook, app:https://app.example/own' });
-    await assertCommand('npx sealpost deploy', 0);
-    await assertCommand('SEALPOST_HOME="$PWD/colleague" npx sealpost deploy', 0, /keeps its APP_WEBHOOK_SECRETS/);
-    const oldVersion = account.workers.sealpost;
-    assert.deepEqual(
-      [oldVersion.uploaded, oldVersion.secrets.APP_WEBHOOK_SECRETS],
-      [{}, project.readSaved().APP_WEBHOOK_SECRETS],
-    );
-
-    // Keep a mail waiting, then move to another Durable Object by changing the jurisdiction.
-    await assertCommand("npx sealpost pause --scope '*' --until 2h --reason wrong_content --env production --yes", 0);
-    await submit('ada');
-    const configBeforeMove = project.config();
-    addVariable('DATABASE_JURISDICTION = "eu"');
-    const steps = await assertCommand(
-      'npx sealpost deploy',
-      1,
-      /to the Durable Object of sealpost in eu, and the first has mails/,
-    );
-    const restore = suggestedCommand(steps, 'restore');
-    const reopen = 'npx sealpost restore --reopen --env production';
-    const configAfterMove = project.config();
-    await assertCommand(suggestedCommand(steps, 'backup'), 0);
-    // The old version still responds after the deployment. It must refuse the restore (exit code 3).
-    edge.lateVersion = oldVersion;
-    await assertCommand('npx sealpost deploy --wait 0', 1, /another Sealpost responds .*the version before/);
-    await assertCommand(restore, 3, /moved/);
-    edge.lateVersion = undefined;
-    await assertCommand(restore, 0, /waiting mails go on/);
-    await assertCommand("npx sealpost lift-pause '*' --env production --yes", 0);
-    await sendAndWait('ada');
-
-    // After a rollback, the old database must stay closed, or it would send Ada's mail again.
-    account.workers.sealpost.rolledBackTo = oldVersion;
-    assert.doesNotMatch(await assertCommand('npx sealpost check', 1, /sealpost deploy/), /sealpost restore/);
-    for (const line of [restore, reopen]) await assertCommand(line, 3, /moved/);
-    writeFileSync(join(project.home, 'wrangler.toml'), configBeforeMove);
-    await assertCommand('npx sealpost deploy', 1, /it was rolled back/);
-    writeFileSync(join(project.home, 'wrangler.toml'), configAfterMove);
-    assert.doesNotMatch(await assertCommand(inClone('npx sealpost deploy'), 0), /sealpost restore/);
-    await sendAndWait('bob');
-    assert.deepEqual([(await submit('ada')).duplicate, sentTo], [true, ['ada', 'bob']]);
+    const team = await teamProject(context);
+    await deployWithOutdatedSecrets(team);
+    const move = await moveWithWaitingMail(team);
+    await rollBackAndDeployAgain(team, move);
   });
 
   test('gives production the events of its domain, although staging came first', async (context) => {
@@ -263,8 +191,8 @@ suite('a team', { concurrency: 2 }, () => {
     project.setVars({ MAIL_FROM }, STAGING_VARS);
     await assertCommand('npx sealpost deploy staging', 0);
     const [stagingQueue] = subscribedQueues();
-    const restricted = Object.values(account.queues).filter(({ jurisdiction }) => jurisdiction === 'eu');
-    assert.equal(restricted.map(({ queue_id: id }) => id).join(), stagingQueue);
+    const queuesInEu = Object.values(account.queues).filter(({ jurisdiction }) => jurisdiction === 'eu');
+    assert.equal(queuesInEu.map(({ queue_id: id }) => id).join(), stagingQueue);
     project.setVars({ MAIL_FROM });
     project.editConfig('preview_urls = false', 'preview_urls = true');
     await assertCommand('npx sealpost deploy', 0, /Durable Object of sealpost in eu/, /no longer go to staging/);
@@ -276,9 +204,98 @@ suite('a team', { concurrency: 2 }, () => {
     // Rename staging to `env.production`, which then takes precedence over the top level.
     project.editConfig(/env\.staging/g, 'env.production');
     project.editConfig(/^\[+env\.production/m, '[env.production]\nname = "sealpost-staging"\n$&');
-    delete restricted[0].jurisdiction;
+    // A queue that is outside the configured jurisdiction must cause a warning.
+    delete queuesInEu[0].jurisdiction;
     await assertCommand('npx sealpost deploy production', 0, /^warning +the queue .* is not in the jurisdiction eu/m);
     await assertCommand('npx sealpost deploy', 0, /so the top level gets none/);
     assert.deepEqual(subscribedQueues(), [stagingQueue]);
   });
 });
+
+async function assertMistakesInCiChangeNothing(project, secretVariables) {
+  const { account, assertCommand } = project;
+  await assertCommand('CLOUDFLARE_ENV=staging npx sealpost deploy', 1, /this would deploy production/);
+  await assertCommand(
+    inWorkersBuild('shop', `${secretVariables} npx sealpost deploy`),
+    1,
+    /belongs to the Worker shop/,
+  );
+  await assertCommand(
+    inWorkersBuild('sealpost', `${secretVariables} npx sealpost deploy staging`),
+    1,
+    /replace that with sealpost-staging/,
+  );
+  await assertCommand(
+    inWorkersBuild('sealpost', `${AWS} npx sealpost deploy`),
+    1,
+    /nobody would have .*KEY_SECRETS, RECIPIENT_SECRET/,
+  );
+  await assertCommand(
+    `${AWS} npx sealpost deploy --await-backup`,
+    1,
+    /RECIPIENT_SECRET=… npx sealpost deploy --await-backup$/m,
+  );
+  await assertCommand(
+    `CI=true ${AWS} npx sealpost deploy --dry-run`,
+    0,
+    /^warning +this looks like CI/m,
+    /^2\. reserve the name.*\n3\. create the queues/m,
+    /Nothing was changed/,
+  );
+  assert.deepEqual([account.writes, existsSync(join(project.home, '.sealpost', 'deployed.json'))], [[], false]);
+}
+
+async function deployWithOutdatedSecrets(team) {
+  const { project, account, assertCommand, addVariable } = team;
+  addVariable('APP_WEBHOOK_URL = "https://app.example/hook"');
+  await assertCommand(`${AWS} npx sealpost deploy`, 0);
+  // The colleague's copy of the secrets lacks that of the webhook added next.
+  cpSync(join(project.home, '.sealpost'), join(project.home, 'colleague'), { recursive: true });
+  project.setVars({ APP_WEBHOOK_URL: 'https://app.example/hook, app:https://app.example/own' });
+  await assertCommand('npx sealpost deploy', 0);
+  await assertCommand('SEALPOST_HOME="$PWD/colleague" npx sealpost deploy', 0, /keeps its APP_WEBHOOK_SECRETS/);
+  const { uploaded, secrets } = account.workers.sealpost;
+  assert.deepEqual(uploaded, {});
+  assert.equal(secrets.APP_WEBHOOK_SECRETS, project.readSaved().APP_WEBHOOK_SECRETS);
+}
+
+/** Keeps a mail to Ada waiting, moves to another Durable Object by changing the jurisdiction, and sends it there. */
+async function moveWithWaitingMail({ project, account, assertCommand, edge, addVariable, submit, sendAndWait }) {
+  const oldVersion = account.workers.sealpost;
+  await assertCommand("npx sealpost pause --scope '*' --until 2h --reason wrong_content --env production --yes", 0);
+  await submit('ada');
+  const configBeforeMove = project.config();
+  addVariable('DATABASE_JURISDICTION = "eu"');
+  const steps = await assertCommand(
+    'npx sealpost deploy',
+    1,
+    /to the Durable Object of sealpost in eu, and the first has mails/,
+  );
+  const restore = suggestedCommand(steps, 'restore');
+  const configAfterMove = project.config();
+  await assertCommand(suggestedCommand(steps, 'backup'), 0);
+  // The old version still responds after the deployment. It must refuse the restore (exit code 3).
+  edge.lateVersion = oldVersion;
+  await assertCommand('npx sealpost deploy --wait 0', 1, /another Sealpost responds .*the version before/);
+  await assertCommand(restore, 3, /moved/);
+  edge.lateVersion = undefined;
+  await assertCommand(restore, 0, /waiting mails go on/);
+  await assertCommand("npx sealpost lift-pause '*' --env production --yes", 0);
+  await sendAndWait('ada');
+  return { oldVersion, restore, configBeforeMove, configAfterMove };
+}
+
+/** After a rollback, the old database must stay closed, or it would send Ada's mail again. */
+async function rollBackAndDeployAgain(team, { oldVersion, restore, configBeforeMove, configAfterMove }) {
+  const { project, account, assertCommand, sentTo, submit, sendAndWait } = team;
+  const reopen = 'npx sealpost restore --reopen --env production';
+  account.workers.sealpost.rolledBackTo = oldVersion;
+  assert.doesNotMatch(await assertCommand('npx sealpost check', 1, /sealpost deploy/), /sealpost restore/);
+  for (const line of [restore, reopen]) await assertCommand(line, 3, /moved/);
+  writeFileSync(join(project.home, 'wrangler.toml'), configBeforeMove);
+  await assertCommand('npx sealpost deploy', 1, /it was rolled back/);
+  writeFileSync(join(project.home, 'wrangler.toml'), configAfterMove);
+  assert.doesNotMatch(await assertCommand(inClone('npx sealpost deploy'), 0), /sealpost restore/);
+  await sendAndWait('bob');
+  assert.deepEqual([(await submit('ada')).mail.duplicate, sentTo], [true, ['ada', 'bob']]);
+}

@@ -1,0 +1,42 @@
+// Tests the Worker's retries when its database, a Durable Object ("the object"), is reset or overloaded.
+// - `notices` builds mails, `record` submits them, and `settled` waits for their final states.
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
+import { until } from '../e2e/harness.mjs';
+import { startObjectStack } from './small-object.mjs';
+
+const statusAndCode = ({ status, body }) => [status, body.code];
+
+describe('a call of the object', async () => {
+  const { stack } = await startObjectStack();
+  after(() => stack.stop());
+  /** Fails the next call whose SQL contains `text`. */
+  const failNextCall = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
+  const timesOfMatchingCalls = () => stack.knock('object-calls');
+  const waitForLog = (code) => until(() => stack.workerLog().includes(`"${code}"`));
+
+  test('is repeated after a reset', async () => {
+    await failNextCall('INTO letters', { retryable: true });
+    await settled(stack, await record(stack, notices('reset', 1)));
+    await waitForLog('database_reset');
+  });
+
+  test('is not repeated after an overload, and the next one waits', async () => {
+    await failNextCall('INTO letters', { retryable: true, overloaded: true });
+    assert.deepEqual(statusAndCode(await stack.intents(notices('overload', 1))), [503, 'database_ambiguous']);
+    await settled(stack, await record(stack, notices('overload', 1)));
+    const [first, second, ...laterCalls] = await timesOfMatchingCalls();
+    assert.ok(second - first >= 1_000);
+    assert.deepEqual(laterCalls, []);
+    await waitForLog('database_overloaded');
+  });
+
+  test("is repeated after an overload if it stores the provider's response", async () => {
+    await failNextCall('UPDATE attempts', { overloaded: true });
+    const ids = await record(stack, notices('settle', 1));
+    await settled(stack, ids);
+    await assertSentOnce(stack, ids);
+    assert.equal((await timesOfMatchingCalls()).length, 2);
+  });
+});
