@@ -30,35 +30,44 @@ test("a new project's configuration equals the repository's, except for build co
   assert.deepEqual(readRawConfig({ config: writeConfig({}) }).rawConfig, expected);
 });
 
+function assertStorage(config, { database, jurisdiction }) {
+  // The database "cloudflare" is a Durable Object, which needs one migration entry and no URL.
+  const hasObject = database === 'cloudflare';
+  assert.equal(usesObject(config), hasObject);
+  assert.equal(config.migrations.length, hasObject ? 1 : 0);
+  assert.equal('DATABASE_URL' in config.vars, !hasObject);
+  assert.equal(config.vars.DATABASE_JURISDICTION, hasObject ? jurisdiction : undefined);
+  assert.equal(config.r2_buckets[0].jurisdiction, jurisdiction);
+}
+
+function assertProvider({ vars, send_email: emailBindings }, { provider }) {
+  assert.equal(vars.PROVIDER ?? 'resend', provider);
+  assert.equal('PROVIDER_URL' in vars, provider === 'resend');
+  assert.equal('SES_REGION' in vars, provider === 'ses');
+  assert.equal(emailBindings.length, provider === 'cloudflare' ? 1 : 0);
+}
+
+const consumedQueues = (config) => config.queues.consumers.map(({ queue }) => queue);
+
+function assertQueuesAreConsumed(config) {
+  const { QUEUE_NAME, DEAD_LETTER_QUEUE_NAME, EVENTS_QUEUE_NAME } = config.vars;
+  assert.deepEqual(consumedQueues(config), [QUEUE_NAME, DEAD_LETTER_QUEUE_NAME, EVENTS_QUEUE_NAME].filter(Boolean));
+}
+
 for (const database of ['turso', 'cloudflare']) {
   for (const provider of ['resend', 'cloudflare', 'smtp', 'ses']) {
     test(`with the database ${database} and the provider ${provider}, each environment has what it uses and no more`, (context) => {
       const warn = context.mock.method(console, 'warn');
-      // The database "cloudflare" is a Durable Object, which needs one migration entry and no URL.
-      const hasObject = database === 'cloudflare';
       for (const jurisdiction of [undefined, 'eu']) {
-        const queues = environments({ database, provider, jurisdiction }).flatMap((config) => {
-          const { vars, r2_buckets: buckets } = config;
-          assert.deepEqual(
-            [usesObject(config), config.migrations.length, 'DATABASE_URL' in vars],
-            [hasObject, Number(hasObject), !hasObject],
-          );
-          assert.deepEqual(
-            [vars.PROVIDER ?? 'resend', 'PROVIDER_URL' in vars, 'SES_REGION' in vars],
-            [provider, provider === 'resend', provider === 'ses'],
-          );
-          assert.deepEqual(
-            [vars.DATABASE_JURISDICTION, buckets[0].jurisdiction],
-            [hasObject ? jurisdiction : undefined, jurisdiction],
-          );
-          assert.deepEqual([config.preview_urls, config.send_email.length], [false, Number(provider === 'cloudflare')]);
-          const consumed = config.queues.consumers.map(({ queue }) => queue);
-          assert.deepEqual(
-            consumed,
-            [vars.QUEUE_NAME, vars.DEAD_LETTER_QUEUE_NAME, vars.EVENTS_QUEUE_NAME].filter(Boolean),
-          );
-          return consumed;
-        });
+        const choices = { database, provider, jurisdiction };
+        const configs = environments(choices);
+        for (const config of configs) {
+          assertStorage(config, choices);
+          assertProvider(config, choices);
+          assertQueuesAreConsumed(config);
+          assert.equal(config.preview_urls, false);
+        }
+        const queues = configs.flatMap(consumedQueues);
         // The two environments share no queue. Each has two, and a third for events if Cloudflare is the provider.
         assert.equal(new Set(queues).size, provider === 'cloudflare' ? 6 : 4);
       }

@@ -44,9 +44,13 @@ export async function reachAndResetLimit(
 
   for (const to of [ADA, BO]) assert.deepEqual(await requestCodes(...Array(11).fill(to)), [...TEN_ALLOWED, STOPPED]);
   if (ticks) await until(() => output().includes(terminalLine));
-  // Only the last query resets a count, which is Bo's. Ada must stay at her limit.
-  for (const query of [`to=${ADA}&subject=other`, 'to=nobody', `to=${BO.toUpperCase()}`])
-    await requestInbox(`_/mails?${query}`, 'DELETE');
+
+  const deleteMails = (query: string) => requestInbox(`_/mails?${query}`, 'DELETE');
+  // These two reset no count, so Ada stays at her limit.
+  await deleteMails(`to=${ADA}&subject=other`);
+  await deleteMails('to=nobody');
+  // This resets Bo's count, after which even a stack without the scheduled job reports Ada's stopped mail.
+  await deleteMails(`to=${BO.toUpperCase()}`);
   await until(() => output().includes(terminalLine));
   const page = await requestInbox();
   assert.ok(page.includes(inboxNotice));
@@ -55,10 +59,12 @@ export async function reachAndResetLimit(
   assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
   // Both the page's "Delete all" button and the API must reset the count, so that ten more codes are allowed.
-  for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
+  const assertResetsCount = async (path: string, method: string) => {
     assert.equal(output().split(terminalLine).length, 2, 'the line is printed once');
     await requestInbox(path, method);
     assert.doesNotMatch(await requestInbox(), /Not sent/);
     assert.deepEqual(await requestCodes(...Array(10).fill(ADA)), TEN_ALLOWED);
-  }
+  };
+  await assertResetsCount('inbox/delete', 'POST');
+  await assertResetsCount('_/mails', 'DELETE');
 }

@@ -21,7 +21,7 @@ const FROM = 'test@mail.acme.example';
 export const TO = 'ada@example.org';
 
 /** The mocks must know the Workers' hosts beforehand, so this takes the place of the random part of the names. */
-const FIXED_NAME = '--import=data:text/javascript,crypto.randomUUID=()=>"fixed"';
+const FIXED_UUID_FLAG = '--import=data:text/javascript,crypto.randomUUID=()=>"fixed"';
 
 const TIMEOUT_MS = 60_000;
 
@@ -106,7 +106,14 @@ export async function startMocks(context: TestContext, provider: string, resendU
     // Point the commands at the mocks, and run them in preloaded processes (`pooled`) for speed.
     const mockEnv = accountEnv({ url: `${api}/client/v4` }, home, hosts);
     const env = overlay(pooled({ ...mockEnv, SEALPOST_TARBALL: process.env.SEALPOST_TARBALL, ...variables }));
-    const args = [...(isRandom ? [] : [FIXED_NAME]), join(import.meta.dirname, 'main.ts'), '--from', FROM, '--to', to];
+    const args = [
+      ...(isRandom ? [] : [FIXED_UUID_FLAG]),
+      join(import.meta.dirname, 'main.ts'),
+      '--from',
+      FROM,
+      '--to',
+      to,
+    ];
     const child = spawn(process.execPath, args, { env });
     mocks.child = child;
     child.stdin.end(answer);

@@ -19,33 +19,42 @@ const NO_R2 = [10_042, 10_000];
 
 const WEBHOOKS = 'https://api.resend.com/webhooks';
 
+type Deletion = () => Promise<unknown>;
+
 export interface Resource {
   title: string;
   /** Returns the requests that delete it, which are none if it does not exist. */
-  find(): Promise<(() => Promise<unknown>)[]>;
+  findDeletions(): Promise<Deletion[]>;
 }
 
-/**
- * Lists a deployment's resources. Call it before creating any, because it throws if one already exists.
- *
- * The list is in deletion order: Cloudflare refuses to delete a Worker that consumes a queue, or a queue that a Worker
- * binds.
- */
+/** Lists a deployment's resources. Call it before creating any, because it throws if one already exists. */
 export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
+  deployment.hasR2 = await canUseR2(deployment);
+  const resources = listInDeletionOrder(deployment);
+  await assertNoneExists(resources);
+  return resources;
+}
+
+function canUseR2({ account, bucket }: Deployment): Promise<boolean> {
+  // It does not matter whether the bucket exists.
+  return account.has(`r2/buckets/${bucket}`, NO_BUCKET).then(
+    () => true,
+    (error) => !NO_R2.includes(error.code),
+  );
+}
+
+/** Cloudflare refuses to delete a Worker that consumes a queue, or a queue that a Worker binds. */
+function listInDeletionOrder(deployment: Deployment): Resource[] {
   const { account, provider, name, appName, eventsQueue, bucket } = deployment;
   const eventQueues = provider === 'cloudflare' ? [eventsQueue] : [];
   const queues = [`${name}-outbox`, `${name}-outbox-dead`, ...eventQueues];
   const resourcesNamed = (kind: string, names: string[], pathsOf: PathFinder): Resource[] =>
     names.map((resourceName) => ({
       title: `${kind} ${resourceName}`,
-      find: async () => (await pathsOf(account, resourceName)).map((path) => () => account.request('DELETE', path)),
+      findDeletions: async () =>
+        (await pathsOf(account, resourceName)).map((path) => () => account.request('DELETE', path)),
     }));
-  // This look-up only tests access to R2, so it does not matter whether the bucket exists.
-  deployment.hasR2 = await account.has(`r2/buckets/${bucket}`, NO_BUCKET).then(
-    () => true,
-    (error) => !NO_R2.includes(error.code),
-  );
-  const resources = [
+  return [
     ...(provider === 'resend' ? [resendWebhook(deployment)] : []),
     ...resourcesNamed('the event subscription of the queue', eventQueues, subscriptionPaths),
     ...resourcesNamed('the consumer of the queue', queues, consumerPaths),
@@ -53,11 +62,15 @@ export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
     ...resourcesNamed('the queue', queues, queuePaths),
     ...resourcesNamed('the bucket', deployment.hasR2 ? [bucket] : [], bucketPaths),
   ];
-  for (const { title, find } of resources) {
-    const found = await find().catch(({ message }) => Promise.reject(new Error(`looking for ${title}: ${message}`)));
+}
+
+async function assertNoneExists(resources: Resource[]): Promise<void> {
+  for (const { title, findDeletions } of resources) {
+    const found = await findDeletions().catch(({ message }) =>
+      Promise.reject(new Error(`looking for ${title}: ${message}`)),
+    );
     if (found.length > 0) throw new Error(`${title} exists already. Run the test again, which takes another name.`);
   }
-  return resources;
 }
 
 /** Deletes the resources, with retries. Returns a line for each one that remains, with the reason. */
@@ -65,7 +78,7 @@ export async function removeAll(resources: Resource[], round = 1): Promise<strin
   const failed = new Map<Resource, ApiError>();
   for (const resource of resources) {
     try {
-      const deletions = await resource.find();
+      const deletions = await resource.findDeletions();
       for (const deletion of deletions) await deletion();
       if (deletions.length > 0) print(`removed       ${resource.title}`);
     } catch (error) {
@@ -115,6 +128,7 @@ const bucketPaths: PathFinder = async (account, name) => {
   return [...objects.map(({ key }) => `${path}/objects/${key.split('/').map(encodeURIComponent).join('/')}`), path];
 };
 
+/** Looking for this webhook also sets `deployment.mayUseWebhooks` if the key may list webhooks. */
 function resendWebhook(deployment: Deployment): Resource {
   const key = process.env.RESEND_API_KEY?.trim();
   const endpoint = `${deployment.url}/v1/receipts/resend`;
@@ -124,7 +138,7 @@ function resendWebhook(deployment: Deployment): Resource {
   };
   return {
     title: `Resend's webhook to ${endpoint}`,
-    async find() {
+    async findDeletions() {
       // Prefer the id that `deploy` has saved in deployed.json.
       if (deployment.deployed.webhookId) return [deletion(deployment.deployed.webhookId)];
       type Listed = { data: { id: string; endpoint: string }[] };

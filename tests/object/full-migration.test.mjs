@@ -42,7 +42,7 @@ function prefilledObjectSource(scripts, freeBytes) {
     }`;
 }
 
-/** Starts a stack whose object has an older `schema`, the rows of the `inserts`, and about `freeBytes` of free space. */
+/** Starts a stack whose object has an older `schema`, the rows of the `inserts`, and about `freeBytes` free. */
 async function startOldObject(context, { schema, inserts, freeBytes }) {
   const { stack, asOperator } = await startObjectStack({ TEST_PAGES });
   context.after(() => stack.stop());

@@ -44,35 +44,11 @@ async function testRestore(schema, context) {
     { build },
   );
 
-  /** Reads all rows with `read`, limited to the tables and columns that the backup has. */
-  async function tablesOf(read) {
-    // These tables describe the backup or the schema, and are not copied as they are.
-    const metadataTables = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
-    const tables = {};
-    for (const table of released.column(
-      `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${metadataTables})`,
-    )) {
-      // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
-      const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
-      tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
-    }
-    return tables;
-  }
-
   await context.test('every row and every file is restored', async () => {
     let restoredTables;
-    const proxy = await serve('127.0.0.1:0', async (call, response) => {
-      // Take the snapshot before the restore's last step, after which sending resumes and changes rows.
-      if (call.url.endsWith('/finish'))
-        restoredTables = await tablesOf(async (sql) => (await stack.sql(sql)).map(Object.values));
-      const { method, headers } = call;
-      const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
-        method,
-        headers,
-        body: await bodyOf(call),
-        timeoutMs: 60_000,
-      });
-      response.writeHead(status).end(bytes);
+    // After the last step, sending resumes and changes rows.
+    const proxy = await startRestoreProxy(stack, async () => {
+      restoredTables = await readTables(released, async (sql) => (await stack.sql(sql)).map(Object.values));
     });
     context.after(proxy.close);
     const args = [
@@ -86,7 +62,7 @@ async function testRestore(schema, context) {
       stack.secrets.operatorToken,
     ];
     assert.match((await mustRun('the restore', pinnedNode, args, { cwd: stack.home })).stdout, /waiting mails go on/);
-    assert.deepEqual(restoredTables, await tablesOf((sql) => released.all(sql)));
+    assert.deepEqual(restoredTables, await readTables(released, (sql) => released.all(sql)));
     assert.ok(restoredTables.pauses.flat().includes("'provider:resend'"));
     const [key] = released.column('SELECT key FROM backup_files');
     const bucket = await stack.worker.bucket();
@@ -96,9 +72,9 @@ async function testRestore(schema, context) {
   await context.test('stored SMTP and SES requests are sent once and unchanged, and the pause ends', async () => {
     const assertSentAndUnpaused = async () => {
       await stack.tick();
-      const sql =
-        "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
-      assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);
+      const unsent = "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent'";
+      assert.deepEqual(await stack.sql(unsent, [frozen.smtp.id, frozen.ses.id]), []);
+      assert.deepEqual(await stack.sql("SELECT scope FROM pauses WHERE scope LIKE 'provider:%'"), []);
       return true;
     };
     await until(assertSentAndUnpaused, { what: 'both are sent, and no provider is paused' });
@@ -108,5 +84,36 @@ async function testRestore(schema, context) {
         [mail.bytes],
       );
     }
+  });
+}
+
+/** Reads all rows with `read`, limited to the tables and columns that the backup has. */
+async function readTables(released, read) {
+  // These tables describe the backup or the schema, and are not copied as they are.
+  const metadataTables = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
+  const tables = {};
+  for (const table of released.column(
+    `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${metadataTables})`,
+  )) {
+    const columns = released.column(`SELECT name FROM pragma_table_info('${table}')`);
+    // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
+    const cells = columns.map((name) => `quote(${name})`).join(',');
+    tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
+  }
+  return tables;
+}
+
+/** Starts a proxy to the Worker, which awaits `beforeLastStep` before it lets a restore finish. */
+function startRestoreProxy(stack, beforeLastStep) {
+  return serve('127.0.0.1:0', async (call, response) => {
+    if (call.url.endsWith('/finish')) await beforeLastStep();
+    const { method, headers } = call;
+    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, {
+      method,
+      headers,
+      body: await bodyOf(call),
+      timeoutMs: 60_000,
+    });
+    response.writeHead(status).end(bytes);
   });
 }

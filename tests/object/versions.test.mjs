@@ -18,7 +18,10 @@ import { SealpostDatabase as Released } from './released.js';
 export class SealpostDatabase extends DurableObject {
   #released = new Released(this.ctx, {});
   run(...all) { return this.#released.run(...all); }
-  async transact(...all) { return (await this.#released.transact(...all))?.[0]; }
+  async transact(...all) {
+    const [response] = (await this.#released.transact(...all)) ?? [];
+    return response;
+  }
 }`;
 
 /** Today's object, with only the five arguments that the Worker of 0.5.0 sends. */

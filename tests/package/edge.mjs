@@ -34,29 +34,9 @@ const HELPER_DATE = '2025-01-01';
  * All state is stored in the folder `home`. Miniflare's `send_email` writes below `sentFolder`.
  */
 export async function startEdge({ account, name, app, home, resendUrl, hosts, isDirect }) {
-  const edge = { toResend: [], logs: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
+  const edge = { toResend: [], logs: [], lateVersion: undefined, sentFolder: mkdtempSync(join(home, 'sent-')) };
+  const outbound = (request) => forwardOutbound(request, { account, name, hosts, resendUrl, edge });
   let running;
-
-  /** Handles the Workers' outgoing requests: redirects known hosts to their mocks, and blocks all but local ones. */
-  async function outbound(request) {
-    const { host, origin } = new URL(request.url);
-    const isInZone = host.endsWith(`.${account.subdomain}.workers.dev`);
-    // Cloudflare's response to a Worker that calls another of its zone without this flag.
-    if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
-      return new Response('error code: 1042', { status: 404 });
-    const mockOrigin = (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl);
-    const url = request.url.replace(origin, mockOrigin || origin);
-    if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
-    const body = Buffer.from(await request.arrayBuffer());
-    if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
-    const forwarded = await exchange(url, {
-      method: request.method,
-      headers: Object.fromEntries(request.headers),
-      body,
-      timeoutMs: TIMEOUT_MS,
-    });
-    return new Response(forwarded.bytes, { status: forwarded.status });
-  }
 
   async function start(worker, appWorker) {
     const apps = [];
@@ -156,6 +136,29 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   });
 }
 
+/** Handles the Workers' outgoing requests: redirects known hosts to their mocks, and blocks all but local ones. */
+async function forwardOutbound(request, { account, name, hosts, resendUrl, edge }) {
+  const { host, origin } = new URL(request.url);
+  const isInZone = host.endsWith(`.${account.subdomain}.workers.dev`);
+  // Cloudflare's response to a Worker that calls another of its zone without this flag.
+  if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
+    return new Response('error code: 1042', { status: 404 });
+  let mockOrigin;
+  if (isInZone) mockOrigin = hosts[host];
+  else if (host === 'api.resend.com') mockOrigin = resendUrl;
+  const url = request.url.replace(origin, mockOrigin || origin);
+  if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
+  const body = Buffer.from(await request.arrayBuffer());
+  if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
+  const forwarded = await exchange(url, {
+    method: request.method,
+    headers: Object.fromEntries(request.headers),
+    body,
+    timeoutMs: TIMEOUT_MS,
+  });
+  return new Response(forwarded.bytes, { status: forwarded.status });
+}
+
 /** Converts an uploaded Worker into Miniflare's options. */
 async function workerOptions(account, name, { metadata, modules, secrets }) {
   const bindingsOfType = (type) => metadata.bindings.filter((binding) => binding.type === type);
@@ -164,10 +167,10 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
   const consumers = Object.values(account.queues).flatMap((queue) =>
     queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]),
   );
+  const code = modules.filter(([, file]) => file.type in MODULE_TYPES);
+  const isMain = ([path]) => path === metadata.main_module;
   // Miniflare treats the first module as the main one.
-  const files = modules
-    .filter(([, file]) => file.type in MODULE_TYPES)
-    .sort(([path]) => (path === metadata.main_module ? -1 : 1));
+  const files = [...code.filter(isMain), ...code.filter((module) => !isMain(module))];
   return {
     name,
     compatibilityDate: metadata.compatibility_date,

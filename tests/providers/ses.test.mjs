@@ -241,11 +241,14 @@ describe('Amazon SES', () => {
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
     // Run two health checks: requests without recipients, by which the Worker tests a paused provider. The first still
     // gets the 503. The second reaches the emulator, and the changed response ends the pause.
-    for (fault of [fault, undefined]) {
+    const runHealthCheck = async () => {
       // Make the pause expire, so that the scheduled job checks the provider.
       await stack.sql('UPDATE pauses SET until = 1');
       await stack.tick();
-    }
+    };
+    await runHealthCheck();
+    fault = undefined;
+    await runHealthCheck();
     const { Content, Destination } = JSON.parse(calls[1].body);
     assert.deepEqual([Object.values(Destination).flat(), await stack.sql('SELECT scope FROM pauses')], [[], []]);
     assert.doesNotMatch(atob(Content.Raw.Data), /^(to|cc|bcc):/im);

@@ -20,22 +20,28 @@ test('cargo resolves the crates, without the database engine', async () => {
   assert.doesNotMatch(stdout, /^libsql-ffi/m);
 });
 
+const captures = (code, pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
+
+function missingModules(path, code) {
+  const used = [...captures(code, /\bcrate::(\w+)::/g), ...captures(code, /\b(sealpost_testkit)::/g)];
+  const copied = [...PURE, ...DECISIONS];
+  if (path.startsWith('decisions')) {
+    used.push(...captures(code, /\bsuper::(?!super)([a-z_]+)::/g));
+    // The crate `decisions` also exposes the submodules of src/mail at its root.
+    copied.push(...globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', '')));
+  }
+  return used.filter((name) => !copied.includes(name));
+}
+
+function missingFiles(path, code) {
+  const included = captures(code, /include_(?:str|bytes)!\("(.*?)"/g);
+  return included.filter((file) => !existsSync(join(cwd, path, '..', file)));
+}
+
 test('the copied code refers only to modules and files that the generated crates contain', () => {
   const missing = globSync('{src,decisions,smtp}/**/*.rs', { cwd }).flatMap((path) => {
     const code = readFileSync(join(cwd, path), 'utf8').replace(/^\s*\/\/.*/gm, '');
-    const captures = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
-    const modules = [...captures(/\bcrate::(\w+)::/g), ...captures(/\b(sealpost_testkit)::/g)];
-    if (path.startsWith('decisions')) modules.push(...captures(/\bsuper::(?!super)([a-z_]+)::/g));
-    const missingFiles = captures(/include_(?:str|bytes)!\("(.*?)"/g).filter(
-      (file) => !existsSync(join(cwd, path, '..', file)),
-    );
-    // The crate `decisions` also exposes the submodules of src/mail at its root.
-    const mailModules = path.startsWith('decisions')
-      ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', ''))
-      : [];
-    // `PURE` and `DECISIONS` list the modules that are copied.
-    const missingModules = modules.filter((name) => ![...PURE, ...DECISIONS, ...mailModules].includes(name));
-    return [...missingModules, ...missingFiles].map((name) => `${path}: ${name}`);
+    return [...missingModules(path, code), ...missingFiles(path, code)].map((name) => `${path}: ${name}`);
   });
   assert.deepEqual(missing, []);
 });

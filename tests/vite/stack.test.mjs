@@ -90,9 +90,14 @@ async function until(condition, part = vite) {
     await delay(POLL_MS);
   }
 }
-/** Waits until a process has printed `text`. Fails if the process has ended (`part.how` is set) without doing so. */
+/** Waits until a process has printed `text`. Fails if the process has ended without doing so. */
 const waitForOutput = (text, part = vite) =>
-  until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
+  until(() => {
+    if (part.tail.includes(text)) return true;
+    const hasEnded = Boolean(part.how);
+    if (hasEnded) assert.fail(part.tail);
+    return false;
+  }, part);
 const fetchPage = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
 /** Reads the URLs, tokens and process ids of the running stack. */
 const stackRecord = () => JSON.parse(app.read('mail/.sealpost/dev.json'));

@@ -16,10 +16,15 @@ const OPERATIONS = Object.entries(paths)
   .flatMap(([path, methods]) => Object.entries(methods).map(([method, operation]) => ({ path, method, ...operation })))
   .filter((operation) => 'x-effect' in operation);
 
+interface PageOptions {
+  form?: Record<string, string>;
+  mayRefuse?: boolean;
+}
+
 /** Signs in to the dashboard with personal data shown, and returns a function that fetches a page. */
 async function signIn(url: string, token: string) {
   const cookies: string[] = [];
-  async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
+  async function page(path: string, { form, mayRefuse }: PageOptions = {}): Promise<string> {
     const postOptions = form && { method: 'POST', body: new URLSearchParams(form) };
     const response = await fetch(`${url}/dashboard${path}`, {
       redirect: 'manual',
@@ -30,14 +35,14 @@ async function signIn(url: string, token: string) {
     const text = await response.text();
     const next = response.headers.get('location');
     // Follow a redirect, and include its URL in the result, because a secret could leak there too.
-    if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
+    if (next) return next + (await page(next.replace(/^\/dashboard/, ''), { mayRefuse }));
     const isRefusal = [403, 404, 409, 410, 422].includes(response.status) && !text.includes('There is no such page');
     assert.ok(response.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${response.status}`);
     return text;
   }
-  await page('/sign-in', { token });
+  await page('/sign-in', { form: { token } });
   // `formWord` is the CSRF token, which is read from the start page.
-  await page('/show', { formWord: /name="formWord" value="([^"]*)"/.exec(await page(''))?.[1] ?? '' });
+  await page('/show', { form: { formWord: /name="formWord" value="([^"]*)"/.exec(await page(''))?.[1] ?? '' } });
   return page;
 }
 
@@ -79,29 +84,36 @@ export async function collectOperatorViews(
       note: 'a test',
       dryRun: true,
     };
-    const valuesWhere = (isWanted: (name: string) => boolean) =>
-      Object.fromEntries(Object.entries(values).filter(([name]) => isWanted(name)));
-    for (const { path, method, operationId: name, requestBody } of OPERATIONS) {
-      const inPath = valuesWhere((parameter) => path.includes(`{${parameter}}`));
-      const body =
-        requestBody &&
-        valuesWhere((parameter) => parameter in (requestBody.content['application/json']?.schema.properties ?? {}));
-      // A path parameter without a sample value gets "account", the name of the kind of mail under test.
-      const filledPath = path.replace(/\{(\w+)\}/, (_, parameter) => String(inPath[parameter] ?? 'account'));
+    for (const operation of OPERATIONS) {
+      const { method, operationId: name } = operation;
+      const { filledPath, body, args, query } = sampleCall(operation, values);
       // Call an operation only once if its path does not depend on the mail.
       if (requested.has(name + filledPath)) continue;
       requested.add(name + filledPath);
-      const { dryRun: _, ...args } = { ...inPath, ...body };
-      const query = new URLSearchParams(
-        Object.entries(args).map(([parameter, value]): [string, string] => [parameter, String(value)]),
-      );
       const { ok, text } = await request(method, filledPath, body);
       views.set(`request ${name} ${id}`, text);
       const toolCall = { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: args } };
       views.set(`tool ${name} ${id}`, (await request('POST', '/mcp', toolCall)).text);
       // The dashboard may refuse an operation only if the HTTP API refused it too.
-      views.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
+      views.set(`page ${name} ${id}`, await page(`/${name}?${query}`, { mayRefuse: !ok }));
     }
   }
   return views;
+}
+
+/** Fills in an operation's parameters: `filledPath` and `body` for HTTP, `args` for MCP, and `query` for the page. */
+function sampleCall({ path, requestBody }: Operation & { path: string }, values: Record<string, unknown>) {
+  const valuesWhere = (isWanted: (name: string) => boolean) =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => isWanted(name)));
+  const inPath = valuesWhere((parameter) => path.includes(`{${parameter}}`));
+  const body =
+    requestBody &&
+    valuesWhere((parameter) => parameter in (requestBody.content['application/json']?.schema.properties ?? {}));
+  // A path parameter without a sample value gets "account", the name of the kind of mail under test.
+  const filledPath = path.replace(/\{(\w+)\}/, (_, parameter) => String(inPath[parameter] ?? 'account'));
+  const { dryRun: _, ...args } = { ...inPath, ...body };
+  const query = new URLSearchParams(
+    Object.entries(args).map(([parameter, value]): [string, string] => [parameter, String(value)]),
+  );
+  return { filledPath, body, args, query };
 }
