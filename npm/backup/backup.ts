@@ -1,3 +1,12 @@
+// `sealpost backup`: copies a deployment's database into a SQLite file, while the deployment goes on sending mail.
+//
+// 1. The Worker begins to note which rows change.
+// 2. All tables are read through the Worker, page by page.
+// 3. The rows that changed meanwhile are read again until none is left. The file is then a consistent snapshot.
+// 4. With `--close`, the database is closed, so that it accepts no more mail, and step 3 is repeated. The file then
+//    lacks nothing, as is needed for a move of the mails to another database.
+//
+// `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
 import { closedAdvice, counted, upgradeFirst } from './advice.ts';

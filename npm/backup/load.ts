@@ -1,3 +1,5 @@
+// Uploads a backup into the closed database of a Worker, as the last stage of `sealpost restore`. `worker.step(NAME)`
+// posts to `/v1/backup/NAME`, with retries.
 import { counted } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';

@@ -1,7 +1,16 @@
+// Describes what restoring a backup would lose. `sealpost restore` prints this before it replaces existing mails. If
+// Monday's backup is restored on Tuesday, there are three kinds of loss:
+//
+// - Mails that were accepted since Monday are dropped.
+// - Mails that were waiting on Monday may have been sent since. They get the status `unknown`, and an operator must
+//   give a verdict on each: sent or not.
+// - Cancellations and erasures of personal data since Monday are undone.
+//
+// `file` is the backup. `state` describes the present database, and `worker.step` queries it. The first row of each
+// result holds the column names, and is skipped.
 import { counted } from './advice.ts';
 import type { BackupFile } from './file.ts';
-import type { State } from './state.ts';
-import { losslessBackupId } from './state.ts';
+import { losslessBackupId, type State } from './state.ts';
 import type { Cell, Rows, Worker } from './worker.ts';
 
 // The rows of the Worker's lists.

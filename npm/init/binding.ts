@@ -1,3 +1,6 @@
+// Gives an app the service binding SEALPOST during `sealpost init --in-app`. For example, env.staging of the app `shop`
+// is bound to the Worker `shop-mail-staging`. The binding has `props: { app: "shop" }` in place of a token, and
+// Sealpost accepts the names that its variable BINDING_APPS lists.
 import { join, relative } from 'node:path';
 import type { WorkerApp } from './app.ts';
 import type { Changes } from './changes.ts';

@@ -1,3 +1,5 @@
+// Splits the lines of a CSV file into cells, for `sealpost suppress --file`. Each line is parsed alone if possible, so
+// that an error in it cannot affect the next.
 import { type CsvError, parse } from 'csv-parse/sync';
 
 /** How many lines one quoted field may span. */

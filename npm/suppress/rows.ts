@@ -1,3 +1,5 @@
+// The file of `sealpost suppress --file` is parsed into these rows, whatever its format. A row that cannot be used is
+// reported to the user as `LeftOut`.
 import { WrongArguments } from '../lib/say.mjs';
 
 export const ADDRESSES_MAX = 1_000_000;
