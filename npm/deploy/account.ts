@@ -1,54 +1,19 @@
-// Runs wrangler for `deploy`, `check` and `token`: to log in, set secrets, create queues and buckets, and upload the
-// Worker. Known errors in wrangler's output are replaced by a message with the remedy.
+// Acts on the Cloudflare account through wrangler, for `deploy`, `check` and `token`: logs in, sets secrets, creates
+// queues and buckets, and uploads the Worker.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { project, stackHome } from '../lib/paths.mjs';
-import { run } from '../lib/run.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
-import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
-import { addedFlags, usesWorkersDev } from './address.ts';
+import { projectConfig, wranglerProgram } from '../lib/wrangler.mjs';
+import { usesWorkersDev } from './address.ts';
 import { Api, RESERVATION } from './api.ts';
-import type { Bucket, Environment, Service } from './environment.ts';
-import { addedPlacement } from './placement.ts';
-
-/** How much of wrangler's output a failure shows, from its end. */
-const SHOWN_CHARS = 2_000;
+import type { Bucket } from './environment.ts';
+import { changedConfig, type Upload, uploadedHosts, variableArgs } from './upload.ts';
+import { NO_LOGIN, printedJson, Wrangler } from './wrangler.ts';
 
 const EMPTY_WORKER =
   'export default { fetch: () => new Response(null, { status: 404 }), queue: (batch) => batch.retryAll() };';
-
-const NO_LOGIN = /"loggedIn": ?false/;
-
-/** Patterns of wrangler's common errors, each with the message to show. The first match is used. */
-const CAUSES: [RegExp, string][] = [
-  [NO_LOGIN, 'Nobody is logged in at Cloudflare: run `npx wrangler login`.'],
-  [
-    /More than one account/,
-    'Your login reaches several Cloudflare accounts: put account_id = "…" at the top of wrangler.toml, or set CLOUDFLARE_ACCOUNT_ID. `npx wrangler whoami` lists them.',
-  ],
-  [
-    /register a workers\.dev subdomain|code: 10063/,
-    'Your Cloudflare account has no workers.dev subdomain yet: open Workers at dash.cloudflare.com to register one.',
-  ],
-  [
-    /code: (1000|10000|6003|6111|9103|9106|9109)\]|Invalid (API|access) Token|Authentication error/i,
-    'Cloudflare refuses your token: it is wrong, has expired, or may not edit Workers and Queues of this account. Correct CLOUDFLARE_API_TOKEN, or unset it and run `npx wrangler login`.',
-  ],
-  [
-    /isn't currently deployed|code: 1021[45]\]/,
-    'After a rollback, Cloudflare changes no secret and no token until you have deployed again.',
-  ],
-  [
-    /code: 10222\]/,
-    "The Worker exists without a version, as after a failed first upload, and wrangler cannot go on from there. If Cloudflare's dashboard shows no version of it either, delete that empty Worker.",
-  ],
-  [
-    /fetch failed|Unable to resolve Cloudflare/,
-    'Cloudflare cannot be reached: check the network, and HTTPS_PROXY if you use a proxy.',
-  ],
-];
 
 /** The API's codes for an upload whose bucket is not there, whose account has no R2, or whose token may not bind it. */
 const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
@@ -56,52 +21,17 @@ const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
 /** A warning of wrangler, with its indented lines. */
 const WARNING = /\[WARNING\] (.*(?:\n(?: .*)?$)*)/gm;
 
-/** The lines in which wrangler passes on a code or a status of Cloudflare. */
-const CLOUDFLARE_ERROR_LINE = /\S.*(\[code: \d+\]| -> \d{3}\b.*)/g;
-
 /** An upload failed in a way that suggests its R2 bucket is the cause, so it may succeed without that binding. */
 export class BucketNotBound extends Failure {}
 
-/** The values that an upload adds to the configuration in wrangler.toml. */
-export interface Upload {
-  secrets?: Record<string, string>;
-  vars?: Record<string, string>;
-  /**
-   * Bindings to apps that are not deployed yet, which Cloudflare would refuse. Each is uploaded as a plain variable
-   * instead. The Worker treats that as a failing event handler, and so keeps the events for a retry.
-   */
-  deferred?: Service[];
-}
-
-interface Result {
-  code: number;
-  stdout: string;
-  /** Standard output and standard error together. */
-  output: string;
-}
-
-interface RunOptions {
-  env?: Record<string, string>;
-  configPath?: string;
-  input?: string;
-}
-
 const jurisdictionArgs = (jurisdiction?: string): string[] => (jurisdiction ? ['--jurisdiction', jurisdiction] : []);
 
-export class Account {
-  readonly #environment: Environment;
-  /** False for commands other than `deploy`, which print no progress and no advice to deploy again. */
-  readonly #isDeploying: boolean;
+export class Account extends Wrangler {
   #api: Api | undefined;
-
-  constructor(environment: Environment, { isDeploying = true } = {}) {
-    this.#environment = environment;
-    this.#isDeploying = isDeploying;
-  }
 
   /** Fails unless Cloudflare accepts the login. With `mayAsk`, a user who is not logged in can log in first. */
   async checkLogin(mayAsk: boolean): Promise<void> {
-    const result = await this.#wrangler(['whoami', '--json']);
+    const result = await this.run(['whoami', '--json']);
     if (mayAsk && NO_LOGIN.test(result.output)) {
       spawnSync(process.execPath, [wranglerProgram, 'login', `--config=${projectConfig}`], {
         cwd: project,
@@ -109,7 +39,7 @@ export class Account {
       });
       return this.checkLogin(false);
     }
-    this.#requireSuccess('Cloudflare does not say who is logged in.', result);
+    this.requireSuccess('Cloudflare does not say who is logged in.', result);
   }
 
   /** Returns a client for direct calls to Cloudflare's API, with the login and account that wrangler uses. */
@@ -119,37 +49,41 @@ export class Account {
     // Logging is turned off, because wrangler would copy the token into its log file.
     const tokenOutput = token
       ? undefined
-      : await this.#wrangler(['auth', 'token', '--json'], { env: { WRANGLER_WRITE_LOGS: 'false' } });
+      : await this.run(['auth', 'token', '--json'], { env: { WRANGLER_WRITE_LOGS: 'false' } });
     const login = tokenOutput?.code === 0 ? JSON.parse(printedJson(tokenOutput.stdout)) : { token };
-    this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
-    if (await this.#api.account()) return this.#api;
-    // If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which.
-    const { output } = await this.#wrangler(['secret', 'list'], {
+    this.#api = new Api(login, this.environment.config.account_id ?? accountId);
+    const { result: knownId } = await this.#api.accountId();
+    if (!knownId) this.#api = new Api(login, await this.#rememberedAccountId());
+    return this.#api;
+  }
+
+  /** If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which. */
+  async #rememberedAccountId(): Promise<string | undefined> {
+    const { output } = await this.run(['secret', 'list'], {
       env: { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' },
     });
-    this.#api = new Api(login, /\/accounts\/(\w+)\/workers\//.exec(output)?.[1]);
-    return this.#api;
+    return /\/accounts\/(\w+)\/workers\//.exec(output)?.[1];
   }
 
   /** The names of the secrets that the deployed Worker has. */
   async secretNames(): Promise<string[]> {
-    const result = await this.#wrangler(['secret', 'list']);
+    const result = await this.run(['secret', 'list']);
     if (result.code !== 0 && /Worker ".*" .*not found/.test(result.output)) return [];
     // Any other failure must not count as "no secrets". `deploy` could then replace KEY_SECRETS, which hashes the
     // idempotency keys, and an app's repeated request would no longer be recognised and would send a second mail.
-    const { stdout } = this.#requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
+    const { stdout } = this.requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
     return (JSON.parse(printedJson(stdout)) as { name: string }[]).map(({ name }) => name);
   }
 
   async putSecret(name: string, value: string): Promise<void> {
-    this.#requireSuccess(
+    this.requireSuccess(
       `The secret ${name} could not be set.`,
-      await this.#wrangler(['secret', 'put', name], { input: value }),
+      await this.run(['secret', 'put', name], { input: value }),
     );
   }
 
   async deleteSecret(name: string): Promise<void> {
-    this.#requireSuccess(`The secret ${name} could not be deleted.`, await this.#wrangler(['secret', 'delete', name]));
+    this.requireSuccess(`The secret ${name} could not be deleted.`, await this.run(['secret', 'delete', name]));
   }
 
   /** With `mayBeTooLong`, returns false instead of failing if the account's plan refuses the retention. */
@@ -160,16 +94,10 @@ export class Account {
     { mayBeTooLong = false } = {},
   ): Promise<boolean> {
     const retentionArgs = ['--message-retention-period-secs', String(retentionS)];
-    const result = await this.#wrangler([
-      'queues',
-      'create',
-      queue,
-      ...retentionArgs,
-      ...jurisdictionArgs(jurisdiction),
-    ]);
+    const result = await this.run(['queues', 'create', queue, ...retentionArgs, ...jurisdictionArgs(jurisdiction)]);
     // wrangler drops the API's reason, so the retention is only the likely cause.
     if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.output)) return false;
-    this.#requireSuccess(`The queue ${queue} could not be made.`, result);
+    this.requireSuccess(`The queue ${queue} could not be made.`, result);
     return true;
   }
 
@@ -178,20 +106,12 @@ export class Account {
     name: string,
     jurisdiction: string | undefined,
   ): Promise<'created' | 'exists' | 'noR2' | 'noPermission'> {
-    const result = await this.#wrangler(['r2', 'bucket', 'create', name, ...jurisdictionArgs(jurisdiction)]);
+    const result = await this.run(['r2', 'bucket', 'create', name, ...jurisdictionArgs(jurisdiction)]);
     if (result.output.includes('[code: 10000]')) return 'noPermission';
     if (result.output.includes('[code: 10004]')) return 'exists';
     if (result.output.includes('[code: 10042]')) return 'noR2';
-    this.#requireSuccess(`The bucket ${name} could not be made.`, result);
+    this.requireSuccess(`The bucket ${name} could not be made.`, result);
     return 'created';
-  }
-
-  /** Runs an optional command. If it fails, prints the reason and returns false. */
-  async succeeds(args: string[]): Promise<boolean> {
-    const { code, output } = await this.#wrangler(args);
-    if (code !== 0)
-      sayPart('wrangler', `failed: ${output.match(CLOUDFLARE_ERROR_LINE)?.join('; ') ?? output.slice(-SHOWN_CHARS)}`);
-    return code === 0;
   }
 
   /**
@@ -199,7 +119,7 @@ export class Account {
    * deployment is interrupted, those queues are then not mistaken for the remains of a deleted Worker.
    */
   async uploadReservation(): Promise<void> {
-    const { name, config } = this.#environment;
+    const { name, config } = this.environment;
     const section = { name: config.name, vars: { [RESERVATION.name]: RESERVATION.text } };
     const reservation = {
       ...section,
@@ -207,7 +127,7 @@ export class Account {
       main: 'empty.js',
       compatibility_date: '2025-01-01',
       account_id: config.account_id,
-      workers_dev: usesWorkersDev(this.#environment),
+      workers_dev: usesWorkersDev(this.environment),
       preview_urls: false,
       // The user may have stored secrets under this name beforehand.
       keep_vars: true,
@@ -217,7 +137,7 @@ export class Account {
     try {
       writeFileSync(configPath, JSON.stringify(reservation));
       writeFileSync(join(folder, reservation.main), EMPTY_WORKER);
-      this.#requireSuccess('The upload failed.', await this.#wrangler(['deploy'], { configPath }));
+      this.requireSuccess('The upload failed.', await this.run(['deploy'], { configPath }));
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
@@ -227,29 +147,24 @@ export class Account {
    * Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. The
    * binding of `omittedBucket` is left out of this upload.
    */
-  async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, omittedBucket?: Bucket): Promise<string[]> {
+  async upload(upload: Upload, omittedBucket?: Bucket): Promise<string[]> {
+    const { secrets = {} } = upload;
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const secretsPath = join(folder, 'secrets.json');
     const outputPath = join(folder, 'output.jsonl');
     // A changed configuration goes into a temporary file beside wrangler.toml, so that relative paths still work.
-    const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
+    const changedConfigPath = join(project, `.wrangler-${basename(folder)}.json`);
     try {
-      const changed = this.#changedConfig(omittedBucket, deferred);
-      if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
+      const changed = changedConfig(this.environment, upload, omittedBucket);
+      if (changed) writeFileSync(changedConfigPath, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
-      const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
-      // With `keep_vars`, an omitted variable keeps its value. The Worker treats an empty one as unset.
-      const unset = this.#environment.config.keep_vars
-        ? ['DATABASE_URL', 'DATABASE_JURISDICTION'].filter((name) => !this.#environment.variable(name))
-        : [];
-      for (const name of [...Object.keys(vars), ...unset]) args.push('--var', `${name}:${vars[name] ?? ''}`);
-      for (const { binding, service } of deferred) args.push('--var', `${binding}:waits for ${service}`);
-      const result = await this.#wrangler(['deploy', ...args], {
+      const secretArgs = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
+      const result = await this.run(['deploy', ...secretArgs, ...variableArgs(this.environment, upload)], {
         env: { WRANGLER_OUTPUT_FILE_PATH: outputPath },
-        configPath: changed && otherConfig,
+        configPath: changed && changedConfigPath,
       });
       for (const [, warning] of result.output.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
-      this.#requireSuccess(
+      this.requireSuccess(
         'The upload failed.',
         result,
         BUCKET_NOT_BOUND.test(result.output) ? BucketNotBound : Failure,
@@ -257,73 +172,7 @@ export class Account {
       return uploadedHosts(outputPath);
     } finally {
       rmSync(folder, { recursive: true, force: true });
-      rmSync(otherConfig, { force: true });
+      rmSync(changedConfigPath, { force: true });
     }
   }
-
-  /** Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. */
-  #changedConfig(omittedBucket: Bucket | undefined, deferred: Service[]): object | undefined {
-    // Both are undefined unless needed: a region near the database, and a flag for calling Workers on the same
-    // subdomain.
-    const placement = addedPlacement(this.#environment);
-    const flags = addedFlags(this.#environment);
-    const { name, config } = this.#environment;
-    if (!omittedBucket && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined)
-      return undefined;
-    const raw = readRawConfig();
-    const section = name ? raw.env[name] : raw;
-    if (omittedBucket) section.r2_buckets = config.r2_buckets.filter((each) => each.binding !== omittedBucket.binding);
-    if (deferred.length > 0) section.services = config.services?.filter((each) => !deferred.includes(each));
-    if (placement) section.placement = placement;
-    if (flags) section.compatibility_flags = flags;
-    // Preview URLs are off by default, because an old version would still accept removed tokens there.
-    section.preview_urls = config.preview_urls ?? false;
-    return raw;
-  }
-
-  async #wrangler(args: string[], { env, configPath = projectConfig, input }: RunOptions = {}): Promise<Result> {
-    // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
-    const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
-    const options = {
-      cwd: project,
-      label: this.#isDeploying && `wrangler ${args[0]}`,
-      input,
-      env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
-    };
-    const { code, stdout, stderr } = await run(process.execPath, words, options);
-    return { code, stdout, output: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
-  }
-
-  /** Throws if wrangler has failed, with the remedy if the cause is known, and with Cloudflare's own error lines. */
-  #requireSuccess(what: string, result: Result, ErrorClass = Failure): Result {
-    if (result.code === 0) return result;
-    const knownCause = CAUSES.find(([pattern]) => pattern.test(result.output))?.[1];
-    const explained = knownCause ?? `${what} wrangler said:\n${result.output.slice(-SHOWN_CHARS)}`;
-    const extraLines = [...new Set(result.output.match(CLOUDFLARE_ERROR_LINE))].filter(
-      (line) => !explained.includes(line),
-    );
-    const cause = [explained, ...extraLines].join('\nCloudflare said: ');
-    throw new ErrorClass(
-      this.#isDeploying
-        ? `${cause}\nNothing is lost: \`${this.#environment.deployCommand}\` goes on from here.`
-        : cause,
-    );
-  }
-}
-
-/** Returns the JSON in wrangler's output, without any notices before or after it. */
-export function printedJson(stdout: string): string {
-  // The JSON fills one line, or is indented so that each of its outer brackets has a line to itself.
-  const [json, ...others] = stdout.match(/^[[{](?:.*|$[\s\S]*?^)[\]}]$/gm) ?? [];
-  // Guessing between two candidates could make a Worker's secrets look missing.
-  if (!json || others.length > 0) throw new Failure('wrangler did not print the expected JSON. Run the command again.');
-  return json;
-}
-
-/** Reads the Worker's host names from wrangler's report on an upload, which has a JSON object on each line. */
-function uploadedHosts(outputPath: string): string[] {
-  const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
-  const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
-  // The targets also include schedules and queues, which the pattern for host names leaves out.
-  return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
 }

@@ -9,7 +9,6 @@ import { withVariables } from '../lib/shell.mjs';
 import type { Environment } from './environment.ts';
 import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
-import { deployedFilePath } from './secrets.ts';
 import { requestJson } from './worker.ts';
 
 export interface Deployment {
@@ -23,7 +22,7 @@ export interface Deployment {
   /** The provider that takes over while the first is down. */
   fallback: string | undefined;
   /** Whether several providers send events, so that a reported problem with events may be another provider's. */
-  hasOtherEvents: boolean;
+  hasSeveralEventSources: boolean;
   /** The problems that `/health` reported. */
   troubles: string[];
 }
@@ -67,14 +66,14 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
  * provider refuses or is paused for.
  */
 export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
-  const { troubles, fallback, hasOtherEvents } = deployment;
+  const { troubles, fallback, hasSeveralEventSources } = deployment;
   // The provider's account is in test mode, and refuses this recipient.
   if (mail.cause === 'testing_recipient' && !fallback) return true;
   if (IN_PROGRESS.includes(mail.status)) return mail.cause === 'paused' && !fallback && staysPaused(deployment, mail);
   if (mail.status !== 'sent') return true;
   if (mail.delivery) return !ON_ITS_WAY.includes(mail.delivery);
   // A problem named `receipt_…` means that provider events are not getting through, so none is worth waiting for.
-  return !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
+  return !hasSeveralEventSources && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
 /** Reads a path below /v1 with the operator's token. */
@@ -95,6 +94,11 @@ async function staysPaused(deployment: Deployment, { id }: Mail): Promise<boolea
 
 /** Returns the text to print about a test mail that has not been delivered to `recipient`. */
 export async function advice(deployment: Deployment, mail: Mail, recipient: string): Promise<string> {
+  return adviceFromStatus(deployment, mail, recipient) ?? adviceFromWorker(deployment, mail);
+}
+
+/** Covers the cases that the mail's status alone explains. */
+function adviceFromStatus(deployment: Deployment, mail: Mail, recipient: string): string | undefined {
   const { environment, url } = deployment;
   const provider = mail.provider ?? deployment.provider;
   const tailCommand = `\`${environment.wrangler('tail')}\``;
@@ -113,52 +117,28 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
     return `The mail was not sent, because ALLOWED_RECIPIENTS of ${environment.title} does not name its recipient (recipient_not_allowed). ${howToAllow(environment)} --to sends the check to another address.`;
   if (recipient === deployment.from && (mail.delivery === 'bounced' || mail.status === 'suppressed'))
     return `The mail to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to, or in TEAM_MAIL.`;
+  return undefined;
+}
 
+/** Asks the Worker for the pause or other cause that has stopped the mail. */
+async function adviceFromWorker(deployment: Deployment, mail: Mail): Promise<string> {
   const explained = await getAsOperator<Cause>(deployment, `explain/${mail.id}`);
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
-    return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
+    return pauseAdvice({ ...deployment, provider: mail.provider ?? deployment.provider }, pausedFor, pauseReason);
   // Only the pause of a single provider remains. If the main provider is paused and the mail still waits, the fallback
   // has failed too.
-  const pause = IN_PROGRESS.includes(mail.status) && (await mainProviderPause(deployment));
+  const pause = IN_PROGRESS.includes(mail.status) ? await mainProviderPause(deployment) : undefined;
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
   const causes = await listItems<Cause>(deployment, 'causes');
-  const retryCause = mail.status === 'retry' && causes.find(({ cause }) => cause === mail.cause);
-  if (retryCause) return `${retryCause.title} (${mail.cause}). ${retryCause.text}`;
+  const knownCause = causes.find(({ cause }) => cause === mail.cause);
+  if (knownCause && mail.status === 'retry') return `${knownCause.title} (${mail.cause}). ${knownCause.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
   const hint = ['sent', 'failed', 'suppressed'].includes(mail.status)
     ? ' --to sends the check to another address.'
     : '';
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${hint}`;
-}
-
-/**
- * Advice for an app that has not accepted an event. `refusal` is the entry in the mail's timeline, with a code such as
- * `http_401` for a webhook, or `handler_missing` for an app that should have an `onEvent` method.
- */
-export function endpointAdvice(environment: Environment, refusal: string): string {
-  if (refusal.includes('handler_') || environment.endpoints.length === 0)
-    return handlerAdvice(environment, refusal.includes('handler_missing'));
-  if (/http_40[013]|secret_missing/.test(refusal))
-    return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;
-  const zoneHint =
-    'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
-  const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
-  return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zoneHint}`}`;
-}
-
-/** Advice for an app that receives events through its `onEvent` method, over a service binding. */
-function handlerAdvice(environment: Environment, isMissing: boolean): string {
-  const { handlers, title } = environment;
-  // The app can be named only if there is exactly one.
-  const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } =
-    (handlers.length === 1 && handlers[0]) || {};
-  const hint = isMissing
-    ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
-    : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
-  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
-After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }
 
 /** Returns the main provider's pause, if any. Only a deployment with a fallback pauses a single provider. */

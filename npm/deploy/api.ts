@@ -1,21 +1,7 @@
 // Calls Cloudflare's REST API with wrangler's login, for the facts that `deploy` needs and no wrangler command prints.
 //
-// A failed request must never be mistaken for "it does not exist", or `deploy` could take an existing deployment for a
-// new one. So a request has three results: the value, null for "does not exist", and undefined for "could not be read".
-//
 // Each upload creates a version of a Worker. The newest one is usually the deployed one, but not after a rollback.
-import { exchange } from '../lib/http.mjs';
-import { Failure } from '../lib/say.mjs';
-
-/** How long one response may take. */
-const TIMEOUT_MS = 15_000;
-
-/** The output of `wrangler auth token --json`. */
-interface Login {
-  token?: string;
-  key?: string;
-  email?: string;
-}
+import { ApiClient, type Reply, throwUnreadable } from './api-client.ts';
 
 export interface Binding {
   type: string;
@@ -56,28 +42,12 @@ interface Version {
   script?: { named_handlers?: { name: string }[] };
 }
 
-interface Queue {
+export interface Queue {
   queue_id: string;
   queue_name: string;
   jurisdiction?: string;
   consumers?: { script?: string; script_name?: string }[];
 }
-
-interface Envelope<Result> {
-  result?: Result | null;
-  errors?: { code: number; message: string }[];
-}
-
-interface RequestOptions {
-  /** The body of a PATCH request. Without it, the request is a GET. */
-  patch?: object;
-  jurisdiction?: string;
-  /** The error codes that mean that the resource does not exist. */
-  notFoundCodes?: number[];
-}
-
-/** The API's codes for a Worker that does not exist, and for one that a failed first upload left without a version. */
-const NO_WORKER = [10_007, 10_222];
 
 /** The largest page of destination addresses, and how many pages are read. */
 const ADDRESSES_PER_PAGE = 50;
@@ -86,72 +56,39 @@ const ADDRESS_PAGES_MAX = 20;
 /** The API's codes for a bucket that does not exist, an account without R2, and a token that may not use R2. */
 const NO_BUCKET = [10_006, 10_042, 10_000];
 
-/** Advice for a failed request. The status 0 means that there was no response. */
-function remedyFor(status: number): string {
-  if (status === 0) return 'Check the network, and run the command again.';
-  if (status === 429 || status >= 500) return 'Run the command again in a few minutes.';
-  if (status !== 401 && status !== 403) return 'Run the command again.';
-  return 'Your token must be allowed to edit Workers and Queues of this account. Then run the command again.';
-}
-
-/**
- * When a request fails, the methods for essential facts throw through `failUnread`. The others return undefined, and
- * `fault` has the reason.
- */
-export class Api {
-  readonly #headers: Record<string, string>;
-  #accountId: string | undefined;
-  #lastFailure: { why: string; remedy: string } | undefined;
-
-  constructor({ token, key = '', email = '' }: Login, accountId: string | undefined) {
-    this.#headers = token ? { authorization: `Bearer ${token}` } : { 'x-auth-key': key, 'x-auth-email': email };
-    this.#accountId = accountId;
-  }
-
-  /** Why the last request failed, if it did: Cloudflare's status, codes and messages, or the network's error. */
-  get fault(): string | undefined {
-    return this.#lastFailure?.why;
-  }
-
-  /** Stops the command, because the last request did not bring a fact that it needs. */
-  failUnread(what: string): never {
-    const { why = 'its response lacks that', remedy = 'Run the command again.' } = this.#lastFailure ?? {};
-    throw new Failure(`Cloudflare did not say ${what} (${why}).\n${remedy}`);
-  }
-
-  async subdomain(): Promise<string | undefined> {
-    return (await this.#accountRequest<{ subdomain?: string }>('workers/subdomain'))?.subdomain;
+/** If a request fails, the methods for essential facts throw. Those that return a `Reply` leave that to the caller. */
+export class Api extends ApiClient {
+  async subdomain(): Promise<Reply<string>> {
+    const { result, fault } = await this.accountRequest<{ subdomain?: string }>('workers/subdomain');
+    return { result: result?.subdomain, fault };
   }
 
   /** The variables and bindings of a Worker's version; undefined if there is no such Worker. */
   async bindings(worker: string, which: 'deployed' | 'newest' = 'deployed'): Promise<Binding[] | undefined> {
-    const version = await this.#version(worker, which);
+    const { result: version, isAbsent, fault } = await this.#version(worker, which);
+    if (isAbsent) return undefined;
     // A rollback to the reservation must not hide the later versions, which may have mails.
     if (which === 'deployed' && isReservation(version?.bindings)) return this.bindings(worker, 'newest');
-    if (version === null) return undefined;
-    return version?.bindings ?? this.failUnread(`which database the Worker ${worker} has`);
+    return version?.bindings ?? throwUnreadable(`which database the Worker ${worker} has`, fault);
   }
 
-  /** Null if there is no such Worker. */
+  /** Describes the deployed version of an app's Worker. Null if there is no such Worker. */
   async deployed(worker: string): Promise<Deployed | null> {
-    const version = await this.#version(worker, 'deployed');
-    if (version === null) return null;
-    const { bindings, script } = version ?? this.failUnread(`whether the Worker ${worker} exists`);
+    const { result: version, isAbsent, fault } = await this.#version(worker, 'deployed');
+    if (isAbsent) return null;
+    const { bindings, script } = version ?? throwUnreadable(`whether the Worker ${worker} exists`, fault);
     return { bindings: bindings ?? [], entrypoints: script && (script.named_handlers ?? []).map(({ name }) => name) };
   }
 
-  /** Returns null if there is no such Worker, and undefined if the version could not be read. */
-  async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
+  /** If no version is deployed, the newest stands in for it. `isAbsent` means that there is no such Worker. */
+  async #version(worker: string, which: 'deployed' | 'newest'): Promise<Reply<Version>> {
     const path = `workers/scripts/${worker}`;
-    const newest = await this.#accountRequest<Version>(`${path}/settings`);
-    if (newest === null || which === 'newest') return newest;
-    const failureOfNewest = this.#lastFailure;
+    const newest = await this.accountRequest<Version>(`${path}/settings`);
+    if (newest.isAbsent || which === 'newest') return newest;
     const id = await this.#deployedVersionId(worker);
-    if (id)
-      return (await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined;
-    // No version is deployed, so the result is that of the first request, including any failure.
-    this.#lastFailure = failureOfNewest;
-    return newest;
+    if (!id) return newest;
+    const { result, fault } = await this.accountRequest<{ resources?: Version }>(`${path}/versions/${id}`);
+    return { result: result?.resources, fault };
   }
 
   /**
@@ -160,44 +97,47 @@ export class Api {
    */
   async runsNewest(worker: string): Promise<boolean> {
     const id = await this.#deployedVersionId(worker);
-    const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
-    return !id || id === listed?.items?.[0]?.id;
+    const listed = await this.accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
+    return !id || id === listed.result?.items?.[0]?.id;
   }
 
   /** Returns the id of the version that gets the most traffic in the latest deployment. */
   async #deployedVersionId(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
-    const listed =
-      (await this.#accountRequest<Listed>(`workers/scripts/${worker}/deployments`)) ??
-      this.failUnread(`which version of ${worker} is deployed`);
+    const { result, fault } = await this.accountRequest<Listed>(`workers/scripts/${worker}/deployments`);
+    const listed = result ?? throwUnreadable(`which version of ${worker} is deployed`, fault);
     return listed.deployments?.[0]?.versions.sort((one, other) => other.percentage - one.percentage)[0]?.version_id;
   }
 
   /** Returns the named queues that exist. */
   async queues(names: string[]): Promise<Queue[]> {
-    const listed = await this.#accountRequest<Queue[]>(
+    const listed = await this.accountRequest<Queue[]>(
       `queues?${names.map((name) => new URLSearchParams({ name })).join('&')}`,
     );
-    return listed?.filter((queue) => names.includes(queue.queue_name)) ?? this.failUnread('which queues there are');
+    return (
+      listed.result?.filter((queue) => names.includes(queue.queue_name)) ??
+      throwUnreadable('which queues there are', listed.fault)
+    );
   }
 
-  async hasBucket(name: string, jurisdiction: string | undefined): Promise<boolean | undefined> {
-    const bucket = await this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
-    return bucket === undefined ? undefined : bucket !== null;
+  bucket(name: string, jurisdiction: string | undefined): Promise<Reply<object>> {
+    return this.accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
   }
 
   /** The id of the subscription that brings the events of Cloudflare Email Service for this domain into this queue. */
-  async emailSubscription(queue: string, domain: string): Promise<string | undefined> {
+  async emailSubscription(queue: string, domain: string): Promise<Reply<string>> {
     type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
     const id = (await this.queues([queue]))[0]?.queue_id;
-    const subscriptions = id
-      ? await this.#accountRequest<Subscription[]>(`event_subscriptions/subscriptions?queue_id=${id}`)
-      : [];
+    if (!id) return {};
+    const { result: subscriptions, fault } = await this.accountRequest<Subscription[]>(
+      `event_subscriptions/subscriptions?queue_id=${id}`,
+    );
     const mailSubscriptions = subscriptions?.filter(
       ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
     );
     // A subscription that names no domain counts as a match.
-    return mailSubscriptions?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
+    const found = mailSubscriptions?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain);
+    return { result: found?.id, fault };
   }
 
   /**
@@ -206,34 +146,36 @@ export class Api {
    */
   async redirect(subscription: string, queue: string): Promise<void> {
     const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
-    await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
+    await this.accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });
   }
 
   /** The tag of the last of wrangler.toml's `[[migrations]]` that a Worker has had. */
   async migrationTag(worker: string): Promise<string | undefined> {
-    const service = await this.#accountRequest<{ default_environment?: { script?: { migration_tag?: string } } }>(
+    const service = await this.accountRequest<{ default_environment?: { script?: { migration_tag?: string } } }>(
       `workers/services/${worker}`,
     );
-    return service?.default_environment?.script?.migration_tag;
+    return service.result?.default_environment?.script?.migration_tag;
   }
 
   /** The id of the account's zone that a domain is in. */
-  async zoneOf(domain: string): Promise<string | undefined> {
+  async zoneOf(domain: string): Promise<Reply<string>> {
+    let zones: Reply<{ id: string }[]> = {};
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
-      const zones = await this.#request<{ id: string }[]>(
-        `zones?${new URLSearchParams({ name, 'account.id': (await this.account()) ?? '' })}`,
+      zones = await this.request(
+        `zones?${new URLSearchParams({ name, 'account.id': (await this.accountId()).result ?? '' })}`,
       );
-      if (zones?.[0]) return zones[0].id;
+      if (zones.result?.[0]) return { result: zones.result[0].id };
     }
-    return undefined;
+    return { fault: zones.fault };
   }
 
   /** Whether Cloudflare Email Service may send from a domain, and whether it keeps a copy of each mail. */
-  async sendingDomain(zoneId: string, domain: string): Promise<{ sends: boolean; keepsPreviews: boolean } | undefined> {
+  async sendingDomain(zoneId: string, domain: string): Promise<Reply<{ sends: boolean; keepsPreviews: boolean }>> {
     type Domain = { name: string; enabled?: boolean; preview_enabled?: boolean };
-    const domains = await this.#request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
-    const found = domains?.find(({ name, enabled }) => name === domain && enabled !== false);
-    return domains ? { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } : undefined;
+    const { result: domains, fault } = await this.request<Domain[]>(`zones/${zoneId}/email/sending/subdomains`);
+    if (!domains) return { fault };
+    const found = domains.find(({ name, enabled }) => name === domain && enabled !== false);
+    return { result: { sends: Boolean(found), keepsPreviews: Boolean(found?.preview_enabled) } };
   }
 
   /** Whether an address in lower case is a verified destination of the account's Email Routing. */
@@ -241,62 +183,11 @@ export class Api {
     type Destination = { email: string; verified?: string | null };
     for (let page = 1; page <= ADDRESS_PAGES_MAX; page += 1) {
       const path = `email/routing/addresses?per_page=${ADDRESSES_PER_PAGE}&page=${page}`;
-      const listed =
-        (await this.#accountRequest<Destination[]>(path)) ?? this.failUnread('which addresses are verified');
+      const { result, fault } = await this.accountRequest<Destination[]>(path);
+      const listed = result ?? throwUnreadable('which addresses are verified', fault);
       if (listed.some(({ email, verified }) => verified && email.toLowerCase() === address)) return true;
       if (listed.length < ADDRESSES_PER_PAGE) break;
     }
     return false;
-  }
-
-  /** Returns the configured account id, or else that of the login's only account. */
-  async account(): Promise<string | undefined> {
-    if (this.#accountId) return this.#accountId;
-    const accounts = await this.#request<{ id: string }[]>('accounts');
-    if (accounts?.length === 1) this.#accountId = accounts[0]?.id;
-    return this.#accountId;
-  }
-
-  async #accountRequest<Result>(path: string, options?: RequestOptions): Promise<Result | null | undefined> {
-    const id = await this.account();
-    if (id) return this.#request(`accounts/${id}/${path}`, options);
-    this.#lastFailure ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
-    return undefined;
-  }
-
-  /** Returns null if the resource does not exist, and undefined if the request failed. */
-  async #request<Result>(
-    path: string,
-    { patch, jurisdiction, notFoundCodes = NO_WORKER }: RequestOptions = {},
-  ): Promise<Result | null | undefined> {
-    const base =
-      process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
-    let status = 0;
-    this.#lastFailure = undefined;
-    try {
-      const method = patch ? 'PATCH' : 'GET';
-      const headers = {
-        ...this.#headers,
-        'content-type': 'application/json',
-        ...(jurisdiction && { 'cf-r2-jurisdiction': jurisdiction }),
-      };
-      const response = await exchange(`${base}/${path}`, {
-        method,
-        headers,
-        body: JSON.stringify(patch),
-        timeoutMs: TIMEOUT_MS,
-      });
-      status = response.status;
-      const { result, errors }: Envelope<Result> = JSON.parse(response.text);
-      if (notFoundCodes.includes(errors?.[0]?.code ?? 0)) return null;
-      if (result && status < 300) return result;
-      const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
-      this.#lastFailure = { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) };
-    } catch (error) {
-      // A response that is no JSON comes from something in front of the API, so it says nothing about the token.
-      const why = status ? `status ${status}, without JSON` : ((error as { code?: string }).code ?? 'no response');
-      this.#lastFailure = { why, remedy: remedyFor(status >= 500 ? status : 0) };
-    }
-    return undefined;
   }
 }

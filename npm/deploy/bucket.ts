@@ -1,8 +1,9 @@
 // Uploads the Worker together with its R2 bucket for large attachments. R2 is optional, so an account or token that
 // cannot use it gets a Worker without the bucket.
 import { Failure, sayPart } from '../lib/say.mjs';
-import { BucketNotBound, type Upload } from './account.ts';
+import { BucketNotBound } from './account.ts';
 import type { Deploying } from './steps.ts';
+import type { Upload } from './upload.ts';
 
 /** The reasons why a deployment gets no bucket, each with its remedy. */
 const NO_BUCKET_REASONS = {

@@ -5,43 +5,24 @@
 //   recorded                           `submitMail`: the Worker accepts the mail, which the API calls an intent.
 //   queued, consumed, sent, delivered  `followMail`: the mail's status advances.
 //   app                                `followEvents`: the user's app accepts the events about the mail.
-//   relay                              The Worker's cron job, which queues the mails that are due, is running.
+//   relay                              `checkRelay`: the Worker's cron job, which queues due mails, is running.
 //
 // It needs two tokens: an app's to send the mail, and an operator's to read its status. Each comes from the file that
 // `deploy` saved on this machine, or from an environment variable.
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/state.ts';
 import { compileProject } from '../lib/project.mjs';
-import { Failure, sayPart, seconds } from '../lib/say.mjs';
-import {
-  advice,
-  type Deployment,
-  endpointAdvice,
-  getAsOperator,
-  isFinal,
-  type Mail,
-  mainProviderPause,
-  pauseAdvice,
-} from './advice.ts';
+import { Failure, sayPart } from '../lib/say.mjs';
+import { type Deployment, mainProviderPause } from './advice.ts';
+import { followEvents, followMail, StageFailure } from './check-mail.ts';
 import { defaultRecipient } from './check-recipient.ts';
 import { type Environment, findEnvironment } from './environment.ts';
-import { explainMissingEvent, type MissingEvent } from './missing-event.ts';
 import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { whoGetsMail } from './recipients.ts';
-import { adminTokens, deployedFilePath, readDeployedFile } from './secrets.ts';
+import { adminTokens, type DeployedFile, deployedFilePath, readDeployedFile } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
 import { faultOf, type Health, obstacleOf, requestJson, requestWithTokens } from './worker.ts';
-
-/** Time between two requests for the mail's status. */
-const POLL_MS = 500;
-
-/** How often a slow step prints its progress. */
-const PROGRESS_MS = 15_000;
-
-/** How long to wait for an event of Cloudflare Email Service before looking up whether one can come at all. */
-const CLOUDFLARE_EVENT_DUE_MS = 10_000;
 
 /** Problems in `/health` that only deserve a warning, each with the setting that causes it. */
 const RULES_WITHOUT_TOKEN = {
@@ -64,29 +45,6 @@ interface Family {
   window_hours: unknown;
 }
 
-/** The stages of a recorded mail, each with the test for having passed it and the line to print then. */
-const MAIL_STAGES: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
-  { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
-  { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
-  {
-    name: 'sent',
-    isPassed: (mail) => mail.status === 'sent',
-    done: (mail) => `the provider took it as ${mail.providerMessageId}`,
-  },
-  {
-    name: 'delivered',
-    isPassed: (mail) => mail.delivery === 'delivered',
-    done: () => "the provider's event says that it arrived",
-  },
-];
-
-/** The check has failed at one of the stages that it prints. */
-class StageFailure extends Failure {
-  constructor(stage: string, advice: string) {
-    super(`The check stopped at "${stage}". ${advice}`);
-  }
-}
-
 export async function check(options: Record<string, string>): Promise<void> {
   const environment = findEnvironment(options.environment ?? '');
   await checkStages(environment, options).catch((error) => {
@@ -100,10 +58,7 @@ async function checkStages(
   { to, family: requestedFamily, wait = '0' }: Record<string, string>,
 ): Promise<void> {
   const deployedFile = readDeployedFile(environment);
-  // Both sources are tried, because a colleague may have revoked the token in this machine's file.
-  const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
-  // A mail's events go to the app that sent it. With event handlers, the user's token goes first, to select one.
-  if (environment.handlers.length > 0) appTokens.reverse();
+  const appTokens = appTokensToTry(environment, deployedFile);
   const operatorTokens = adminTokens(deployedFile);
   const missingToken = (kind: TokenKind): Failure =>
     new Failure(
@@ -119,15 +74,15 @@ async function checkStages(
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
   if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
-  // Whether several of the configured providers send delivery events. Only those have `eventSteps`.
-  const hasOtherEvents = providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1;
+  // Only a provider that sends delivery events has `eventSteps`.
+  const hasSeveralEventSources = providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
     environment,
     url,
     operatorToken,
     provider,
     fallback,
-    hasOtherEvents,
+    hasSeveralEventSources,
     from: settings.from,
     troubles,
   };
@@ -142,7 +97,6 @@ async function checkStages(
     const id = await submitMail(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
     await followMail(deployment, id, recipient, Number(wait) * 1_000);
-    // Apps receive events at webhooks (`endpoints`), or in their `onEvent` functions (`handlers`).
     if (environment.endpoints.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
@@ -154,7 +108,17 @@ async function checkStages(
       `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
     );
   }
+  checkRelay(troubles);
+}
 
+/** Both sources are tried, because a colleague may have revoked the token in this machine's file. */
+function appTokensToTry({ handlers }: Environment, { producerToken: saved }: DeployedFile): string[] {
+  const passed = process.env.SEALPOST_PRODUCER_TOKEN;
+  // A mail's events go to the app that sent it. With event handlers, the user's token goes first, to select one.
+  return (handlers.length > 0 ? [passed, saved] : [saved, passed]).flatMap((token) => token || []);
+}
+
+function checkRelay(troubles: string[]): void {
   if (troubles.includes('relay_stopped'))
     throw new StageFailure(
       'relay',
@@ -249,88 +213,6 @@ async function submitMail(
     'recorded',
     `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`,
   );
-}
-
-/** Polls the mail through `MAIL_STAGES`. Fails with advice when time is up, or waiting cannot help (`isFinal`). */
-async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
-  const started = Date.now();
-  let lastProgressAt = started;
-  let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
-  let missingEvent: MissingEvent | undefined;
-  for (const stage of MAIL_STAGES) {
-    while (!stage.isPassed(mail)) {
-      const mustGiveUp = Date.now() - started > waitMs || (await isFinal(deployment, mail));
-      if (lacksCloudflareEvent(deployment, mail) && (mustGiveUp || Date.now() - started > CLOUDFLARE_EVENT_DUE_MS)) {
-        missingEvent ??= await explainMissingEvent(deployment, recipient);
-        // The setup is correct, but Cloudflare may send no event for this recipient.
-        if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
-        if (mustGiveUp)
-          throw new StageFailure(stage.name, `The mail went out, but no event came. ${missingEvent.advice}`);
-      }
-      if (mustGiveUp) throw new StageFailure(stage.name, await advice(deployment, mail, recipient));
-      if (Date.now() - lastProgressAt > PROGRESS_MS) {
-        lastProgressAt = Date.now();
-        sayPart(
-          stage.name,
-          `not yet, after ${seconds(lastProgressAt - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`,
-        );
-      }
-      await sleep(POLL_MS);
-      const { status, body } = await getAsOperator<Mail>(deployment, `intents/${id}`);
-      if (status === 200) mail = body as Mail;
-    }
-    sayPart(stage.name, stage.done(mail));
-    if (stage.name !== 'sent') continue;
-    // It is now known which provider took the mail, and so whether a delivery event can follow.
-    const activeProvider = mail.provider ?? deployment.provider;
-    if (activeProvider === deployment.fallback) await sayFallback(deployment);
-    if (!PROVIDER_SETUPS[activeProvider]?.eventSteps)
-      return sayPart(
-        'delivered',
-        `is not known: ${activeProvider} has no delivery events. Look into the recipient's mailbox`,
-      );
-  }
-}
-
-function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
-  return mail.status === 'sent' && !mail.delivery && (mail.provider ?? provider) === 'cloudflare';
-}
-
-async function sayFallback(deployment: Deployment): Promise<void> {
-  const pause = await mainProviderPause(deployment);
-  const why = pause ? ` ${await pauseAdvice(deployment, pause.scope, pause.reason)}` : '';
-  sayPart('fallback', `the mail went through ${deployment.fallback}, because ${deployment.provider} is failing.${why}`);
-}
-
-/** Waits until the app has accepted the mail's events. The mail's timeline lists each event with its `outcome`. */
-async function followEvents(deployment: Deployment, id: string, waitMs: number): Promise<void> {
-  const { environment } = deployment;
-  const handlerHint =
-    environment.handlers.length > 0
-      ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
-      : '';
-  for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await getAsOperator<{ timeline: { step: string; outcome?: string; text: string }[] }>(
-      deployment,
-      `intents/${id}/timeline`,
-    );
-    if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
-      throw new StageFailure(
-        'app',
-        `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.deployCommand}\` first.`,
-      );
-    const lastEventWith = (outcome: string): string | undefined =>
-      body.timeline?.findLast((step) => step.outcome === outcome)?.text;
-    const refused = lastEventWith('given_up') ?? lastEventWith('refused');
-    if (refused) throw new StageFailure('app', `${refused} ${endpointAdvice(environment, refused)}`);
-    if (status === 200 && !lastEventWith('on_its_way'))
-      return sayPart('app', lastEventWith('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
-    if (Date.now() - started > waitMs)
-      throw new StageFailure(
-        'app',
-        `The mail's events have not reached the app's endpoint. \`npx sealpost undelivered-events --env ${environment.title}\` says why.`,
-      );
-  }
 }
 
 function tokenRefused(environment: Environment, url: string, kind: TokenKind): string {

@@ -6,31 +6,30 @@ import { withVariables } from '../lib/shell.mjs';
 import { migrate } from '../lib/stack.mjs';
 import type { Environment } from './environment.ts';
 import { readDeployedFile } from './secrets.ts';
-import { readSettings, sharedDatabase } from './settings.ts';
+import { readSettings } from './settings.ts';
+import { sharedDatabase } from './wiring.ts';
 import { requestJson } from './worker.ts';
 
-/**
- * The queries for `hasMails`, `hasFiles`, `isOpen` and `createdAt`. They are separate, because an empty database or an
- * earlier schema lacks some of their tables and columns. `intent_keys` holds mails' idempotency keys, `object` is a key
- * in R2, and closing a database raises `serves_from` above 1.
- */
-const STATE_QUERIES = [
-  'SELECT 1 FROM intent_keys LIMIT 1',
-  'SELECT 1 FROM attachments WHERE object IS NOT NULL LIMIT 1',
-  'SELECT 1 FROM schema_migrations WHERE version = 1 AND serves_from = 1',
-  'SELECT applied_at FROM schema_migrations WHERE version = 1',
-];
+/** These are separate queries, because an empty database or an earlier schema lacks some tables and columns. */
+const STATE_QUERIES = {
+  // This table holds the mails' idempotency keys.
+  hasMails: 'SELECT 1 FROM intent_keys LIMIT 1',
+  // `object` is a key in R2.
+  hasFiles: 'SELECT 1 FROM attachments WHERE object IS NOT NULL LIMIT 1',
+  // Closing a database raises `serves_from` above 1.
+  isOpen: 'SELECT 1 FROM schema_migrations WHERE version = 1 AND serves_from = 1',
+  createdAt: 'SELECT applied_at FROM schema_migrations WHERE version = 1',
+};
 
-/**
- * The queries for `keyIds` and `recipient`, which show which hashing secrets the stored mails need. They may scan a
- * table, so they run only if the Worker lacks a secret. `letters` holds mails' contents, and `resend = 0` skips the
- * mails that an operator sent again.
- */
-const SECRET_QUERIES = [
-  'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
-  `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
+/** These show which hashing secrets the mails need. They may scan a table, so they run only if the Worker lacks one. */
+const SECRET_QUERIES = {
+  // `resend = 0` skips the mails that an operator sent again.
+  keyIds:
+    'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
+  // `letters` holds the mails' contents.
+  recipient: `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
    FROM outbox CROSS JOIN letters ON outbox_id = id WHERE iif(json_valid(body), body ->> '$.to.email', NULL) NOTNULL ORDER BY seq DESC LIMIT 1`,
-];
+};
 
 export interface Turso {
   hasMails: boolean;
@@ -70,35 +69,40 @@ export async function readTurso(
   lacksSecret = false,
 ): Promise<{ turso?: Turso; tursoFault?: string }> {
   if (environment.object) return {};
-  const queries = lacksSecret ? [...STATE_QUERIES, ...SECRET_QUERIES] : STATE_QUERIES;
-  const { status, body, error } = await execute(environment, token, queries);
+  const queries = lacksSecret ? { ...STATE_QUERIES, ...SECRET_QUERIES } : STATE_QUERIES;
+  const { status, body, error } = await execute(environment, token, Object.values(queries));
   if (networkAdvice(error))
     return { tursoFault: `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.` };
-  const results = queries.map((_, at) => body.results?.[at]);
+  const names = Object.keys(queries);
+  const results = names.map((_, at) => body.results?.[at]);
   if (!results.every(isConclusive)) {
     const why = [400, 401, 403].includes(status)
       ? 'refuses the token'
       : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
     return { tursoFault: `Nothing was uploaded: the database ${why}. ${newTokenAdvice(environment)}` };
   }
-  const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
-    (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
+  const { hasMails, hasFiles, isOpen, createdAt, keyIds, recipient } = Object.fromEntries(
+    names.map((name, at) => [name, results[at]?.response?.result?.rows?.[0]?.[0]?.value]),
   );
-  // Two environments must not share a database. Compare its creation time with those that earlier deployments saved on
-  // this machine. A copy of another environment's database has the same time, and is refused too.
-  const other =
-    createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
+  const other = createdAt && findOtherOwner(environment, createdAt);
   if (other) return { tursoFault: `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.` };
   const turso = {
     hasMails: Boolean(hasMails),
     hasFiles: Boolean(hasFiles),
     isOpen: Boolean(isOpen),
     createdAt,
-    keyIds: ids?.split(','),
-    recipient: sample && JSON.parse(sample),
+    keyIds: keyIds?.split(','),
+    recipient: recipient && JSON.parse(recipient),
   };
   return { turso };
 }
+
+/**
+ * Finds another environment that has this database, or a copy of it, by the creation times that earlier deployments
+ * saved on this machine.
+ */
+const findOtherOwner = (environment: Environment, createdAt: string) =>
+  environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
 
 /** Returns the database's `createdAt`. */
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {

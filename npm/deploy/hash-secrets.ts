@@ -5,36 +5,49 @@ import { Failure } from '../lib/say.mjs';
 import type { Turso } from './database.ts';
 import type { Facts } from './facts.ts';
 
-/** Fails if the secrets in `upload` do not fit. With `--leave-mails`, or if untestable, they only get a warning. */
-export function checkHashSecrets(
-  { environment, running, flag }: Facts,
-  upload: Record<string, string>,
-  { keyIds = [], recipient }: Turso,
-): string[] {
-  const { KEY_SECRETS: keySecrets, RECIPIENT_SECRET: recipientSecret } = upload;
-  const harm =
-    'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
-  const mismatches = [];
-  // KEY_SECRETS is a list of `id:secret`, and `keyIds` names the entries with which the mail was recorded.
-  const missingIds = keyIds.filter((id) => keySecrets?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
-  if (missingIds.length > 0) mismatches.push(`${missingIds.join(' and ')}, which this KEY_SECRETS lacks`);
-  if (recipientSecret && recipient && recipientHash(recipientSecret, recipient.address) !== recipient.hash)
-    mismatches.push('another RECIPIENT_SECRET');
+const HARM =
+  'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
+
+/** Fails if the secrets in `upload` do not fit. With `--leave-mails`, or if untestable, it returns a warning. */
+export function checkHashSecrets(facts: Facts, upload: Record<string, string>, turso: Turso): string[] {
+  const { environment, flag } = facts;
+  const mismatches = describeMismatches(upload, turso);
   if (mismatches.length > 0) {
     const fault = `newest mail in ${environment.database} was recorded with ${mismatches.join(', and with ')}`;
-    if (flag === 'leave-mails') return [`the ${fault}. ${harm}`];
-    throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
+    if (flag === 'leave-mails') return [`the ${fault}. ${HARM}`];
+    throw new Failure(`The ${fault}. ${HARM}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.deployCommand} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
   }
-  // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
-  const untested = [];
-  // Of an uploaded KEY_SECRETS, only the ids were compared.
-  if (keySecrets || !running) untested.push('KEY_SECRETS');
-  const isRecipientSecretTrusted = recipientSecret ? recipient : running;
-  if (!isRecipientSecretTrusted) untested.push('RECIPIENT_SECRET');
+  const untested = untestedSecrets(facts, upload, turso);
   if (untested.length === 0) return [];
-  return [`the mails in ${environment.database} cannot confirm the value of ${untested.join(' and ')}. ${harm}`];
+  return [`the mails in ${environment.database} cannot confirm the value of ${untested.join(' and ')}. ${HARM}`];
+}
+
+/** Describes each secret with which the newest mail was recorded, and which the upload would replace. */
+function describeMismatches(
+  { KEY_SECRETS, RECIPIENT_SECRET }: Record<string, string>,
+  { keyIds = [], recipient }: Turso,
+): string[] {
+  const mismatches = [];
+  if (KEY_SECRETS !== undefined) {
+    // KEY_SECRETS is a list of `id:secret`, and `keyIds` names the entries with which the mail was recorded.
+    const entries = KEY_SECRETS.split(',');
+    const missingIds = keyIds.filter((id) => !entries.some((entry) => entry.trim().startsWith(`${id}:`)));
+    if (missingIds.length > 0) mismatches.push(`${missingIds.join(' and ')}, which this KEY_SECRETS lacks`);
+  }
+  if (RECIPIENT_SECRET && recipient && recipientHash(RECIPIENT_SECRET, recipient.address) !== recipient.hash)
+    mismatches.push('another RECIPIENT_SECRET');
+  return mismatches;
+}
+
+function untestedSecrets({ running }: Facts, upload: Record<string, string>, { recipient }: Turso): string[] {
+  return ['KEY_SECRETS', 'RECIPIENT_SECRET'].filter((name) => {
+    // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
+    if (!upload[name]) return !running;
+    // Of KEY_SECRETS, only the ids can be compared. RECIPIENT_SECRET can be tested if an address is stored.
+    return name === 'KEY_SECRETS' || !recipient;
+  });
 }
 
 /** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';
 import { Failure, sayPart } from '../lib/say.mjs';
 import { isWorkersBuilds } from './ci.ts';
-import { awaitsBackup } from './move.ts';
+import { awaitsBackup } from './start-condition.ts';
 import type { Deploying } from './steps.ts';
 import { faultOf, type Health, type JsonResponse, requestJson } from './worker.ts';
 

@@ -2,9 +2,11 @@
 import { Failure } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import type { Deployment } from './advice.ts';
+import { throwUnreadable } from './api-client.ts';
 import { addressIn } from './check-recipient.ts';
+import { loadEnvFiles } from './env-files.ts';
+import type { Environment } from './environment.ts';
 import { cloudflareSteps, domainOf, leavesEventsToProduction } from './events.ts';
-import { loadEnvFiles } from './settings.ts';
 
 export interface MissingEvent {
   /** True if the setup is correct, and Cloudflare may simply send no event for this recipient. */
@@ -29,18 +31,21 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
   try {
     loadEnvFiles(environment.name);
     const api = await new Account(environment, { isDeploying: false }).api();
-    // No result means that there is no subscription, unless the request failed (`api.fault`). In that case `failUnread`
-    // throws, and the `catch` below gives the advice.
-    if (!(await api.emailSubscription(queue, domain)))
-      return api.fault ? api.failUnread('its subscriptions') : unconnected;
+    const { result: subscription, fault } = await api.emailSubscription(queue, domain);
+    if (fault) throwUnreadable('its subscriptions', fault);
+    if (!subscription) return unconnected;
     if (await api.isVerifiedDestination(addressIn(recipient)))
       return { isExpected: true, advice: VERIFIED_ADDRESS_ADVICE };
     const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
     return { isExpected: false, advice };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
-    const advice = `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.\n${loginHint}`;
-    return { isExpected: false, advice };
+    return { isExpected: false, advice: adviceForBothCauses(environment, error) };
   }
+}
+
+/** The advice when Cloudflare could not be asked. */
+function adviceForBothCauses(environment: Environment, error: Failure): string {
+  const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
+  return `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.\n${loginHint}`;
 }

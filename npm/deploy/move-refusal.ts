@@ -1,6 +1,7 @@
 // The messages with which `deploy` refuses a change of database that could lose or repeat mails.
 import { Failure } from '../lib/say.mjs';
 import type { DatabaseChange } from './move.ts';
+import { isSameOrCopy } from './move.ts';
 
 export const copyAdvice = (deploy: string): string =>
   `A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
@@ -10,37 +11,41 @@ export function refuse(change: DatabaseChange): never {
   throw new Failure(explainRefusal(change));
 }
 
-/** `running` is the deployed version. Its `state` is its report on its database, and is missing without a response. */
-function explainRefusal({ environment, running: { name, database, state }, isSameOrCopy }: DatabaseChange): string {
+/** Names the first obstacle to the change, and the way around it. */
+function explainRefusal(change: DatabaseChange): string {
+  const { environment } = change;
+  const { name, database: oldDatabase, state } = change.running;
+  const newDatabase = environment.database;
   const deploy = environment.deployCommand;
   const envFlag = `--env ${environment.title}`;
   const leaveAdvice = `To go on without them, run \`${deploy} --leave-mails\`: waiting mails are then never sent, suppressions are lost, and repeated requests are second mails.`;
   const upgradeAdvice = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
   if (name !== environment.workerName)
-    return `wrangler.toml gives the Worker another name, and its mails are in ${database}. Nothing was uploaded.
+    return `wrangler.toml gives the Worker another name, and its mails are in ${oldDatabase}. Nothing was uploaded.
 Put the name back: the provider's events and the links in sent mails lead to it, too.
 ${leaveAdvice}`;
-  if (isSameOrCopy)
-    return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
+  if (isSameOrCopy(change))
+    return `${newDatabase} is ${oldDatabase} under another address, or a copy of it. Nothing was uploaded.
 To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
 If the old address is gone, and you are sure that this is no copy, run \`${deploy} --leave-mails\`.
 ${copyAdvice(deploy)}`;
   const what = state ? 'has mails' : 'may have mails';
-  const change = `wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
+  const summary = `wrangler.toml changes the database from ${oldDatabase} to ${newDatabase}, and the first ${what}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
   if (!state)
-    return `${change}
+    return `${summary}
 The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgradeAdvice}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leaveAdvice}`;
-  // Workers before 0.5.0 omit `move`.
-  if (state.move === undefined) return `${change}\n${upgradeAdvice}`;
-  // The old database is ready to move with the backup that it `expects`, so the obstacle is the new one.
-  if (state.expects)
-    return `${environment.database} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
+  const supportsMoves = state.move !== undefined;
+  if (!supportsMoves) return `${summary}\n${upgradeAdvice}`;
+  const isReadyToMove = Boolean(state.expects);
+  // With the old database ready, only the new one can be the obstacle.
+  if (isReadyToMove)
+    return `${newDatabase} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
   if (state.isClosed)
-    return `${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
-  return `${change} To move them, run:
+    return `${oldDatabase} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
+  return `${summary} To move them, run:
   npx sealpost backup --close --file mail.db ${envFlag}
   ${deploy}
   npx sealpost restore --file mail.db ${envFlag}

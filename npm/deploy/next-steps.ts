@@ -1,13 +1,13 @@
 // Prints the end of `deploy`'s output: warnings, where the tokens are, and what the user still has to do.
 import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
-import { howToDeploy } from './app/plan.ts';
+import { howToDeploy } from './app/pending.ts';
 import { isCi } from './ci.ts';
 import type { Environment } from './environment.ts';
 import { appSteps } from './events.ts';
-import { awaitsAnyBackup, awaitsBackup } from './move.ts';
 import { whoGetsMail } from './recipients.ts';
 import { deployedFilePath } from './secrets.ts';
+import { awaitsAnyBackup, awaitsBackup } from './start-condition.ts';
 import type { Deploying } from './steps.ts';
 
 /** `troubles` are the problems that the new version reports at `/health`. */
@@ -36,13 +36,15 @@ const savedTokensApply = ({ saved, origins }: Deploying['secrets']) =>
 /** Lists the apps that send over a service binding, and so need no token. */
 const boundAppsOf = ({ config }: Environment) => parseSettings(config.vars).boundApps.join(', ');
 
-/** `running` is the previous version, and has a `state` only if it accepted this machine's admin token. */
 function printTokenLocation({ environment, secrets, running, shell }: Deploying, troubles: string[]): void {
   const tokens = boundAppsOf(environment)
     ? "Sealpost's own secrets and tokens"
     : 'The tokens of your app and of its operators';
+  // Only a version that accepts this machine's admin token gives a report.
+  const isUnconfirmed = running && !running.state;
+  const uploadedKeys = 'KEY_SECRETS' in secrets.upload;
   // A first deployment that failed here and was finished elsewhere leaves secrets that the Worker never got.
-  if (savedTokensApply(secrets) && running && !running.state && !secrets.origins.KEY_SECRETS)
+  if (savedTokensApply(secrets) && isUnconfirmed && !uploadedKeys)
     say(
       `\nThe Worker has not confirmed the secrets in ${deployedFilePath(environment)}. Keep that file, and if another machine or CI has deployed this project, its secrets too.`,
     );
@@ -61,13 +63,13 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
     );
 }
 
-/** The new version refuses mail until the `awaited` backup is restored. */
+/** The new version refuses mail until a backup is restored. */
 function printRestoreSteps({ environment, running, databasePlan: { awaited, loss } }: Deploying): void {
   const wasAlreadyWaiting = awaited === running?.vars.AWAITED_BACKUP;
   const which = awaitsAnyBackup(awaited) ? 'your newest backup' : 'the backup that closed the former database';
   const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db --env ${environment.title}`;
   const leave = `To start empty, run \`${environment.deployCommand} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
-  // Fail if this run has discovered that mails were lost (`loss`), or if the previous version already waited
+  // Fail if this run has discovered that mails were lost, or if the previous version already waited
   // for the same restore. Otherwise CI would report success for a Worker that refuses mail.
   if (awaitsAnyBackup(awaited) && (loss || wasAlreadyWaiting))
     throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);

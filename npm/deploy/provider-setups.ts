@@ -1,8 +1,9 @@
 // A table of the mail providers for `deploy` and `check`: the secrets that each needs, and how its delivery events are
 // connected to the Worker.
+import { connectCloudflare } from './cloudflare-email.ts';
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
-import { connectCloudflare, connectResend, moveResend } from './providers.ts';
+import { connectResend, moveResend } from './resend.ts';
 import type { SecretPlan } from './secret-plan.ts';
 import { sesSteps } from './ses.ts';
 import type { Settings } from './settings.ts';

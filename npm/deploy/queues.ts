@@ -5,6 +5,8 @@ import { Environment } from './environment.ts';
 import type { Deploying } from './steps.ts';
 import { addTo, replaceIn } from './toml.ts';
 
+type CloudflarePlan = 'paid' | 'free';
+
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
@@ -15,29 +17,37 @@ const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
 /** Creates the queues that are missing. */
-export async function createQueues({ account, environment, queues: existing }: Deploying): Promise<void> {
-  let isFreePlan = false;
+export async function createQueues(deploying: Deploying): Promise<void> {
+  const { account, environment, queues: existing } = deploying;
+  let plan: CloudflarePlan | undefined;
   for (const queue of environment.queueNames) {
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
     const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
-    if (isFreePlan) await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-    else if (!(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }))) {
-      // Cloudflare has refused the settings. The limits are lowered before the second attempt, because a run after a
-      // crash would skip an existing queue, and so never detect the plan.
-      isFreePlan = true;
-      if (!jurisdiction) fitFreePlan(environment);
-      await account.createQueue(queue, RETENTION_S.free, jurisdiction);
-      // Cloudflare might have refused the jurisdiction instead. Only this success proves that it was the retention.
-      if (jurisdiction) fitFreePlan(environment);
-    }
+    if (plan === 'free') await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+    else plan = await createAndDetectPlan(deploying, queue, jurisdiction);
     sayPart('queue', `${queue} was made${jurisdiction ? ` in the jurisdiction ${jurisdiction}` : ''}`);
   }
 }
 
+/** Creates a queue with the longest retention that Cloudflare accepts, and fits wrangler.toml to a free plan. */
+async function createAndDetectPlan(
+  { account, environment }: Deploying,
+  queue: string,
+  jurisdiction?: string,
+): Promise<CloudflarePlan> {
+  if (await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true })) return 'paid';
+  // The limits are lowered first, because a run after a crash would skip an existing queue, and never detect the plan.
+  if (!jurisdiction) fitFreePlan(environment);
+  await account.createQueue(queue, RETENTION_S.free, jurisdiction);
+  // Cloudflare might have refused the jurisdiction instead. Only this success proves that it was the retention.
+  if (jurisdiction) fitFreePlan(environment);
+  return 'free';
+}
+
 /** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */
 export function freePlanWarnings({ object, config }: Environment): string[] {
-  // `object` is set if the database is the Durable Object, the only kind that has this limit.
+  // Only a Durable Object has this limit.
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
   const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
   return object && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
@@ -45,7 +55,7 @@ export function freePlanWarnings({ object, config }: Environment): string[] {
     : [];
 }
 
-/** Lowers the limits in wrangler.toml, and reads the file again. If an edit has failed, the user must make it. */
+/** Lowers the limits in wrangler.toml. */
 function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
   lower(environment.varsTable, 'SUBREQUEST_BUDGET');
@@ -55,24 +65,26 @@ function fitFreePlan(environment: Environment): void {
       environment.varsTable,
       `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`,
     );
-  const fitted = new Environment(environment.name);
+  checkLimits(new Environment(environment.name));
+  sayPart(
+    'plan',
+    `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}. Commit that change. This plan is for trying Sealpost; production needs Workers Paid.`,
+  );
+}
+
+/** Checks the edited wrangler.toml. If an edit has failed, the user must make it. */
+function checkLimits(fitted: Environment): void {
   const isTooLarge = fitted.config.queues.consumers.some(
     ({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size,
   );
   const editByHand = (edit: string) =>
-    new Failure(
-      `Your account is on Cloudflare's free plan: set ${edit} in wrangler.toml, and ${environment.deployAgain}.`,
-    );
+    new Failure(`Your account is on Cloudflare's free plan: set ${edit} in wrangler.toml, and ${fitted.deployAgain}.`);
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET)
     throw editByHand(
       `max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET}`,
     );
   const hasFittingLimit = Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB;
   if (fitted.object && !hasFittingLimit) throw editByHand(`DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB}`);
-  sayPart(
-    'plan',
-    `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}. Commit that change. This plan is for trying Sealpost; production needs Workers Paid.`,
-  );
 }
 
 /** Lowers one key of a table to the free plan's limit. */

@@ -7,18 +7,16 @@
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
-import { withSecrets } from '../lib/webhook.mjs';
 import { isCi, isWorkersBuilds } from './ci.ts';
 import type { Facts } from './facts.ts';
 import { exampleValues, providersInUse } from './provider-setups.ts';
 import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
+import { APP_WEBHOOK, planSigningSecrets } from './signing-secrets.ts';
 import { sha256 } from './tokens/token.ts';
 
 /** The size of a generated secret, and the minimum length of a token that the user supplies. */
 const SECRET_BYTES = 32;
-
-const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 
@@ -64,6 +62,13 @@ export class SecretPlan {
     return this.#facts.secretNames.includes(name) || name in this.upload;
   }
 
+  /** Lists the uploaded secrets whose values come from `origin`, for a message. */
+  namesFrom(origin: string): string {
+    return Object.keys(this.origins)
+      .filter((name) => this.origins[name] === origin)
+      .join(', ');
+  }
+
   /**
    * Adds `KEY_SECRETS` and `RECIPIENT_SECRET` unless the Worker has them. Stored idempotency keys and suppressions are
    * hashed with these two, so new values are refused if there are earlier mails. `earlierMails` is then the sentence
@@ -73,50 +78,61 @@ export class SecretPlan {
     const { environment, shell, saved } = this.#facts;
     // Each secret's name at Cloudflare, and its key in the file.
     const hashSecrets = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
-    for (const [name, key] of hashSecrets.filter(([each]) => !this.has(each))) {
-      if (earlierMails && !shell[name] && !saved[key])
+    for (const [name, fileKey] of hashSecrets.filter(([each]) => !this.has(each))) {
+      if (earlierMails && !shell[name] && !saved[fileKey])
         throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
 Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePath(environment)}. With those, run:
   ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.deployCommand)}`);
-      if (shell[name] && saved[key] && shell[name] !== saved[key])
-        throw new Failure(`${name} of this shell is not ${key} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
+      if (shell[name] && saved[fileKey] && shell[name] !== saved[fileKey])
+        throw new Failure(`${name} of this shell is not ${fileKey} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
       // KEY_SECRETS is a list of `id:secret`, and `k1` is the first id.
-      this.#set(name, shell[name] ?? saved[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
+      this.#set(name, shell[name] ?? saved[fileKey] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, {
+        fileKey,
+      });
     }
   }
 
-  /** Adds a secret to the upload, and to the file under `key`. Its origin is inferred by comparing the values. */
-  #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
+  /** Adds a secret to the upload and to the file. Its origin is inferred by comparing the values. */
+  #set(
+    name: string,
+    value: string,
+    { fileKey = name, uploadedValue = value, shellValue = this.#facts.shell[name] } = {},
+  ): void {
     if (value === shellValue) this.origins[name] = 'shell';
-    else this.origins[name] = value === this.saved[key] ? 'file' : 'generated';
-    this.upload[name] = value;
-    this.saved[key] = value;
+    else this.origins[name] = value === this.saved[fileKey] ? 'file' : 'generated';
+    this.upload[name] = uploadedValue;
+    this.saved[fileKey] = value;
   }
 
-  /**
-   * Adds a secret that only the user can supply. It is optional unless `source` says where to find it. `examples` are
-   * the variables in the command that is suggested if it is missing.
-   */
-  #addCredential(name: string, source?: string, examples = { [name]: '…' }): void {
-    const { environment, shell, running } = this.#facts;
+  /** Adds a credential, or fails with where to find it (`source`) and a command that sets `examples`. */
+  #addRequired(name: string, source: string, examples = { [name]: '…' }): void {
+    const { environment } = this.#facts;
     // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
     if (environment.variable(name)) return;
-    // The file does not bring back an optional secret that the running Worker lacks.
-    const mayBeDeletedOnPurpose = !source && running?.name === environment.workerName;
-    const savedValue = this.has(name) || mayBeDeletedOnPurpose ? undefined : this.saved[name];
-    const value = shell[name] ?? savedValue;
-    if (value) this.#set(name, value);
+    this.#addIfSupplied(name, this.saved[name]);
     // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
     const isAvailable = name === 'DATABASE_TOKEN' ? this.saved[name] : this.has(name);
-    if (source && !isAvailable)
-      throw new MissingSecret(name, source, withVariables(examples, environment.deployCommand));
+    if (!isAvailable) throw new MissingSecret(name, source, withVariables(examples, environment.deployCommand));
+  }
+
+  #addOptional(name: string): void {
+    const { environment, running } = this.#facts;
+    if (environment.variable(name)) return;
+    // The file does not bring back an optional secret that the running Worker lacks.
+    const mayBeDeletedOnPurpose = running?.name === environment.workerName;
+    this.#addIfSupplied(name, mayBeDeletedOnPurpose ? undefined : this.saved[name]);
+  }
+
+  #addIfSupplied(name: string, savedValue: string | undefined): void {
+    const value = this.#facts.shell[name] ?? (this.has(name) ? undefined : savedValue);
+    if (value) this.#set(name, value);
   }
 
   #addTursoToken(): void {
     const { environment, running } = this.#facts;
-    this.#addCredential('DATABASE_TOKEN', `\`turso db tokens create ${environment.workerName}\` prints it`);
+    this.#addRequired('DATABASE_TOKEN', `\`turso db tokens create ${environment.workerName}\` prints it`);
     // After a change of database, the Worker's token belongs to the old one, so the file's value does replace it.
     if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.saved.DATABASE_TOKEN ?? '');
   }
@@ -124,19 +140,19 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   #addProviderCredentials(settings: Settings): void {
     const { environment, shell } = this.#facts;
     for (const { secrets = {}, optionalSecrets = [], warning } of providersInUse(settings)) {
-      for (const [name, { source }] of Object.entries(secrets))
-        this.#addCredential(name, source, exampleValues(secrets));
+      for (const [name, { source }] of Object.entries(secrets)) this.#addRequired(name, source, exampleValues(secrets));
       for (const name of optionalSecrets) {
         // A saved session token does not fit newly supplied credentials.
         if (Object.keys(secrets).some((each) => shell[each])) delete this.saved[name];
-        this.#addCredential(name);
+        this.#addOptional(name);
       }
       const text = warning?.(this, environment);
       if (text) this.warnings.push(text);
     }
     const accountKeySource = 'the rule resend= needs a key with full access, from https://resend.com/api-keys';
-    this.#addCredential('RESEND_ACCOUNT_KEY', settings.needsAccountKey ? accountKeySource : undefined);
-    this.#addCredential('WEBHOOK_SECRETS');
+    if (settings.needsAccountKey) this.#addRequired('RESEND_ACCOUNT_KEY', accountKeySource);
+    else this.#addOptional('RESEND_ACCOUNT_KEY');
+    this.#addOptional('WEBHOOK_SECRETS');
     // An app that uses Resend's SDK with Sealpost has its own token in RESEND_API_KEY, which is easily passed here.
     const key = this.upload.RESEND_API_KEY;
     if (key && (key.startsWith('producer_') || key === shell.SEALPOST_PRODUCER_TOKEN))
@@ -145,48 +161,11 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       );
   }
 
-  /**
-   * Adds `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events, one for each app's webhook.
-   *
-   * The list can only be replaced as a whole. Suppose that a colleague has added the webhook `shop`, and this machine
-   * now adds `blog`: uploading the list from its outdated file would lose the secret of `shop`. So a list is uploaded
-   * only if the user has passed it, the Worker has none, or the Worker confirms it by reporting the same hash.
-   */
   #addSigningSecrets(): void {
-    const { environment, shell, saved, running } = this.#facts;
-    const { endpoints } = environment;
-    const passedList = shell[APP_WEBHOOK];
-    if (!passedList && endpoints.length === 0) return;
-    // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
-    const deployedHash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
-    const localList = passedList ?? saved[APP_WEBHOOK];
-    const matchesWorker = localList && deployedHash === sha256(localList);
-    // The user may have edited the list in the file. That is safe if the Worker still has this machine's last upload.
-    const isEditOfLastUpload = localList && !passedList && deployedHash && deployedHash === saved.appWebhookSha256;
-    const isSafeToReplace = !this.has(APP_WEBHOOK) || Boolean(matchesWorker || isEditOfLastUpload);
-
-    // `withSecrets` generates an entry for each endpoint that has none.
-    const completeList = withSecrets(endpoints, localList);
-    const deployedEndpoints = endpoints.filter(({ name }) => running?.endpoints.includes(name));
-    // If it had to generate one for a deployed endpoint, the passed list is incomplete.
-    if (passedList && !isSafeToReplace && withSecrets(deployedEndpoints, passedList) !== passedList)
-      throw new Failure(
-        `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
-      );
-
-    this.hasSigningSecrets = Boolean(passedList) || isSafeToReplace;
-    if (this.hasSigningSecrets) {
-      const differsFromWorker = !this.has(APP_WEBHOOK) || sha256(completeList) !== deployedHash;
-      if (completeList && (passedList || differsFromWorker)) this.#set(APP_WEBHOOK, completeList);
-      return;
-    }
-    // The file's list may be outdated, so it is not uploaded. Warn if that skips a change.
-    const addsEndpoint = deployedEndpoints.length < endpoints.length;
-    const listDiffers = localList && sha256(completeList) !== (deployedHash ?? saved.appWebhookSha256);
-    if (addsEndpoint || listDiffers)
-      this.warnings.push(
-        `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
-      );
+    const { isKnownHere, listToUpload, warning } = planSigningSecrets(this.#facts);
+    this.hasSigningSecrets = isKnownHere;
+    if (listToUpload) this.#set(APP_WEBHOOK, listToUpload);
+    if (warning) this.warnings.push(warning);
   }
 
   /** Gives a Worker that has none its first token for an app (`producer`) or an operator. Only a hash is uploaded. */
@@ -194,7 +173,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const { environment, shell, saved, secretNames } = this.#facts;
     const stem = `${kind.toUpperCase()}_TOKEN`;
     const listName = `${stem}S`;
-    const key = `${kind}Token`;
+    const fileKey = `${kind}Token`;
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(listName)) return;
     // Only CI may supply the token, because a developer's shell may hold that of another deployment.
     const shellValue = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
@@ -203,12 +182,11 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       throw new Failure(
         `SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`,
       );
-    let token = shellValue ?? saved[key];
+    let token = shellValue ?? saved[fileKey];
     // Cloudflare's CI keeps no file, so a token that it generated would be lost.
     if (!isWorkersBuilds(shell)) token ??= `${kind}_${random('base64url')}`;
     if (!token) return;
-    // The file gets the token itself. The upload's value is then replaced by its hash, under the name `app` for an app.
-    this.#set(listName, token, key, shellValue);
-    this.upload[listName] = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
+    const uploadedValue = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
+    this.#set(listName, token, { fileKey, uploadedValue, shellValue });
   }
 }

@@ -1,11 +1,8 @@
-// Reads and writes `.sealpost/deployed.json`, in which this machine keeps the secrets of a deployment, and prompts for
-// secrets that are missing.
+// Reads and writes `.sealpost/deployed.json`, in which this machine keeps the secrets of a deployment.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { createInterface } from 'node:readline/promises';
-import { Writable } from 'node:stream';
 import { stackHome } from '../lib/paths.mjs';
-import { Failure, say } from '../lib/say.mjs';
+import { Failure } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
 /** The secrets, and notes such as `workerUrl`. They may be stale if someone has since deployed from another machine. */
@@ -39,15 +36,4 @@ export function writeDeployedFile(environment: Environment, deployedFile: Deploy
  */
 export function adminTokens(deployedFile: DeployedFile): string[] {
   return [deployedFile.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
-}
-
-/** Asks for a secret without showing it. */
-export async function promptForSecret(question: string): Promise<string> {
-  process.stdout.write(question);
-  const mutedOutput = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const lines = createInterface({ input: process.stdin, output: mutedOutput, terminal: true });
-  const answer = (await lines.question('')).trim();
-  lines.close();
-  say('');
-  return answer;
 }

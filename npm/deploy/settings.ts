@@ -1,15 +1,13 @@
-// Validates wrangler.toml before `deploy` uploads anything: its variables, with the Worker's own parser, and its
-// queues, bindings and separation from other environments.
-import { bindingsAsSettings, checkSettings, parseSettings } from '../lib/parser.mjs';
+// Validates the variables in wrangler.toml with the Worker's own parser, before `deploy` uploads anything.
+import { bindingsAsSettings, checkSettings, type Fault, parseSettings } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
-import { OF_WRANGLER, unreadFiles, unreadSettings } from '../lib/unread.mjs';
-import { envFiles, hiddenIn, readEnvFiles } from '../lib/wrangler.mjs';
-import { type Environment, findEnvironment, OBJECT_CLASS } from './environment.ts';
+import { unreadSettings } from '../lib/unread.mjs';
+import { hiddenIn } from '../lib/wrangler.mjs';
+import type { Environment } from './environment.ts';
 import { PROVIDER_SETUPS } from './provider-setups.ts';
 import { freePlanWarnings } from './queues.ts';
-import { hostOf } from './url.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {
@@ -73,29 +71,16 @@ export function readSettings(
   secrets: Record<string, string> = {},
   deployed?: string[],
 ): Settings {
-  const { vars, send_email: senders, services = [] } = environment.config;
-  const bindings = [
-    ...senders.map(({ name }) => name),
-    ...services.map(({ binding }) => binding),
-    environment.object?.name ?? [],
-  ].flat();
-  // Null marks a setting that exists as a secret, with an unknown value. Until the secrets are listed, MAIL_FROM may be
-  // one.
-  const secretSender = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
-  const values = { ...secretSender, ...bindingsAsSettings(bindings), ...vars, ...secrets };
+  const { vars } = environment.config;
+  const values: Record<string, unknown> = { ...bindingsAsSettings(bindingNames(environment)), ...vars, ...secrets };
+  // Null tells the parser that a setting exists as a secret, with an unknown value.
+  const maySenderBeSecret = !deployed || deployed.includes('MAIL_FROM');
+  if (maySenderBeSecret) values.MAIL_FROM ??= null;
   const { settings, fault } = checkSettings(values, compileProject().families);
   const warnings = unreadSettings(environment.name, deployed);
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
-  const lacksBinding = `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"`;
-  // The warnings list variables that nothing reads, one of which may be the missing setting misspelt. `hiddenIn` points
-  // out an invisible character in the value.
-  if (fault)
-    throw refusal(environment, [
-      fault.setting === 'EMAIL'
-        ? lacksBinding
-        : fault.message + hiddenIn({ lineText: environment.variable(fault.setting) }),
-      ...warnings,
-    ]);
+  // The warnings list variables that nothing reads, one of which may be the missing setting misspelt.
+  if (fault) throw refusal(environment, [explainFault(environment, fault), ...warnings]);
   const parsedSettings = settings as Settings;
   const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
   return {
@@ -107,16 +92,19 @@ export function readSettings(
   };
 }
 
-/**
- * Loads wrangler's own variables from the .env files, so that `deploy` uses the same Cloudflare account as wrangler.
- * Returns warnings about the files' other contents.
- */
-export function loadEnvFiles(environmentName: string): string[] {
-  const { name } = findEnvironment(environmentName);
-  // With `true`, the process's own variables take precedence over the files.
-  for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true)))
-    if (OF_WRANGLER.test(variable)) process.env[variable] = value;
-  return unreadFiles(name);
+function bindingNames({ config: { send_email: senders, services = [] }, object }: Environment): string[] {
+  return [
+    ...senders.map(({ name }) => name),
+    ...services.map(({ binding }) => binding),
+    ...(object ? [object.name] : []),
+  ];
+}
+
+function explainFault(environment: Environment, { setting, message }: Fault): string {
+  if (setting === 'EMAIL')
+    return `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"`;
+  const invisibleCharacterHint = hiddenIn({ lineText: environment.variable(setting) });
+  return message + invisibleCharacterHint;
 }
 
 /** Validates a sender's address as `MAIL_FROM`. Returns the mistake, if any. */
@@ -137,67 +125,7 @@ export function rulesFault(rules: string): string | undefined {
     : `names a family that families.toml does not have: "${unknownFamily}"`;
 }
 
-/** Fails if the Worker would start but send no mail, or would share resources with another environment. */
-export function checkWiring(environment: Environment, settings: Settings): void {
-  const faults = bindingFaults(environment);
-  const host = hostOf(settings.publicUrl);
-  if (host.endsWith('.workers.dev') && !host.startsWith(`${environment.workerName}.`))
-    faults.push(
-      `PUBLIC_URL is the address of another Worker; this one's is https://${environment.workerName}.SUBDOMAIN.workers.dev`,
-    );
-  for (const other of environment.others()) faults.push(...sharedWith(environment, other));
-  if (faults.length > 0) throw refusal(environment, faults);
-}
-
-function bindingFaults(environment: Environment): string[] {
-  const { queues, triggers } = environment.config;
-  const faults: string[] = [];
-  for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
-    const queue = environment.trimmedVariable(variable);
-    if (queue && !environment.queueNames.includes(queue))
-      faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
-  }
-  const mainQueue = environment.trimmedVariable('QUEUE_NAME');
-  if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === mainQueue))
-    faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
-  const { object, config } = environment;
-  const isDeclared =
-    config.exports?.[OBJECT_CLASS] ||
-    config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
-  // With `script_name`, the class is declared by another Worker.
-  if (object && (object.class_name !== OBJECT_CLASS || !(isDeclared || object.script_name)))
-    faults.push(
-      `the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`,
-    );
-  if (!triggers.crons?.length) faults.push('[triggers] needs crons = ["* * * * *"], or the relay never runs');
-  return faults;
-}
-
-function sharedWith(environment: Environment, other: Environment): string[] {
-  const shared = environment.queueNames.filter((queue) => other.queueNames.includes(queue));
-  const faults = shared.map(
-    (queue) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`,
-  );
-  if (environment.workerName === other.workerName)
-    faults.push(
-      `${other.title} has the same Worker name, ${other.workerName}, and would be replaced: give the one that is not deployed another \`name\``,
-    );
-  else if (environment.database === other.database) faults.push(sharedDatabase(environment, other));
-  if (environment.filesAt && environment.filesAt === other.filesAt)
-    faults.push(
-      `${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`,
-    );
-  return faults;
-}
-
-/** The message for two environments that name the same database. */
-export function sharedDatabase(environment: Environment, other: Environment): string {
-  // The advice is to give the new database to a named environment, not to the top level.
-  const second = environment.name ? environment : other;
-  return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.workerName}\` makes one for ${second.title}`;
-}
-
-function refusal(environment: Environment, faults: string[]): Failure {
+export function refusal(environment: Environment, faults: string[]): Failure {
   const list = faults.map((fault) => `  ${fault}`).join('\n');
   return new Failure(
     `wrangler.toml waits for you, under [${environment.varsTable}]:\n${list}\nNothing was uploaded. Then ${environment.deployAgain}.`,

@@ -31,7 +31,7 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
  * deployment. The options are:
  * - `shop`: the app at Cloudflare, or null if it is not deployed.
  * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
- * - `local`: undefined if there is no app folder, or the error if it is unreadable.
+ * - `hasReadableApp`: false if there is no app folder, or if it is unreadable. `localFault` then has the error.
  * - `events` and `vars`: Sealpost's service bindings and variables.
  * - `deployedBinding` and `deployedVars`: the `APP_EVENTS` binding and the variables of a running Sealpost.
  * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
@@ -50,7 +50,9 @@ function plan({
   deployedBinding,
   deployedVars,
   hasCloudflarePlugin = true,
-  ...app
+  hasReadableApp = true,
+  localFault,
+  productionWorkers = [],
 } = {}) {
   const world = new World();
   const machine = { ...newMachine({ RESEND_API_KEY: 're_key' }), vars: { BINDING_APPS: 'shop', ...deployedVars } };
@@ -73,7 +75,10 @@ function plan({
     hasCloudflarePlugin,
     scripts: { ...SCRIPTS, ...scripts },
   };
-  return planOf({ ...facts, app: { ...facts.app, local, workers: { shop }, ...app } });
+  return planOf({
+    ...facts,
+    app: { local: hasReadableApp ? local : undefined, localFault, workers: { shop }, productionWorkers },
+  });
 }
 
 // The two forms of a deployed `APP_EVENTS`: a placeholder while the app does not exist, and the real binding.
@@ -103,7 +108,7 @@ test('a first deployment resumes where it was interrupted, and a later one keeps
   assert.equal(stepSummary({ deployedBinding: PLACEHOLDER_BINDING, shop: DEPLOYED_APP }), 'bound retry');
   assert.equal(stepSummary({ deployedBinding: REAL_BINDING, shop: DEPLOYED_APP }), 'bound');
   assert.equal(stepSummary({ events: [] }), 'bound run');
-  assert.equal(stepSummary({ local: undefined }), 'unbound bound');
+  assert.equal(stepSummary({ hasReadableApp: false }), 'unbound bound');
   assert.equal(stepSummary(STAGING), 'unbound run bound');
   assert.equal(plan(STAGING).pendingApp.env, 'staging');
 });
@@ -169,7 +174,7 @@ test('bindings that do not agree are refused', () => {
     [{ config: { account_id: 'other' } }, /another account_id/],
     [{ deployedBinding: REAL_BINDING }, /the deployed binding to shop would be lost/],
     [{ ...STAGING, events: [{ ...EVENTS_BINDING, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
-    [{ ...STAGING, local: undefined, productionWorkers: ['shop'] }, /gets the events of production/],
+    [{ ...STAGING, hasReadableApp: false, productionWorkers: ['shop'] }, /gets the events of production/],
   ])
     assert.throws(() => plan(options), refusal);
 });
@@ -195,7 +200,7 @@ test('an isolated app gets the same refusal, and is accepted with the binding re
   const isolatedApp = {
     deployedBinding: REAL_BINDING,
     shop: DEPLOYED_APP,
-    local: undefined,
+    hasReadableApp: false,
     deployedVars: { PRODUCER_RULES: 'shop: mails=own' },
   };
   const vars = { ...isolatedApp.deployedVars, BINDING_APPS: 'shop, blog' };
@@ -213,8 +218,14 @@ test('lost bindings and an unreadable app cause warnings, unless the app uses a 
     plan({ ...withToken, deployedBinding: REAL_BINDING }).warnings.join(),
     /APP_EVENTS no longer gets the events of shop.*BINDING_APPS no longer has shop/,
   );
-  assert.match(plan({ local: 'no JSON' }).warnings.join(), /neither checked nor deployed: no JSON/);
-  assert.deepEqual([stepSummary(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
+  assert.match(
+    plan({ hasReadableApp: false, localFault: 'no JSON' }).warnings.join(),
+    /neither checked nor deployed: no JSON/,
+  );
+  assert.deepEqual(
+    [stepSummary(withToken), plan({ ...withToken, hasReadableApp: false, localFault: 'no JSON' }).warnings],
+    ['bound', []],
+  );
 });
 
 test('an API error is not mistaken for a missing app', async (context) => {

@@ -6,11 +6,12 @@
 // version refuses mail until `bkp_1` is restored into B. The value `any_…` awaits any backup, and `none_…` awaits none.
 // These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';
+import { variablesOf } from '../../npm/deploy/database-plan.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
-import { runningOf } from '../../npm/deploy/facts.ts';
-import { awaitsBackup } from '../../npm/deploy/move.ts';
-import { makePlan, variablesOf } from '../../npm/deploy/plan.ts';
+import { makePlan } from '../../npm/deploy/plan.ts';
+import { awaitsBackup } from '../../npm/deploy/start-condition.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
+import { runningOf } from '../../npm/deploy/worker-version.ts';
 
 const SETTINGS = { providerOf: { notice: 'resend' }, fallback: null, warnings: [] };
 const VARS = {
@@ -19,6 +20,13 @@ const VARS = {
   QUEUE_NAME: 'outbox',
   DEAD_LETTER_QUEUE_NAME: 'dead',
 };
+
+export const TURSO_ONE = { DATABASE_URL: 'libsql://one.turso.io' };
+export const TURSO_TWO = { DATABASE_URL: 'libsql://two.turso.io' };
+/** The variables that select each database. The first two are Durable Objects. */
+export const DATABASES = [{}, { DATABASE_JURISDICTION: 'eu' }, TURSO_ONE, TURSO_TWO];
+/** The secrets that the user passes to a first deployment. */
+export const PASSED_SECRETS = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
 /** More than a day passes between two commands. */
 const STEP_MS = 100_000_000;
@@ -36,7 +44,7 @@ export class World {
   queues = [];
   /**
    * Every version that was ever deployed. Any of them may still respond to a request. A version has `bindings`,
-   * `secrets`, and `running`: what the planner reads from the bindings, such as its variables and database.
+   * `secrets`, and `described`: what the planner reads from the bindings, such as its variables and database.
    */
   versions = [];
   deployed;
@@ -46,17 +54,17 @@ export class World {
   reservation;
   databases = {};
 
-  databaseOf({ running }) {
-    return this.database(running.database);
+  databaseOf({ described }) {
+    return this.database(described.database);
   }
 
   /**
    * Returns a database, creating it if needed. A version keeps its `AWAITED_BACKUP` after the restore, so the database
-   * lists in `usedBackups` the values that no longer make a version wait.
+   * lists in `metConditions` the values that no longer make a version wait.
    */
   database(name) {
     // The planner identifies a database by `createdAt`, so any unique value will do.
-    this.databases[name] ??= { mails: [], usedBackups: [], createdAt: name };
+    this.databases[name] ??= { mails: [], metConditions: [], createdAt: name };
     return this.databases[name];
   }
 
@@ -66,14 +74,14 @@ export class World {
    */
   state(version) {
     const database = this.databaseOf(version);
-    const { AWAITED_BACKUP: awaitedSetting, DATABASE_EPOCH: epoch } = version.running.vars;
-    const unusedSetting = (!database.usedBackups.includes(awaitedSetting) && awaitedSetting) || undefined;
-    const awaits = awaitsBackup(unusedSetting) ? unusedSetting : undefined;
+    const { AWAITED_BACKUP: condition, DATABASE_EPOCH: epoch } = version.described.vars;
+    const isUnmet = condition && !database.metConditions.includes(condition);
+    const awaits = isUnmet && awaitsBackup(condition) ? condition : undefined;
     return {
       awaits,
       holdsData: database.mails.length > 0,
       isClosed: Boolean(database.isClosed || awaits),
-      expects: (unusedSetting ? awaits : database.closingBackupId) ?? null,
+      expects: (isUnmet ? awaits : database.closingBackupId) ?? null,
       // Only versions from before a move see the database as moved.
       move: database.move?.epoch > Number(epoch) ? database.move : null,
       createdAt: database.createdAt,
@@ -82,46 +90,57 @@ export class World {
   }
 
   /** Imitates `backup --close`. Returns the backup file, or undefined if the command is refused. */
-  close(version) {
+  backupAndClose(version) {
     const database = this.databaseOf(version);
     const state = this.state(version);
     if (state.awaits || state.move) return undefined;
     // The database was in use under this version, so a `none_…` must not hide the closing backup from `expects`.
-    if (!state.isClosed) database.usedBackups.push(version.running.vars.AWAITED_BACKUP);
+    if (!state.isClosed) database.metConditions.push(version.described.vars.AWAITED_BACKUP);
     Object.assign(database, { isClosed: true, closingBackupId: `bkp_${this.now++}` });
     return { id: database.closingBackupId, mails: [...database.mails] };
   }
 
-  /**
-   * Imitates `restore` with a file, or `restore --reopen` without one. Returns 'open', 'paused' if the backup may be
-   * outdated, or undefined if the command is refused.
-   */
-  open(version, file) {
+  /** Imitates `restore`. Returns 'open', 'paused' if the backup may be outdated, or undefined if it is refused. */
+  restore(version, file) {
     const database = this.databaseOf(version);
     const { awaits, expects, move, holdsData } = this.state(version);
-    // A restore must not overwrite a database in use, and during a move it needs exactly the awaited backup.
-    const mayRestore = (database.isClosed || !holdsData) && (!awaits?.startsWith('bkp_') || awaits === file?.id);
-    // Reopening is safe if no other database was used since the closing, or if there is nothing to send or await.
-    const mayReopen = database.isClosed && (expects === database.closingBackupId || (!holdsData && !awaits));
-    if (move || !(file ? mayRestore : mayReopen)) return undefined;
-    const hasAllMails = !file || (expects === file.id && !database.usedBackups.includes(file.id));
-    database.usedBackups.push(
-      ...[version.running.vars.AWAITED_BACKUP, database.closingBackupId, file?.id].filter(Boolean),
-    );
+    const isInUse = !database.isClosed && holdsData;
+    const awaitsOtherBackup = awaits?.startsWith('bkp_') && awaits !== file.id;
+    if (move || isInUse || awaitsOtherBackup) return undefined;
+    const hasAllMails = expects === file.id && !database.metConditions.includes(file.id);
+    database.mails = [...file.mails];
+    database.metConditions.push(file.id);
+    this.#open(version);
+    return hasAllMails ? 'open' : 'paused';
+  }
+
+  /** Imitates `restore --reopen`. Returns 'open', or undefined if it is refused. */
+  reopen(version) {
+    const database = this.databaseOf(version);
+    const { awaits, expects, move, holdsData } = this.state(version);
+    if (move || !database.isClosed) return undefined;
+    const isUpToDate = expects === database.closingBackupId;
+    // If another database was used since the closing, this one must have nothing to send or await.
+    if (!isUpToDate && (holdsData || awaits)) return undefined;
+    this.#open(version);
+    return 'open';
+  }
+
+  #open(version) {
+    const database = this.databaseOf(version);
+    database.metConditions.push(...[version.described.vars.AWAITED_BACKUP, database.closingBackupId].filter(Boolean));
     Object.assign(database, {
       isClosed: false,
       closingBackupId: undefined,
       move: undefined,
-      mails: [...(file ?? database).mails],
     });
-    return hasAllMails ? 'open' : 'paused';
   }
 
   /** Deploys a version. Its secrets are those of the newest, with these changes. */
   publish(bindings, changes) {
     // The round trip through JSON drops the secrets that were set to undefined.
     const secrets = JSON.parse(JSON.stringify({ ...this.versions.at(-1)?.secrets, ...changes }));
-    this.deployed = { bindings, secrets, running: runningOf('sealpost', bindings) };
+    this.deployed = { bindings, secrets, described: runningOf('sealpost', bindings) };
     this.versions.push(this.deployed);
     this.branch = undefined;
     this.reservation = undefined;
@@ -136,7 +155,7 @@ export class World {
     const { isClosed } = this.state(version);
     return {
       status: isClosed ? 503 : 200,
-      body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.running.vars.DEPLOYMENT_ID },
+      body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.described.vars.DEPLOYMENT_ID },
     };
   }
 
@@ -147,60 +166,41 @@ export class World {
   }
 
   /**
-   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given.
+   * Begins a command on a machine: advances the clock, and returns the planner's input.
    * `respondingVersion` is a version that responds instead of the deployed one, and with `isDown` no version responds.
    */
-  facts({ shell, saved, vars, config }, { flag, respondingVersion = this.deployed, isDown } = {}) {
-    const resources = {
-      queues: { consumers: [{ queue: 'outbox' }] },
-      r2_buckets: [],
-      send_email: [],
-      durable_objects: { bindings: [{ name: 'DATABASE' }] },
-    };
-    const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...resources, ...config };
-    // Skip the constructor, which would read a real wrangler.toml.
-    const environment = Object.assign(Object.create(Environment.prototype), {
-      name: '',
-      config: project,
-      wrangler: (args) => `wrangler ${args}`,
-    });
+  facts(machine, { flag, respondingVersion = this.deployed, isDown } = {}) {
+    const environment = environmentOf(machine);
     const { deployed, queues } = this;
-    const hasAdminToken =
-      deployed &&
-      [saved.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
-        Object.values(deployed.secrets).includes(sha256(`${token}`)),
-      );
-    const running = deployed && {
-      ...deployed.running,
-      isNewest: !this.branch && deployed === this.versions.at(-1),
-      // The database's state is available only with an admin token, and only if the deployed version responds.
-      ...(hasAdminToken && respondingVersion === deployed && !isDown && { state: this.state(deployed) }),
-    };
-    const targetDatabase = this.databases[environment.database];
-    const turso = vars.DATABASE_URL && {
-      hasMails: targetDatabase?.mails.length > 0,
-      isOpen: Boolean(targetDatabase) && !targetDatabase.isClosed,
-      createdAt: targetDatabase?.createdAt,
-    };
-    const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
-    const newest = this.branch ?? this.versions.at(-1)?.running;
-    const health = isDown ? { status: 502, body: {} } : this.health(respondingVersion);
+    const doesDeployedRespond = respondingVersion === deployed && !isDown;
     this.now += STEP_MS;
     return {
       environment,
       flag,
-      shell,
-      saved,
+      shell: machine.shell,
+      saved: machine.saved,
       now: this.now,
       queues,
       hasBucket: false,
       bindings: deployed?.bindings ?? this.reservation,
-      secretNames,
-      running,
-      newest,
-      health,
-      turso,
+      secretNames: Object.keys(this.versions.at(-1)?.secrets ?? {}),
+      running: deployed && this.#runningFacts(machine, doesDeployedRespond),
+      newest: this.branch ?? this.versions.at(-1)?.described,
+      health: isDown ? { status: 502, body: {} } : this.health(respondingVersion),
+      turso: machine.vars.DATABASE_URL && tursoFacts(this.databases[environment.database]),
       app: { workers: {}, productionWorkers: [] },
+    };
+  }
+
+  #runningFacts({ saved, shell }, doesRespond) {
+    const { deployed } = this;
+    const hasAdminToken = [saved.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
+      Object.values(deployed.secrets).includes(sha256(`${token}`)),
+    );
+    return {
+      ...deployed.described,
+      isNewest: !this.branch && deployed === this.versions.at(-1),
+      ...(hasAdminToken && doesRespond && { state: this.state(deployed) }),
     };
   }
 
@@ -222,19 +222,49 @@ export class World {
           isClosed: true,
           move: { epoch: databasePlan.epoch, to: environment.database, awaited: databasePlan.awaited },
         });
-      if (step !== 'upload') continue;
-      this.publish(
-        bindingsOf({ ...environment.config.vars, ...variablesOf(databasePlan, String(this.now)) }),
-        secrets.upload,
-      );
-      Object.assign(
-        machine.saved,
-        { workerUrl: VARS.PUBLIC_URL },
-        secrets.hasSigningSecrets && { appWebhookSha256: sha256(secrets.saved.APP_WEBHOOK_SECRETS ?? '') },
-      );
+      if (step === 'upload') this.#upload(machine, environment, plan);
     }
     return plan;
   }
+
+  #upload({ saved }, environment, { databasePlan, secrets }) {
+    this.publish(
+      bindingsOf({ ...environment.config.vars, ...variablesOf(databasePlan, String(this.now)) }),
+      secrets.upload,
+    );
+    saved.workerUrl = VARS.PUBLIC_URL;
+    if (secrets.hasSigningSecrets) saved.appWebhookSha256 = sha256(secrets.saved.APP_WEBHOOK_SECRETS ?? '');
+  }
+}
+
+function environmentOf({ vars, config }) {
+  const resources = {
+    queues: { consumers: [{ queue: 'outbox' }] },
+    r2_buckets: [],
+    send_email: [],
+    durable_objects: { bindings: [{ name: 'DATABASE' }] },
+  };
+  const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...resources, ...config };
+  // Skip the constructor, which would read a real wrangler.toml.
+  return Object.assign(Object.create(Environment.prototype), {
+    name: '',
+    config: project,
+    wrangler: (args) => `wrangler ${args}`,
+  });
+}
+
+function tursoFacts(database) {
+  if (!database) return { hasMails: false, isOpen: false };
+  return { hasMails: database.mails.length > 0, isOpen: !database.isClosed, createdAt: database.createdAt };
 }
 
 export const planOf = (facts) => makePlan(facts, () => SETTINGS);
+
+/** The facts about a deployment with `vars` and one mail, after its wrangler.toml was changed to `next`. */
+export function deployedWith(vars, next = vars) {
+  const world = new World();
+  const machine = { ...newMachine(PASSED_SECRETS), vars };
+  world.deploy(machine);
+  world.databaseOf(world.deployed).mails.push(1);
+  return world.facts({ ...machine, vars: next });
+}

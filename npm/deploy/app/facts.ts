@@ -25,8 +25,10 @@ export interface LocalApp {
 }
 
 export interface AppFacts {
-  /** The app around the project, or an error message if it could not be read. Undefined if there is no app. */
-  local: LocalApp | string | undefined;
+  /** The app around the project, if there is one and it could be read. */
+  local?: LocalApp;
+  /** Why that app could not be read. */
+  localFault?: string;
   /** The app's Worker and all Workers that receive events, by name. Null means that Cloudflare has no such Worker. */
   workers: Record<string, Deployed | null>;
   accountId: string | undefined;
@@ -35,17 +37,19 @@ export interface AppFacts {
 }
 
 export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
-  const local = readLocalApp();
-  const config = typeof local === 'object' && environment.usesBindings ? configFor(environment, local) : undefined;
+  const { local, localFault } = readLocalApp();
+  const config = local && environment.usesBindings ? configFor(environment, local) : undefined;
   // `handlers` are Sealpost's bindings to the Workers that receive its events.
+  const workerNames = new Set(environment.handlers.map(({ service }) => service));
+  if (config?.name) workerNames.add(config.name);
   const workers: AppFacts['workers'] = {};
-  for (const name of new Set([...environment.handlers.map(({ service }) => service), config?.name ?? []].flat()))
-    workers[name] = await api.deployed(name);
+  for (const name of workerNames) workers[name] = await api.deployed(name);
   const production = environment.others().find((other) => other.isProduction);
   return {
     local,
+    localFault,
     workers,
-    accountId: await api.account(),
+    accountId: (await api.accountId()).result,
     productionWorkers: production?.handlers.map(({ service }) => service) ?? [],
   };
 }
@@ -64,29 +68,30 @@ export function configFor(
   return candidates.find(({ env }) => env === name) ?? candidates[0] ?? configs.find(({ env }) => env === name);
 }
 
-function readLocalApp(): AppFacts['local'] {
+function readLocalApp(): Pick<AppFacts, 'local' | 'localFault'> {
   const folder = appAround(project);
-  if (!folder || folder === project) return undefined;
+  if (!folder || folder === project) return {};
   try {
-    const { wranglerConfig: config, hasCloudflarePlugin = false } = readApp(folder) ?? {};
+    const { wranglerConfig: configPath, hasCloudflarePlugin = false } = readApp(folder) ?? {};
     const wrangler = loadWrangler();
-    if (!config) return 'its wrangler file was not found';
+    if (!configPath) return { localFault: 'its wrangler file was not found' };
     // With a path, wrangler does not follow `.wrangler/deploy/config.json` to the app's last build.
-    const names = ['', ...Object.keys(wrangler.experimental_readRawConfig({ config }).rawConfig.env ?? {})];
+    const names = ['', ...Object.keys(wrangler.experimental_readRawConfig({ config: configPath }).rawConfig.env ?? {})];
     const configs = names.map((env) => ({
-      ...wrangler.unstable_readConfig({ config, env }, { hideWarnings: true }),
+      ...wrangler.unstable_readConfig({ config: configPath, env }, { hideWarnings: true }),
       env,
     }));
     const manifest = join(folder, 'package.json');
     const { scripts } = JSON.parse(existsSync(manifest) ? readFileSync(manifest, 'utf8').replace(/^\ufeff/, '') : '{}');
-    return {
+    const local = {
       folder: relative('', folder),
-      file: relative('', config),
+      file: relative('', configPath),
       configs,
       scripts: scripts ?? {},
       hasCloudflarePlugin,
     };
+    return { local };
   } catch (error) {
-    return (error as Error).message;
+    return { localFault: (error as Error).message };
   }
 }

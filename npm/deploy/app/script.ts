@@ -5,9 +5,9 @@ import { resolve } from 'node:path';
 import { settingName } from '../../lib/parser.mjs';
 import { Failure, sayPart } from '../../lib/say.mjs';
 import { isCi } from '../ci.ts';
-import { agrees } from '../providers.ts';
+import { agrees } from '../prompts.ts';
 import type { Deploying } from '../steps.ts';
-import type { PendingApp } from './plan.ts';
+import type { PendingApp } from './pending.ts';
 
 const COMMAND = 'npm run deploy';
 
@@ -32,7 +32,7 @@ export async function deployApp(
   // Set the environment and account explicitly: the app's .env files could name others, and a live app would be
   // replaced.
   const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
-  // With `ignore-scripts`, npm would skip a build in `predeploy`. plan.ts has checked that the hooks only build and
+  // With `ignore-scripts`, npm would skip a build in `predeploy`. pending.ts has checked that the hooks only build and
   // deploy.
   const withHooks = { ...variables, npm_config_ignore_scripts: 'false' };
   const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: withHooks, stdio: 'inherit' });

@@ -7,7 +7,8 @@ import type { Environment } from '../environment.ts';
 import { adminTokens, deployedFilePath, readDeployedFile, writeDeployedFile } from '../secrets.ts';
 import { trimUrl } from '../url.ts';
 import { type Health, requestJson, requestWithTokens } from '../worker.ts';
-import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts';
+import type { TokenStore } from './store.ts';
+import { idOf, isList, type Listing, sha256 } from './token.ts';
 
 /**
  * Chooses the Worker's address. PUBLIC_URL is preferred, since a colleague may have changed it. The address saved on

@@ -10,7 +10,8 @@ import { Failure } from '../../lib/say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from '../../lib/secrets.mjs';
 import { devVariablesPath } from '../../lib/wrangler.mjs';
 import { Environment } from '../environment.ts';
-import { isList, listingFrom, sha256, type TokenStore } from './token.ts';
+import type { TokenStore } from './store.ts';
+import { isList, listingFrom, sha256 } from './token.ts';
 
 export function localStore(): TokenStore {
   // The empty name selects the top level of wrangler.toml.

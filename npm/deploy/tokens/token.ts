@@ -35,29 +35,7 @@ export interface Listing {
   broken: string[];
 }
 
-/** The place where tokens are stored: a deployment, or the local stack's folder. */
-export interface TokenStore {
-  title: string;
-  /** The Worker's address, if it is known. */
-  url: string | undefined;
-  /** Whether a Worker that refuses connections is only restarting. */
-  willListen?(): Promise<boolean>;
-  /** The tokens that may be an admin's. */
-  admins: string[];
-  /** The variables of wrangler.toml. */
-  vars: Record<string, unknown>;
-  /** Formats a `sealpost` command for this store. */
-  command(words: string): string;
-  /** The names of its secrets. Fails where they cannot be changed. */
-  secretNames(): Promise<string[]>;
-  /** Its tokens, or why they are not known. */
-  list(): Promise<Listing | string>;
-  put(secretName: string, value: string): Promise<void>;
-  /** Takes a token out of its secret, and keeps the `others` that are in it. */
-  remove(secretName: string, others: Token[]): Promise<void>;
-  /** Drops this machine's copy of a token that was removed. */
-  forget?(hash: string): void;
-}
+export type ErrorMessage = string;
 
 /** Marks a hash for which no token exists. */
 const PLACEHOLDER_MARK = '0'.repeat(32);
@@ -74,8 +52,7 @@ export const isList = (secretName: string): boolean => /^(PRODUCER|OPERATOR)_TOK
 /** Whether its app also sends through a service binding. */
 export const isBound = ({ namedIn }: Token): boolean => namedIn.includes('BINDING_APPS');
 
-/** False for the placeholder of a removed token. */
-export const isUsable = ({ hash }: Token): boolean => !hash.includes(PLACEHOLDER_MARK);
+export const isPlaceholder = ({ hash }: Token): boolean => hash.includes(PLACEHOLDER_MARK);
 
 /**
  * A placeholder keeps the name, id and rules of a removed token, under a hash that no token has. The end of that hash
@@ -86,18 +63,20 @@ export const placeholderOf = (token: Token): Token => ({
   hash: (idOf(token.hash) + PLACEHOLDER_MARK + randomBytes(32).toString('hex')).slice(0, token.hash.length),
 });
 
-/**
- * Returns the rules in a token's own secret. A Worker of 0.4.0 omits `ownRules`, so they are inferred: a token in a
- * list has none, and any other has the rules in force. If a setting replaces them, they are unknown (undefined).
- */
+/** Returns the rules in a token's own secret, or undefined if they cannot be known. */
 export function ownRulesOf({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined {
-  const unreplacedRules = namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules;
-  return ownRules ?? (isList(secret) ? '' : unreplacedRules);
+  if (typeof ownRules === 'string') return ownRules;
+  // A Worker of 0.4.0 omits `ownRules`, so they are inferred. A list has no room for rules.
+  if (isList(secret)) return '';
+  const areReplaced = namedIn.includes(`${PREFIX[kind]}_RULES`);
+  return areReplaced ? undefined : rules;
 }
 
+/** Spells a token's name as the name of its secret does. */
+export const inSecretName = (name: string): string => name.toUpperCase().replaceAll('-', '_');
+
 /** The name of a token's own secret, without the id at its end. */
-export const secretStem = (kind: Kind, name: string): string =>
-  `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
+export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${inSecretName(name)}_`;
 
 /**
  * Whether a token of this name has a secret, ignoring case, - versus _, and the 8-digit id that ends a secret's name.
@@ -105,11 +84,11 @@ export const secretStem = (kind: Kind, name: string): string =>
 export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean =>
   secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
 
-/** Computes the list that a Worker with these variables and secrets would return, or an error message. */
+/** Computes the list that a Worker with these variables and secrets would return. */
 export function listingFrom(
   { BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES }: Record<string, unknown>,
   secrets: Record<string, unknown>,
-): Listing | string {
+): Listing | ErrorMessage {
   const { tokens, faults } = parseSettings({ BINDING_APPS, PRODUCER_RULES, OPERATOR_RULES, ...secrets });
   return faults[0] ? `wrangler.toml: ${faults[0].message}.` : (tokens as Listing);
 }

@@ -1,7 +1,7 @@
 // The notice of `sealpost token remove` about the app's waiting mails. Removing a token does not cancel them, which
 // matters if the token has leaked.
 import { reasonOf, requestWithTokens } from '../worker.ts';
-import type { TokenStore } from './token.ts';
+import type { TokenStore } from './store.ts';
 
 /** The Worker stops counting at this number. */
 const COUNTED_MAILS_MAX = 10_000;

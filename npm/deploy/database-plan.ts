@@ -1,0 +1,94 @@
+// The part of `deploy` that plans which mails the new version of the Worker starts with. It keeps two rules: mails are
+// never given up silently, and two databases are never open at once, because both would send the waiting mails. A
+// closed database accepts and sends no mail.
+//
+// Usually the database stays the same, and there is nothing to do. Otherwise it is moved (move.ts), found to be lost,
+// or abandoned by the user: `--leave-mails` starts without its mails, and `--await-backup` waits for any backup.
+import { ANY_BACKUP, phaseOf } from '../backup/state.ts';
+import { Failure } from '../lib/say.mjs';
+import { findSignOfDeletion } from './deleted-worker.ts';
+import type { Facts } from './facts.ts';
+import {
+  canRetire,
+  freshStart,
+  isTargetInUse,
+  planMove,
+  type RetireCondition,
+  runningEpoch,
+  UNCONDITIONALLY,
+} from './move.ts';
+import { NO_BACKUP } from './start-condition.ts';
+
+export interface DatabasePlan {
+  /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
+  epoch: number;
+  /** Which backup, if any, the new version needs before it accepts mail. See start-condition.ts. */
+  awaited?: string;
+  /** Set if the old database is to be retired before the upload, so that no earlier version can open it again. */
+  retire?: RetireCondition;
+  /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
+  verifiesAddress?: true;
+  /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
+  loss?: string;
+}
+
+/** Compares the database of the deployed version (`running`) with the one in wrangler.toml (`environment`). */
+export function planDatabase(facts: Facts): DatabasePlan {
+  const { environment, running, flag, turso } = facts;
+  checkFollowsMove(facts);
+  if (flag === 'await-backup' && mayBeInUse(facts))
+    throw new Failure(
+      '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
+    );
+  const phase = phaseOf(running?.state);
+  // A move that has begun is finished first, whatever the flags say.
+  if (running && phase === 'moved') return planMove({ ...facts, running });
+  if (flag) return abandonDatabase(facts);
+  if (!running) return planWithoutWorker(facts);
+  if (running.database !== environment.database) return planMove({ ...facts, running });
+  if (turso && !turso.createdAt) return recoverFromLoss(facts, `${environment.database} has lost its tables`);
+  // This is an ordinary update. The new version inherits the wait for a backup, unless the database is seen to be open.
+  const isOpen = phase === 'empty' || phase === 'in_use';
+  return { epoch: runningEpoch(facts), awaited: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
+}
+
+/** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
+function checkFollowsMove({ environment, running }: Facts): void {
+  const movedTo = running?.isRolledBack ? running.database : running?.state?.move?.to;
+  if (movedTo && movedTo !== environment.database)
+    throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.
+Name ${movedTo} in wrangler.toml, and run \`${environment.deployCommand}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
+}
+
+function mayBeInUse(facts: Facts): boolean {
+  const { environment, running, turso } = facts;
+  if (isTargetInUse(facts)) return true;
+  if (running?.state) return phaseOf(running.state) === 'in_use';
+  // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
+  return running?.database === environment.database && !turso;
+}
+
+function abandonDatabase(facts: Facts): DatabasePlan {
+  const plan = freshStart(facts, facts.flag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
+  return { ...plan, retire: canRetire(facts) ? UNCONDITIONALLY : undefined };
+}
+
+function planWithoutWorker(facts: Facts): DatabasePlan {
+  // Mails at Turso outlive their Worker.
+  const sign = isTargetInUse(facts) ? undefined : findSignOfDeletion(facts);
+  if (!sign) return { epoch: 0 };
+  return recoverFromLoss(facts, `Cloudflare has no Worker ${facts.environment.workerName}, although ${sign}`);
+}
+
+/** Has the new version refuse mail until any backup is restored. */
+function recoverFromLoss(facts: Facts, loss: string): DatabasePlan {
+  return { ...freshStart(facts, ANY_BACKUP), loss };
+}
+
+export const isFirstDeployment = ({ running, turso }: Facts, { awaited }: DatabasePlan): boolean =>
+  !running && !awaited && !turso?.hasMails;
+
+/** The variables that an upload adds. The Worker treats an empty one as unset. */
+export function variablesOf({ epoch, awaited = '' }: DatabasePlan, id: string): Record<string, string> {
+  return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: awaited };
+}

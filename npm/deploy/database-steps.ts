@@ -1,0 +1,75 @@
+// The steps of `deploy` that act on a database. `running` is the previous version of the Worker.
+import { randomUUID } from 'node:crypto';
+import { Failure } from '../lib/say.mjs';
+import { execute, migrateTurso } from './database.ts';
+import { copyAdvice } from './move-refusal.ts';
+import { adminTokens } from './secrets.ts';
+import { startsEmpty } from './start-condition.ts';
+import type { Deploying } from './steps.ts';
+import { reasonOf, requestWithTokens } from './worker.ts';
+
+/**
+ * Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a made-up backup id
+ * through the new URL, and requests a page of that backup, of an arbitrary table, from the running Worker. The
+ * request succeeds only if the Worker finds the id in its own database. After a crash, the id expires by itself.
+ */
+export async function verifySameDatabase({ environment, running, secrets: { saved }, now }: Deploying): Promise<void> {
+  const probeId = `bkp_${randomUUID().replaceAll('-', '')}`;
+  const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
+  await update(`SET reading = '${probeId}', read_at = ${now} WHERE reading IS NULL`);
+  const page = { backup: probeId, table: 'relay_health', deployment: running?.state?.deployment };
+  const response = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(saved), page);
+  await update(`SET reading = NULL WHERE reading = '${probeId}'`);
+  if (response.status !== 200)
+    throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${reasonOf(response)}). Nothing was uploaded.
+If it is the same database, run the command again while no backup is running.
+${copyAdvice(environment.deployCommand)}`);
+}
+
+/** If the new schema is incompatible with the running version, that version responds with 503 until the upload. */
+export async function migrateDatabase({ environment, settings, secrets: { saved } }: Deploying): Promise<void> {
+  saved.databaseCreatedAt = await migrateTurso(environment, settings.databaseUrl ?? '', saved.DATABASE_TOKEN ?? '');
+}
+
+/**
+ * When the mails move to another database, closes the old one, which then accepts and sends no mail. So that any
+ * machine can finish the move, it also records the destination, the backup to restore there, and a number
+ * that grows with each change of database (`epoch`).
+ */
+export async function retireDatabase({
+  environment,
+  running,
+  databasePlan: { epoch, awaited, retire },
+  saved,
+}: Deploying): Promise<void> {
+  const request = {
+    deployment: running?.state?.deployment,
+    move: { epoch, to: environment.database, awaited: awaited ?? null },
+    ...retire,
+  };
+  const response = await requestWithTokens(`${running?.url}/v1/backup/retire`, adminTokens(saved), request);
+  if (response.status !== 200)
+    throw new Failure(
+      `The Worker did not give up its database (${reasonOf(response)}). Nothing was uploaded; run the command again.`,
+    );
+}
+
+/** Gives the previous version its database back. */
+export async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<void> {
+  for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen'])
+    await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.saved), {
+      epoch: databasePlan.epoch,
+    });
+}
+
+/** The new database may still be closed from an earlier use. The Worker reopens it only if it is really empty. */
+export async function reopenIfStartsEmpty({
+  databasePlan: { awaited },
+  running,
+  secrets,
+  url,
+  id,
+}: Deploying): Promise<void> {
+  if (startsEmpty(awaited) && awaited !== running?.vars.AWAITED_BACKUP)
+    await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.saved), { deployment: id });
+}

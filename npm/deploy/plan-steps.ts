@@ -1,0 +1,106 @@
+// Chooses the steps of a deployment, and describes each for the plan that `deploy` prints.
+//
+// An ordinary update saves the secrets, uploads the Worker and connects the providers' events. A first deployment also
+// reserves the Worker's name and creates its queues. Other steps prepare the database, or deploy the user's app.
+import { isReservation } from './api.ts';
+import type { AppPlan } from './app/plan.ts';
+import { type DatabasePlan, isFirstDeployment, variablesOf } from './database-plan.ts';
+import type { Service } from './environment.ts';
+import type { Facts } from './facts.ts';
+import { addedPlacement } from './placement.ts';
+import type { Plan } from './plan.ts';
+import type { SecretPlan } from './secret-plan.ts';
+import { deployedFilePath } from './secrets.ts';
+import { awaitsBackup } from './start-condition.ts';
+import type { Step } from './steps.ts';
+
+const APP_ACTIONS = {
+  run: 'run `npm run deploy` for',
+  ask: 'offer to run `npm run deploy` for',
+  say: 'leave it to you to deploy',
+};
+
+export function chooseSteps(
+  facts: Facts,
+  secrets: SecretPlan,
+  databasePlan: DatabasePlan,
+  { deferred, pendingApp }: AppPlan,
+): Plan['steps'] {
+  const { environment, isAddressNew, queues, running, bindings } = facts;
+  const { config, database } = environment;
+  const missingQueues = environment.queueNames.filter((queue) => !queues.includes(queue)).join(', ');
+  const deferredBindings = listOf(deferred, 'binding');
+  const usesTurso = !environment.object;
+  const migration = `bring the schema of ${database} up to date`;
+  // If the database was wiped, creating its tables before the upload would let the running version accept mail.
+  const migratesLast = running?.database === database && awaitsBackup(databasePlan.awaited);
+  // A variable with a binding's name is the stand-in that an earlier upload left for a deferred binding.
+  const haveEventsWaited = environment.handlers.some(({ binding }) => running?.vars[binding]);
+
+  const steps: Plan['steps'] = [];
+  const add = (step: Step, description: string) => steps.push([step, description]);
+  if (databasePlan.verifiesAddress)
+    add('verify', `verify that ${database} is ${running?.database} itself, and stop if it is a copy`);
+  if (isAddressNew) add('address', `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`);
+  if (usesTurso && !migratesLast) add('migrate', migration);
+  add('secrets', describeSecrets(facts, secrets));
+  if (isFirstDeployment(facts, databasePlan) && !isReservation(bindings))
+    add('reserve', `reserve the name ${config.name} with an empty Worker`);
+  if (missingQueues) add('queues', `create the queues ${missingQueues}`);
+  if (databasePlan.retire) add('retire', `close ${running?.database} to this and all earlier versions`);
+  add('upload', describeUpload(facts, databasePlan, deferred));
+  if (usesTurso && migratesLast) add('migrate', migration);
+  add('events', "connect the providers' events, unless they are connected");
+  if (pendingApp) add('app', `${APP_ACTIONS[pendingApp.how]} the app ${pendingApp.worker}, which ${pendingApp.why}`);
+  if (deferredBindings)
+    add('bind', `upload ${config.name} again, with ${deferredBindings}, once ${listOf(deferred, 'service')} exists`);
+  if (haveEventsWaited) add('retry', 'send the events that have waited for the app');
+  return steps;
+}
+
+function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPlan): string {
+  const origins = {
+    shell: 'from this shell',
+    file: `from ${deployedFilePath(environment)}`,
+    generated: 'newly generated',
+  };
+  const uploads = Object.entries(origins).flatMap(([origin, description]) => {
+    const names = secrets.namesFrom(origin);
+    return names ? `${names} ${description}` : [];
+  });
+  if (uploads.length === 0) return "keep the Worker's secrets";
+  const replaced = secretNames
+    .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
+    .join(', ');
+  return `give the Worker ${joinClauses([...uploads, replaced && `this replaces its ${replaced}`])}`;
+}
+
+/** `deferred` are the bindings that this upload omits, because the app that they lead to is not deployed yet. */
+function describeUpload({ environment, running }: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
+  const { config, bucket, database } = environment;
+  // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
+  const names = Object.keys({ ...config.vars, ...(!config.keep_vars && running?.vars) });
+  // The variables that `deploy` sets itself are not reported. Only their names matter here, so the id is empty.
+  const changed = names.filter(
+    (name) =>
+      !(name in variablesOf(databasePlan, '')) &&
+      (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
+  );
+  const changesDatabase = databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0);
+  const region = addedPlacement(environment)?.region;
+  const deferredBindings = listOf(deferred, 'binding');
+  return joinClauses([
+    `upload the Worker ${config.name}, with its mails in ${database}`,
+    bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
+    region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
+    deferredBindings &&
+      `without the binding ${deferredBindings}, since there is no Worker ${listOf(deferred, 'service')} yet: its events wait`,
+    running && changed.length > 0 && `this changes ${changed.join(', ')}`,
+    changesDatabase && awaitsBackup(databasePlan.awaited) && 'it is closed until that database has the backup',
+  ]);
+}
+
+const joinClauses = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
+
+const listOf = (services: Service[], key: 'binding' | 'service'): string =>
+  services.map((each) => each[key]).join(', ');

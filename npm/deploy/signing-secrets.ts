@@ -1,0 +1,60 @@
+// Decides whether `deploy` uploads `APP_WEBHOOK_SECRETS`, the list of secrets with which the Worker signs events. It
+// has one entry for each app's webhook, and `withSecrets` generates those that are missing.
+//
+// The list can only be replaced as a whole. Suppose that a colleague has added the webhook `shop`, and this machine now
+// adds `blog`: uploading the list that this machine has `saved` would lose the secret of `shop`. So a list is uploaded
+// only if the user has passed it, the Worker has none, or the Worker confirms it by reporting the same hash.
+import { Failure } from '../lib/say.mjs';
+import { withSecrets } from '../lib/webhook.mjs';
+import type { Facts } from './facts.ts';
+import { sha256 } from './tokens/token.ts';
+
+export const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
+
+interface SigningPlan {
+  /** Whether this machine has the Worker's list after the deployment. */
+  isKnownHere: boolean;
+  listToUpload?: string;
+  warning?: string;
+}
+
+export function planSigningSecrets(facts: Facts): SigningPlan {
+  const passedList = facts.shell[APP_WEBHOOK];
+  if (passedList) return planPassedList(facts, passedList);
+  return facts.environment.endpoints.length > 0 ? planSavedList(facts) : { isKnownHere: false };
+}
+
+function planPassedList(facts: Facts, passedList: string): SigningPlan {
+  const listToUpload = withSecrets(facts.environment.endpoints, passedList);
+  const replacesOtherList = facts.secretNames.includes(APP_WEBHOOK) && reportedHash(facts) !== sha256(passedList);
+  if (replacesOtherList && withSecrets(deployedWebhooks(facts), passedList) !== passedList)
+    throw new Failure(
+      `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
+    );
+  return { isKnownHere: true, listToUpload };
+}
+
+function planSavedList(facts: Facts): SigningPlan {
+  const { endpoints: webhooks } = facts.environment;
+  const { [APP_WEBHOOK]: savedList, appWebhookSha256: lastUploadHash } = facts.saved;
+  const newList = withSecrets(webhooks, savedList);
+  if (!facts.secretNames.includes(APP_WEBHOOK)) return { isKnownHere: true, listToUpload: newList };
+
+  const workerHash = reportedHash(facts);
+  const changesList = savedList && sha256(newList) !== (workerHash ?? lastUploadHash);
+  // The user may have edited the list in the file. That is safe if the Worker still has this machine's last upload.
+  const isConfirmed = savedList && workerHash && [sha256(savedList), lastUploadHash].includes(workerHash);
+  if (isConfirmed) return { isKnownHere: true, listToUpload: changesList ? newList : undefined };
+
+  // The file's list may be outdated, so it is not uploaded. Warn if that skips a change.
+  const addsWebhook = deployedWebhooks(facts).length < webhooks.length;
+  const warning = `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`;
+  return { isKnownHere: false, warning: addsWebhook || changesList ? warning : undefined };
+}
+
+/** An upload inherits the newest version's secrets, so the hash of an older version proves nothing. */
+const reportedHash = ({ running }: Facts) => (running?.isNewest ? running.state?.appWebhookSha256 : undefined);
+
+/** The webhooks of wrangler.toml that the deployed Worker has already. */
+const deployedWebhooks = ({ environment, running }: Facts) =>
+  environment.endpoints.filter(({ name }) => running?.endpoints.includes(name));

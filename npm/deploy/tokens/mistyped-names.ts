@@ -1,0 +1,121 @@
+// Finds the names in the settings that have no token, before `deploy` uploads them.
+//
+// Settings such as PRODUCER_RULES (the limits of apps) refer to tokens by name. If `shop: per_day=100` is mistyped as
+// `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot distinguish that from a token that is yet
+// to be added. `deploy` can, by comparing the running settings (`before`) with the new ones (`after`).
+import { nearestName, type Parsed } from '../../lib/parser.mjs';
+import type { Review } from './findings.ts';
+import { hasOwnSecret, inSecretName, type Kind, type Listing, PREFIX } from './token.ts';
+
+/** A setting that refers to tokens by name. */
+interface SettingWithNames {
+  variable: string;
+  kind: Kind;
+  namesIn(parsed: Parsed): string[];
+  /** The effect of a name that has no token. */
+  effectWithoutToken: string;
+}
+
+const SETTINGS_WITH_NAMES: SettingWithNames[] = [
+  {
+    variable: 'PRODUCER_RULES',
+    kind: 'app',
+    namesIn: ({ apps }) => apps.map(({ name }) => name),
+    effectWithoutToken: 'its rules bind nobody',
+  },
+  {
+    variable: 'APP_WEBHOOK_URL',
+    kind: 'app',
+    namesIn: ({ endpoints }) => endpoints.flatMap(({ name }) => name || []),
+    effectWithoutToken: 'its endpoint gets no events about new mails',
+  },
+  {
+    variable: 'OPERATOR_RULES',
+    kind: 'operator',
+    namesIn: ({ operators }) => operators.flatMap(({ name, isToken }) => (isToken ? name : [])),
+    effectWithoutToken: 'a token that was added by hand without a role may be refused',
+  },
+];
+
+const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy can ask the Worker";
+
+/** Warns of each name that has no token. Refuses the deployment if a new name is probably a mistake. */
+export function checkNamesHaveTokens(review: Review): void {
+  for (const setting of SETTINGS_WITH_NAMES)
+    for (const name of setting.namesIn(review.after))
+      if (!hasToken(review, setting, name)) reportName(review, setting, name);
+}
+
+function hasToken(review: Review, setting: SettingWithNames, name: string): boolean {
+  if (knownNames(review, setting.kind).includes(name)) return true;
+  // PRODUCER_TOKEN_MY_SHOP_… fits `my-shop`, `my_shop` and `My-Shop` alike. So it vouches only for a lower-case name
+  // that does not replace another of these spellings.
+  const isRespelt = includesSimilar(removedNames(review, setting), name);
+  return secretSuggestsToken(review, setting.kind, name) && name === name.toLowerCase() && !isRespelt;
+}
+
+function reportName(review: Review, setting: SettingWithNames, name: string): void {
+  const { before, runningVars, listing, title, refusals, warnings } = review;
+  const { kind, effectWithoutToken } = setting;
+  const isNew = !setting.namesIn(before).includes(name);
+  const mayHaveUnseenToken = runningVars && !listing;
+  // A name that is already deployed is reported only if its token is certainly missing.
+  if (!isNew && mayHaveUnseenToken) return;
+
+  const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
+  let problem = `${setting.variable} names ${name}, which has no token`;
+  let remedy = `Correct the name, or run ${add}`;
+  if (!runningVars) remedy += ' after a deployment without that entry';
+  if (mayHaveUnseenToken) {
+    problem += ' as far as the names of the secrets tell';
+    remedy += `. ${HOW_TO_LOOK}`;
+  }
+
+  const intendedName = guessIntendedName(review, setting, name);
+  // A new name is refused if it looks like a typo, or the Worker has confirmed that it has no token.
+  if (isNew && intendedName) refusals.push(`${problem}, and ${intendedName} would have no entry there. ${remedy}`);
+  else if (isNew && listing) refusals.push(`${problem}. ${remedy}`);
+  else warnings.push(`${problem}. Until it has one, ${effectWithoutToken}, and /health reports it. ${remedy}`);
+}
+
+/** A mistyped name was probably meant to be one that has left the setting, or that of a token without an entry. */
+function guessIntendedName(review: Review, setting: SettingWithNames, name: string): string | undefined {
+  const { kind } = setting;
+  const names = setting.namesIn(review.after);
+  const removed = removedNames(review, setting);
+  const candidates = [
+    ...removed,
+    ...knownNames(review, kind).filter((each) => !names.includes(each)),
+    ...namesInSecrets(review.secretNames, kind).filter((each) => !includesSimilar(names, each)),
+  ];
+  return nearestName(name, candidates) ?? (secretSuggestsToken(review, kind, name) ? undefined : removed[0]);
+}
+
+const removedNames = ({ before, after }: Review, { namesIn }: SettingWithNames): string[] =>
+  namesIn(before).filter((name) => !namesIn(after).includes(name));
+
+/** Ignores case, and the difference between - and _, as the name of a secret does. */
+const includesSimilar = (names: string[], name: string): boolean =>
+  names.map(inSecretName).includes(inSecretName(name));
+
+/** The names of the Worker's secrets count only if it could not list its tokens. */
+const secretSuggestsToken = ({ listing, secretNames }: Review, kind: Kind, name: string): boolean =>
+  !listing && hasOwnSecret(secretNames, kind, name);
+
+/** Returns the names that are known to have a token of this kind, or to need none. */
+function knownNames({ listing, after }: Review, kind: Kind): string[] {
+  // Tokens are usually in secrets, but a variable in wrangler.toml may also list their hashes (`after.tokens`).
+  const tokens = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
+  const names = tokens.flatMap((token) => (token.kind === kind ? token.name : []));
+  if (kind === 'operator') return names;
+  // The first deployment creates a token named `app`.
+  if (!listing) names.push('app');
+  // Apps that send over a service binding need no token.
+  return [...names, ...after.boundApps];
+}
+
+/** A secret such as PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token named `shop`. */
+function namesInSecrets(secretNames: string[], kind: Kind): string[] {
+  const pattern = new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`);
+  return secretNames.flatMap((secret) => pattern.exec(secret)?.[1]?.toLowerCase() ?? []);
+}

@@ -1,0 +1,154 @@
+// `sealpost token remove` revokes an API token, which is stored as a hash in a secret of the Worker.
+//
+// It cannot always just delete the hash. If the app `shop` has the rule `mails=own`, that must go on hiding its stored
+// mails from other apps. So `token remove shop` leaves a placeholder: the same name and rules, with a hash that no
+// token has. `token remove shop.removed` deletes that too.
+import { droppedRules } from '../../lib/parser.mjs';
+import { Failure } from '../../lib/say.mjs';
+import { formatTable, REMOVED } from './list.ts';
+import { listingOf, type Options, report, storeOf, type TokenStore, untilApplied } from './store.ts';
+import { idOf, isBound, isList, isPlaceholder, ownRulesOf, placeholderOf, type Token } from './token.ts';
+import { aboutWaitingMails } from './waiting.ts';
+
+interface Removal {
+  token: Token;
+  /** The token's entries in the listing: one for each secret that holds it. */
+  entries: Token[];
+  remainingTokens: Token[];
+  /** The placeholders that take the place of entries. */
+  placeholders: Token[];
+}
+
+/** `name` is a token's name or id, or the name of a secret that the Worker cannot read (`broken`). */
+export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
+  const store = await storeOf(env);
+  const secretNames = await store.secretNames();
+  const { items, broken } = await listingOf(store);
+  if (broken.includes(name)) {
+    await store.remove(name, []);
+    return report(`Removed from ${store.title}: the secret ${name}.`);
+  }
+  const token = findToken(store, items, name);
+  const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
+  let entries = items.filter(({ hash }) => hash === token.hash);
+  if (!env) entries = entries.map(asLocalEntry);
+  for (const entry of entries) checkRemovable(store, entry, remainingTokens, secretNames);
+
+  const placeholders = [];
+  for (const entry of entries.filter((each) => isStillNeeded(each, remainingTokens))) {
+    if (isPlaceholder(entry)) report(placeholderWarning(store, entry, remainingTokens));
+    else placeholders.push(placeholderOf(entry));
+  }
+  const removal = { token, entries, remainingTokens, placeholders };
+  await rewriteSecrets(store, removal);
+  reportRemoval(store, removal);
+
+  // While the Worker still lists the token, another removal from the same list would write it back.
+  await untilApplied(
+    store,
+    wait,
+    '/v1/tokens',
+    store.admins,
+    ({ body }) => !body.items?.some(({ hash }) => hash === token.hash),
+  );
+  // The waiting mails are counted last, when the token can no longer add any.
+  if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, holdsMailsBack(removal)));
+}
+
+function findToken(store: TokenStore, items: Token[], wanted: string): Token {
+  const found = items.filter((token) =>
+    [token.name, idOf(token.hash)].some((each) => each + (isPlaceholder(token) ? REMOVED : '') === wanted),
+  );
+  const [first] = found;
+  if (!first)
+    throw new Failure(
+      `No token of ${store.title} has the name or id ${wanted}. \`${store.command('token list')}\` shows them.`,
+    );
+  if (found.some(({ hash }) => hash !== first.hash))
+    throw new Failure(
+      `Several tokens of ${store.title} are called ${wanted}. Nothing was removed; name one by its id:\n${formatTable(found)}`,
+    );
+  return first;
+}
+
+/** The local Worker ignores settings that name a missing token, unless its app also sends over a service binding. */
+const asLocalEntry = (token: Token): Token => (isBound(token) ? token : { ...token, namedIn: [] });
+
+/** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
+function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secretNames: string[]): void {
+  const { name, namedIn, secret: secretName } = token;
+  const isAdmin = (each: Token): boolean =>
+    each.kind === 'operator' && !isPlaceholder(each) && each.rules === 'role=admin';
+  if (isAdmin(token) && !remainingTokens.some(isAdmin))
+    throw new Failure(
+      `${name} is the last admin token of ${store.title}. Add another first:\n  ${store.command('token add NAME --role admin')}`,
+    );
+  if (isPlaceholder(token) && namedIn.length > 0 && tokensOfSameName(token, remainingTokens).length === 0)
+    throw new Failure(
+      `${name} has no token any more, and is still named in ${namedIn.join(' and ')}. Take it out of wrangler.toml and deploy first.`,
+    );
+  if (!secretNames.includes(secretName))
+    throw new Failure(
+      `The token is in ${secretName}, which is no secret of ${store.title}. If wrangler.toml has it as a variable, change it there and deploy.`,
+    );
+}
+
+/** Whether the token's name or rules still have an effect, which a placeholder must preserve. */
+function isStillNeeded(token: Token, remainingTokens: Token[]): boolean {
+  const sameName = tokensOfSameName(token, remainingTokens);
+  const ownRules = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
+  const remainingRules = sameName.map(ownRulesOf).find(Boolean) ?? '';
+  const lostRules = droppedRules(ownRules, remainingRules);
+  if (sameName.length > 0) return lostRules.length > 0;
+  // The Worker takes a name without a token for a typo, and refuses the tokens that may have been meant.
+  const isNamedInSetting = token.namedIn.length > 0;
+  const affectsStoredMails = lostRules.some((rule) => /^(mails|per_day)=/.test(rule));
+  return isNamedInSetting || affectsStoredMails;
+}
+
+/** The warning for removing a placeholder whose rules are still in force, with the way to restore them. */
+function placeholderWarning(store: TokenStore, token: Token, remainingTokens: Token[]): string {
+  const name = token.name;
+  const rules = ownRulesOf(token);
+  const undo =
+    tokensOfSameName(token, remainingTokens).length > 0
+      ? `write "${name}: ${rules}" into PRODUCER_RULES, and deploy.`
+      : `run:\n  ${store.command(`token add ${name} --app --rules '${rules}'`)}`;
+  return `warning    "${rules}" will no longer bind ${name}, or keep its mails from other apps. To undo that, ${undo}`;
+}
+
+async function rewriteSecrets(store: TokenStore, { token, entries, remainingTokens, placeholders }: Removal) {
+  for (const secretName of new Set(entries.map((each) => each.secret))) {
+    const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secretName);
+    // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
+    const [placeholder] = isList(secretName) ? [] : others;
+    if (placeholder)
+      await store.put(secretName, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+    else await store.remove(secretName, others);
+  }
+  store.forget?.(token.hash);
+}
+
+function reportRemoval(store: TokenStore, { token, placeholders }: Removal): void {
+  report(`Removed from ${store.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
+  if (placeholders.length > 0)
+    report(
+      `Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`,
+    );
+  if (placeholders.some(({ rules }) => rules.includes('mails=own')))
+    report('Leave that in place: removing it too opens the mails of this app to other apps.');
+  if (isBound(token))
+    report(
+      `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
+    );
+}
+
+/** The Worker holds an app's waiting mails back if it has a daily limit, and only a placeholder is left of it. */
+function holdsMailsBack({ token, remainingTokens, placeholders }: Removal): boolean {
+  const isOnlyPlaceholderLeft =
+    placeholders.length > 0 && tokensOfSameName(token, remainingTokens).every(isPlaceholder);
+  return isOnlyPlaceholderLeft && !isBound(token) && token.rules.includes('per_day=');
+}
+
+const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
+  tokens.filter((other) => other.kind === kind && other.name === name);

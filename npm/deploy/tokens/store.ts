@@ -1,0 +1,77 @@
+// What the commands `sealpost token add`, `list` and `remove` share: the place where tokens are stored, and the wait
+// for the Worker to apply a change.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Failure } from '../../lib/say.mjs';
+import { loadEnvFiles } from '../env-files.ts';
+import { findEnvironment } from '../environment.ts';
+import { type JsonResponse, reasonOf, requestWithTokens } from '../worker.ts';
+import { deployedStore } from './deployed.ts';
+import { localStore } from './local.ts';
+import type { ErrorMessage, Listing, Token } from './token.ts';
+
+/** The place where tokens are stored: a deployment, or the local stack's folder. */
+export interface TokenStore {
+  title: string;
+  /** The Worker's address, if it is known. */
+  url: string | undefined;
+  /** Whether a Worker that refuses connections is only restarting. */
+  willListen?(): Promise<boolean>;
+  /** The tokens that may be an admin's. */
+  admins: string[];
+  /** The variables of wrangler.toml. */
+  vars: Record<string, unknown>;
+  /** Formats a `sealpost` command for this store. */
+  command(words: string): string;
+  /** The names of its secrets. Fails where they cannot be changed. */
+  secretNames(): Promise<string[]>;
+  /** Its tokens, or why they are not known. */
+  list(): Promise<Listing | ErrorMessage>;
+  put(secretName: string, value: string): Promise<void>;
+  /** Takes a token out of its secret, and keeps the `others` that are in it. */
+  remove(secretName: string, others: Token[]): Promise<void>;
+  /** Drops this machine's copy of a token that was removed. */
+  forget?(hash: string): void;
+}
+
+/** The command's arguments. `env` names a deployment, or is absent for the local one. `wait` is in seconds. */
+export type Options = Record<string, string>;
+
+/** Time between two requests to a Worker that has not applied a change yet. */
+const POLL_MS = 250;
+
+export async function storeOf(env: string | undefined): Promise<TokenStore> {
+  if (!env) return localStore();
+  for (const warning of loadEnvFiles(env)) report(`warning    ${warning}`);
+  return deployedStore(findEnvironment(env));
+}
+
+export async function listingOf(store: TokenStore): Promise<Listing> {
+  const listing = await store.list();
+  if (typeof listing === 'string') throw new Failure(listing);
+  return listing;
+}
+
+/** Polls `path` with `tokens` until the Worker has applied a change. */
+export async function untilApplied(
+  store: TokenStore,
+  wait: string,
+  path: string,
+  tokens: string[],
+  isApplied: (response: JsonResponse<Listing>) => boolean,
+): Promise<void> {
+  if (!store.url) return;
+  for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
+    const response = await requestWithTokens<Listing>(store.url + path, tokens);
+    // The response of a proxy, or a server error, proves nothing.
+    const isConclusive = response.status === 200 || (response.status < 500 && response.body.code !== undefined);
+    if (isConclusive && isApplied(response)) return;
+    if (Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()))) continue;
+    const why = isConclusive ? `it has not after ${wait} s` : `it does not tell (${reasonOf(response)})`;
+    return report(`The change is stored, and the Worker at ${store.url} should follow it; ${why}.`);
+  }
+}
+
+/** Prints to standard error, because standard output has only the token or the list. */
+export function report(text: string): void {
+  process.stderr.write(`${text}\n`);
+}

@@ -1,0 +1,104 @@
+// Finds the Sealpost Worker that `deploy` is about to replace, and describes a version of it.
+import type { State } from '../backup/state.ts';
+import { endpointsOf } from '../lib/webhook.mjs';
+import { type Api, type Binding, isSealpost, type Queue } from './api.ts';
+import { databaseName, type Environment, filesAt } from './environment.ts';
+import type { Facts } from './facts.ts';
+import { adminTokens, type DeployedFile } from './secrets.ts';
+import type { Listing } from './tokens/token.ts';
+import { trimUrl } from './url.ts';
+import { requestWithTokens } from './worker.ts';
+
+/** A version of Sealpost's Worker at Cloudflare, usually the deployed one. */
+export interface Running {
+  name: string;
+  vars: Record<string, string>;
+  /** A normalised name of its database, for comparisons. */
+  database: string;
+  /** False if that database is hosted at Turso. */
+  isObject: boolean;
+  /** The bucket and prefix of its large attachments. */
+  filesAt: string | undefined;
+  endpoints: string[];
+  /** Set by rollback.ts if this version's database has the mails, although an older version is deployed. */
+  isRolledBack?: true;
+  /** Whether no version has been uploaded after this one. */
+  isNewest?: boolean;
+  /** The last of wrangler.toml's `[[migrations]]` that Cloudflare has applied. */
+  migrationTag?: string;
+  /** This and the next two members are set only if this exact version has responded to an admin's token. */
+  url?: string;
+  state?: State;
+  /** The Worker's list of its tokens. */
+  listing?: Listing;
+}
+
+/**
+ * Returns the deployed version. The Worker may have been renamed in wrangler.toml, so the first Sealpost among these
+ * is taken: the consumers of the project's queues, the configured name, and the name that this machine last deployed.
+ */
+export async function findRunning(
+  api: Api,
+  queues: Queue[],
+  { environment, saved, bindings }: Pick<Facts, 'environment' | 'saved' | 'bindings'>,
+): Promise<Running | undefined> {
+  const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
+    consumers.map((consumer) => consumer.script ?? consumer.script_name),
+  );
+  // An older deployed.json has the Worker's name only within its description of the database.
+  const lastDeployedName = saved.worker ?? /^the Durable Object of (\S+)/.exec(saved.database ?? '')?.[1];
+  const candidates = [...consumerWorkers, environment.workerName, lastDeployedName].flatMap((name) => name ?? []);
+  let running: Running | undefined;
+  for (const name of new Set(candidates)) {
+    const workerBindings = name === environment.workerName ? bindings : await api.bindings(name);
+    if (workerBindings && isSealpost(workerBindings))
+      running ??= await withAdminReports(runningOf(name, workerBindings), environment, api, saved);
+  }
+  return running;
+}
+
+/** Describes a version from its bindings, which at Cloudflare include its variables. */
+export function runningOf(name: string, bindings: Binding[]): Running {
+  const texts = bindings.filter(({ type }) => type === 'plain_text' || type === 'json');
+  const vars = Object.fromEntries(texts.map((binding) => [binding.name, String(binding.text ?? binding.json).trim()]));
+  const [object, bucket] = ['DATABASE', 'FILES'].map((wanted) => bindings.find((binding) => binding.name === wanted));
+  const services = bindings.filter(({ type }) => type === 'service').map((binding) => ({ binding: binding.name }));
+  return {
+    name,
+    vars,
+    database: databaseName(vars, object?.script_name ?? name),
+    isObject: !vars.DATABASE_URL,
+    filesAt: bucket && filesAt(bucket, name, vars),
+    endpoints: endpointsOf({ vars, services }).map((endpoint) => endpoint.name),
+  };
+}
+
+/** Adds the state of the database and the list of tokens, if the Worker accepts an admin token of this machine. */
+async function withAdminReports(
+  running: Running,
+  environment: Environment,
+  api: Api,
+  saved: DeployedFile,
+): Promise<Running> {
+  const tokens = adminTokens(saved);
+  running.migrationTag = await api.migrationTag(running.name);
+  if (tokens.length === 0) return running;
+  const urls = [running.vars.PUBLIC_URL ?? saved.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
+    (url) => trimUrl(url) || [],
+  );
+  for (const url of new Set(urls)) {
+    const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});
+    // A response from the previous version, or from another Worker, could describe another database.
+    const isThisVersion = (body.deployment ?? undefined) === running.vars.DEPLOYMENT_ID;
+    if (status !== 200 || body.isClosed === undefined || !isThisVersion) continue;
+    const listed = (await requestWithTokens<Listing>(`${url}/v1/tokens`, tokens)).body;
+    return {
+      ...running,
+      isNewest: await api.runsNewest(running.name),
+      url,
+      state: body as State,
+      listing: listed.items && (listed as Listing),
+    };
+  }
+  return running;
+}
