@@ -81,7 +81,7 @@ export function addedFlags(environment: Environment): string[] | undefined {
   const { compatibility_flags: flags = [] } = environment.config;
   const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(hostOf(url))?.[0];
   const ownZone = zoneOf(environment.variable('PUBLIC_URL'));
-  const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
+  const zones = [environment.variable('ALARM_URL'), ...environment.webhooks.map(({ url }) => url)].map(zoneOf);
   // If the Worker's own subdomain is unknown, any workers.dev address may be on it.
   const isInZone = zones.some((zone) => zone && zone === (ownZone ?? zone));
   // A `global_fetch_…` flag that the user has set is left as it is.

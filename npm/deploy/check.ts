@@ -97,7 +97,7 @@ async function checkStages(
     const id = await submitMail(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
     await followMail(deployment, id, recipient, Number(wait) * 1_000);
-    if (environment.endpoints.length + environment.handlers.length > 0)
+    if (environment.webhooks.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
     // No usable recipient was found. The team's own address (`team`) is `UNKNOWN_SENDER` if it cannot be read.

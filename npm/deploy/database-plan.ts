@@ -23,38 +23,38 @@ export interface DatabasePlan {
   /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
   epoch: number;
   /** Which backup, if any, the new version needs before it accepts mail. See start-condition.ts. */
-  awaited?: string;
+  startCondition?: string;
   /** Set if the old database is to be retired before the upload, so that no earlier version can open it again. */
   retire?: RetireCondition;
   /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
   verifiesAddress?: true;
   /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
-  loss?: string;
+  lossEvidence?: string;
 }
 
 /** Compares the database of the deployed version (`running`) with the one in wrangler.toml (`environment`). */
 export function planDatabase(facts: Facts): DatabasePlan {
-  const { environment, running, flag, turso } = facts;
+  const { environment, running, abandonFlag, turso } = facts;
   checkFollowsMove(facts);
-  if (flag === 'await-backup' && mayBeInUse(facts))
+  if (abandonFlag === 'await-backup' && mayBeInUse(facts))
     throw new Failure(
       '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
     );
-  const phase = phaseOf(running?.state);
+  const phase = phaseOf(running?.databaseReport);
   // A move that has begun is finished first, whatever the flags say.
   if (running && phase === 'moved') return planMove({ ...facts, running });
-  if (flag) return abandonDatabase(facts);
+  if (abandonFlag) return abandonDatabase(facts);
   if (!running) return planWithoutWorker(facts);
   if (running.database !== environment.database) return planMove({ ...facts, running });
   if (turso && !turso.createdAt) return recoverFromLoss(facts, `${environment.database} has lost its tables`);
   // This is an ordinary update. The new version inherits the wait for a backup, unless the database is seen to be open.
   const isOpen = phase === 'empty' || phase === 'in_use';
-  return { epoch: runningEpoch(facts), awaited: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
+  return { epoch: runningEpoch(facts), startCondition: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
 }
 
 /** After a move, wrangler.toml must name the new database: it may be open, and only a version using it can close it. */
 function checkFollowsMove({ environment, running }: Facts): void {
-  const movedTo = running?.isRolledBack ? running.database : running?.state?.move?.to;
+  const movedTo = running?.isRolledBack ? running.database : running?.databaseReport?.move?.to;
   if (movedTo && movedTo !== environment.database)
     throw new Failure(`The mails were moved to ${movedTo}, and the Worker has an earlier database: it was rolled back, or a deployment was stopped. Nothing was uploaded.
 Name ${movedTo} in wrangler.toml, and run \`${environment.deployCommand}\`. To return to the earlier one, put wrangler.toml back after that, and deploy once more.`);
@@ -63,13 +63,13 @@ Name ${movedTo} in wrangler.toml, and run \`${environment.deployCommand}\`. To r
 function mayBeInUse(facts: Facts): boolean {
   const { environment, running, turso } = facts;
   if (isTargetInUse(facts)) return true;
-  if (running?.state) return phaseOf(running.state) === 'in_use';
+  if (running?.databaseReport) return phaseOf(running.databaseReport) === 'in_use';
   // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
   return running?.database === environment.database && !turso;
 }
 
 function abandonDatabase(facts: Facts): DatabasePlan {
-  const plan = freshStart(facts, facts.flag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
+  const plan = freshStart(facts, facts.abandonFlag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
   return { ...plan, retire: canRetire(facts) ? UNCONDITIONALLY : undefined };
 }
 
@@ -81,14 +81,14 @@ function planWithoutWorker(facts: Facts): DatabasePlan {
 }
 
 /** Has the new version refuse mail until any backup is restored. */
-function recoverFromLoss(facts: Facts, loss: string): DatabasePlan {
-  return { ...freshStart(facts, ANY_BACKUP), loss };
+function recoverFromLoss(facts: Facts, lossEvidence: string): DatabasePlan {
+  return { ...freshStart(facts, ANY_BACKUP), lossEvidence };
 }
 
-export const isFirstDeployment = ({ running, turso }: Facts, { awaited }: DatabasePlan): boolean =>
-  !running && !awaited && !turso?.hasMails;
+export const isFirstDeployment = ({ running, turso }: Facts, { startCondition }: DatabasePlan): boolean =>
+  !running && !startCondition && !turso?.hasMails;
 
 /** The variables that an upload adds. The Worker treats an empty one as unset. */
-export function variablesOf({ epoch, awaited = '' }: DatabasePlan, id: string): Record<string, string> {
-  return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: awaited };
+export function variablesOf({ epoch, startCondition = '' }: DatabasePlan, id: string): Record<string, string> {
+  return { DEPLOYMENT_ID: id, DATABASE_EPOCH: String(epoch), AWAITED_BACKUP: startCondition };
 }

@@ -13,12 +13,18 @@ import { reasonOf, requestWithTokens } from './worker.ts';
  * through the new URL, and requests a page of that backup, of an arbitrary table, from the running Worker. The
  * request succeeds only if the Worker finds the id in its own database. After a crash, the id expires by itself.
  */
-export async function verifySameDatabase({ environment, running, secrets: { saved }, now }: Deploying): Promise<void> {
+export async function verifySameDatabase({
+  environment,
+  running,
+  secrets: { nextFile },
+  now,
+}: Deploying): Promise<void> {
   const probeId = `bkp_${randomUUID().replaceAll('-', '')}`;
-  const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
+  const update = (clauses: string) =>
+    execute(environment, nextFile.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
   await update(`SET reading = '${probeId}', read_at = ${now} WHERE reading IS NULL`);
-  const page = { backup: probeId, table: 'relay_health', deployment: running?.state?.deployment };
-  const response = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(saved), page);
+  const page = { backup: probeId, table: 'relay_health', deployment: running?.databaseReport?.deployment };
+  const response = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(nextFile), page);
   await update(`SET reading = NULL WHERE reading = '${probeId}'`);
   if (response.status !== 200)
     throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${reasonOf(response)}). Nothing was uploaded.
@@ -27,8 +33,12 @@ ${copyAdvice(environment.deployCommand)}`);
 }
 
 /** If the new schema is incompatible with the running version, that version responds with 503 until the upload. */
-export async function migrateDatabase({ environment, settings, secrets: { saved } }: Deploying): Promise<void> {
-  saved.databaseCreatedAt = await migrateTurso(environment, settings.databaseUrl ?? '', saved.DATABASE_TOKEN ?? '');
+export async function migrateDatabase({ environment, settings, secrets: { nextFile } }: Deploying): Promise<void> {
+  nextFile.databaseCreatedAt = await migrateTurso(
+    environment,
+    settings.databaseUrl ?? '',
+    nextFile.DATABASE_TOKEN ?? '',
+  );
 }
 
 /**
@@ -39,12 +49,12 @@ export async function migrateDatabase({ environment, settings, secrets: { saved 
 export async function retireDatabase({
   environment,
   running,
-  databasePlan: { epoch, awaited, retire },
+  databasePlan: { epoch, startCondition, retire },
   saved,
 }: Deploying): Promise<void> {
   const request = {
-    deployment: running?.state?.deployment,
-    move: { epoch, to: environment.database, awaited: awaited ?? null },
+    deployment: running?.databaseReport?.deployment,
+    move: { epoch, to: environment.database, awaited: startCondition ?? null },
     ...retire,
   };
   const response = await requestWithTokens(`${running?.url}/v1/backup/retire`, adminTokens(saved), request);
@@ -56,20 +66,20 @@ export async function retireDatabase({
 
 /** Gives the previous version its database back. */
 export async function undoRetirement({ running, secrets, databasePlan }: Deploying): Promise<void> {
-  for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen'])
-    await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.saved), {
+  for (const step of running?.databaseReport?.isClosed ? ['unretire'] : ['unretire', 'reopen'])
+    await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.nextFile), {
       epoch: databasePlan.epoch,
     });
 }
 
 /** The new database may still be closed from an earlier use. The Worker reopens it only if it is really empty. */
 export async function reopenIfStartsEmpty({
-  databasePlan: { awaited },
+  databasePlan: { startCondition },
   running,
   secrets,
   url,
   id,
 }: Deploying): Promise<void> {
-  if (startsEmpty(awaited) && awaited !== running?.vars.AWAITED_BACKUP)
-    await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.saved), { deployment: id });
+  if (startsEmpty(startCondition) && startCondition !== running?.vars.AWAITED_BACKUP)
+    await requestWithTokens(`${url}/v1/backup/reopen`, adminTokens(secrets.nextFile), { deployment: id });
 }

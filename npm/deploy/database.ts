@@ -68,7 +68,7 @@ export async function readTurso(
   token: string,
   lacksSecret = false,
 ): Promise<{ turso?: Turso; tursoFault?: string }> {
-  if (environment.object) return {};
+  if (environment.durableObjectBinding) return {};
   const queries = lacksSecret ? { ...STATE_QUERIES, ...SECRET_QUERIES } : STATE_QUERIES;
   const { status, body, error } = await execute(environment, token, Object.values(queries));
   if (networkAdvice(error))

@@ -52,8 +52,8 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   // This early check reports mistakes in the project without needing a login.
   if (!lacksAddress(environment)) checkWiring(environment, readSettings(environment));
   const account = new Account(environment);
-  const flag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
-  const facts = await readFacts(environment, account, flag);
+  const abandonFlag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
+  const facts = await readFacts(environment, account, abandonFlag);
   // Report a network or firewall problem first, because it explains why planning may fail for lack of a response.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
@@ -64,7 +64,9 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   for (const warning of plan.warnings) sayPart('warning', warning);
   say(`\nThe plan for ${environment.title}:\n${plan.steps.map(([, what], at) => `${at + 1}. ${what}`).join('\n')}\n`);
   if (flags['dry-run'] === 'true')
-    return say(`Nothing was changed. \`${environment.deployCommand}${flag ? ` --${flag}` : ''}\` carries it out.`);
+    return say(
+      `Nothing was changed. \`${environment.deployCommand}${abandonFlag ? ` --${abandonFlag}` : ''}\` carries it out.`,
+    );
   const deploying = {
     ...facts,
     ...plan,

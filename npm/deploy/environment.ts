@@ -81,14 +81,14 @@ export class Environment {
   }
 
   /** The binding of the Durable Object that holds the database. Undefined if the database is at Turso. */
-  get object(): Config['durable_objects']['bindings'][number] | undefined {
+  get durableObjectBinding(): Config['durable_objects']['bindings'][number] | undefined {
     return usesObject(this.config)
       ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE')
       : undefined;
   }
 
   get database(): string {
-    return databaseName(this.config.vars, this.object?.script_name ?? this.config.name);
+    return databaseName(this.config.vars, this.durableObjectBinding?.script_name ?? this.config.name);
   }
 
   /** The bucket for large attachments. */
@@ -107,7 +107,7 @@ export class Environment {
   }
 
   /** The webhooks through which apps receive events. */
-  get endpoints(): Endpoint[] {
+  get webhooks(): Endpoint[] {
     return endpointsOf(this.config);
   }
 

@@ -11,14 +11,14 @@ import type { Environment } from './environment.ts';
 import { type DeployedFile, readDeployedFile } from './secrets.ts';
 import { trimUrl } from './url.ts';
 import { type Health, type JsonResponse, requestJson } from './worker.ts';
-import { findRunning, type Running, runningOf } from './worker-version.ts';
+import { describeVersion, findRunning, type WorkerVersion } from './worker-version.ts';
 
 export interface Facts {
   /** Its PUBLIC_URL is already filled in if wrangler.toml has a placeholder there; `isAddressNew` is then true. */
   environment: Environment;
   isAddressNew: boolean;
   /** The user's choice to abandon the mails in the earlier database, or to refuse mail until a backup is restored. */
-  flag: 'leave-mails' | 'await-backup' | undefined;
+  abandonFlag: 'leave-mails' | 'await-backup' | undefined;
   /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
   /** This machine's `.sealpost/deployed.json`, which may be outdated or empty. */
@@ -40,9 +40,9 @@ export interface Facts {
   bindings: Binding[] | undefined;
   secretNames: string[];
   /** The Sealpost that reads the project's queues, has its name, or was last deployed from this machine, if any. */
-  running: Running | undefined;
+  running: WorkerVersion | undefined;
   /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
-  newest: Running | undefined;
+  newest: WorkerVersion | undefined;
   /** The facts about the user's app that contains this Sealpost project. */
   app: AppFacts;
   /** The database in wrangler.toml, if that is at Turso. */
@@ -51,7 +51,11 @@ export interface Facts {
   tursoFault?: string;
 }
 
-export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
+export async function readFacts(
+  environment: Environment,
+  account: Account,
+  abandonFlag: Facts['abandonFlag'],
+): Promise<Facts> {
   await account.checkLogin(process.stdin.isTTY && !isCi(process.env));
   // This goes first, because wrangler's error explains a login that reaches several accounts.
   const secretNames = await account.secretNames();
@@ -66,14 +70,14 @@ export async function readFacts(environment: Environment, account: Account, flag
   return {
     environment,
     isAddressNew,
-    flag,
+    abandonFlag,
     saved,
     subdomain: subdomain.result,
     queues: queues.map((queue) => queue.queue_name),
     bindings,
     secretNames,
     running,
-    newest: running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []),
+    newest: running && describeVersion(running.name, (await api.bindings(running.name, 'newest')) ?? []),
     health: await readHealth(environment, running, saved),
     shell: Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined])),
     ...(await readBucket(environment, api)),
@@ -88,7 +92,7 @@ function fillInAddress(environment: Environment, { result: subdomain, fault }: R
   environment.config.vars.PUBLIC_URL = addressOf(environment, subdomain);
 }
 
-function readHealth(environment: Environment, running: Running | undefined, saved: DeployedFile) {
+function readHealth(environment: Environment, running: WorkerVersion | undefined, saved: DeployedFile) {
   const runningUrl = running && (running.vars.PUBLIC_URL ?? saved.workerUrl);
   const url = runningUrl ?? environment.variable('PUBLIC_URL') ?? '';
   return requestJson<Health>(`${trimUrl(url)}/health`);

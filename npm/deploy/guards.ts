@@ -10,7 +10,7 @@ import { type Environment, OBJECT_CLASS } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { deployedFilePath } from './secrets.ts';
 import { awaitsBackup } from './start-condition.ts';
-import type { Running } from './worker-version.ts';
+import type { WorkerVersion } from './worker-version.ts';
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
 export function checkWorkerIsOurs(facts: Facts): void {
@@ -44,8 +44,8 @@ function isUnrelatedWorker({ bindings, shell, secretNames }: Facts): boolean {
 }
 
 /** Whether the Worker seems to belong to another Sealpost project, which has chosen the same name or queue. */
-function isOtherSealpost(running: Running, { environment, saved, shell, isAddressNew }: Facts): boolean {
-  const acceptsOurAdminToken = Boolean(running.state);
+function isOtherSealpost(running: WorkerVersion, { environment, saved, shell, isAddressNew }: Facts): boolean {
+  const acceptsOurAdminToken = Boolean(running.databaseReport);
   const wasDeployedFromHere = saved.operatorToken && saved.workerUrl;
   if (acceptsOurAdminToken || wasDeployedFromHere) return false;
   const hasOtherQueue = running.vars.QUEUE_NAME !== environment.trimmedVariable('QUEUE_NAME');
@@ -64,10 +64,10 @@ ${remedy}`);
 }
 
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
-export function checkObjectStays({ environment, running, turso }: Facts, { awaited }: DatabasePlan): void {
+export function checkObjectStays({ environment, running, turso }: Facts, { startCondition }: DatabasePlan): void {
   if (!running) return;
   // If Turso is empty and a backup is awaited, the mails have yet to arrive there.
-  const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
+  const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(startCondition));
   if (running.database === environment.database && isTursoReady) return;
   const { migrations = [], exports = {} } = environment.config;
   const pendingMigrations = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
@@ -86,18 +86,18 @@ Remove that entry. It may come back once the mails have been restored into Turso
 }
 
 /** Whether the mails that the new version takes over may have attachments in R2. */
-export function mayHaveFiles({ environment, running, flag, turso }: Facts): boolean {
+export function mayHaveFiles({ environment, running, abandonFlag, turso }: Facts): boolean {
   if (turso?.hasFiles) return true;
   const keepsDatabase = running?.database === environment.database;
   // A database at Turso was read directly, so the Worker can add nothing about it.
   if (keepsDatabase && turso) return false;
   // The old database's mails are not taken over.
-  if (!keepsDatabase && flag) return false;
-  return running?.state?.holdsFiles ?? Boolean(running?.filesAt);
+  if (!keepsDatabase && abandonFlag) return false;
+  return running?.databaseReport?.holdsFiles ?? Boolean(running?.filesAt);
 }
 
 /** Fails if stored mails, which may have attachments in R2, would lose access to them. */
-export function checkFilesStay({ environment, running, saved }: Facts, { awaited }: DatabasePlan): void {
+export function checkFilesStay({ environment, running, saved }: Facts, { startCondition }: DatabasePlan): void {
   const currentLocation = running?.filesAt ?? saved.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
@@ -105,7 +105,7 @@ export function checkFilesStay({ environment, running, saved }: Facts, { awaited
       `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${environment.deployAgain}.`,
     );
   const wereCopied = saved.filesCopied === `${currentLocation} to ${environment.filesAt}`;
-  const comeWithRestore = running?.database !== environment.database && awaitsBackup(awaited);
+  const comeWithRestore = running?.database !== environment.database && awaitsBackup(startCondition);
   if (!currentLocation || currentLocation === environment.filesAt || wereCopied || comeWithRestore) return;
   throw new Failure(`Mails in the database have files in ${currentLocation}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
 Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${environment.deployAgain}.`);

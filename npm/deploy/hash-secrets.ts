@@ -10,11 +10,11 @@ const HARM =
 
 /** Fails if the secrets in `upload` do not fit. With `--leave-mails`, or if untestable, it returns a warning. */
 export function checkHashSecrets(facts: Facts, upload: Record<string, string>, turso: Turso): string[] {
-  const { environment, flag } = facts;
+  const { environment, abandonFlag } = facts;
   const mismatches = describeMismatches(upload, turso);
   if (mismatches.length > 0) {
     const fault = `newest mail in ${environment.database} was recorded with ${mismatches.join(', and with ')}`;
-    if (flag === 'leave-mails') return [`the ${fault}. ${HARM}`];
+    if (abandonFlag === 'leave-mails') return [`the ${fault}. ${HARM}`];
     throw new Failure(`The ${fault}. ${HARM}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.deployCommand} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);

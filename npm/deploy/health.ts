@@ -15,7 +15,7 @@ const POLL_MS = 2_000;
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, databasePlan, shell } = deploying;
   const expected: string[] = [];
-  if (awaitsBackup(databasePlan.awaited)) expected.push('database_closed');
+  if (awaitsBackup(databasePlan.startCondition)) expected.push('database_closed');
   // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
   if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
   const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, expected));

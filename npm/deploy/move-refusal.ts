@@ -14,7 +14,7 @@ export function refuse(change: DatabaseChange): never {
 /** Names the first obstacle to the change, and the way around it. */
 function explainRefusal(change: DatabaseChange): string {
   const { environment } = change;
-  const { name, database: oldDatabase, state } = change.running;
+  const { name, database: oldDatabase, databaseReport } = change.running;
   const newDatabase = environment.database;
   const deploy = environment.deployCommand;
   const envFlag = `--env ${environment.title}`;
@@ -29,21 +29,21 @@ ${leaveAdvice}`;
 To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
 If the old address is gone, and you are sure that this is no copy, run \`${deploy} --leave-mails\`.
 ${copyAdvice(deploy)}`;
-  const what = state ? 'has mails' : 'may have mails';
+  const what = databaseReport ? 'has mails' : 'may have mails';
   const summary = `wrangler.toml changes the database from ${oldDatabase} to ${newDatabase}, and the first ${what}. Nothing was uploaded.
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
-  if (!state)
+  if (!databaseReport)
     return `${summary}
 The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgradeAdvice}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
 ${leaveAdvice}`;
-  const supportsMoves = state.move !== undefined;
+  const supportsMoves = databaseReport.move !== undefined;
   if (!supportsMoves) return `${summary}\n${upgradeAdvice}`;
-  const isReadyToMove = Boolean(state.expects);
+  const isReadyToMove = Boolean(databaseReport.expects);
   // With the old database ready, only the new one can be the obstacle.
   if (isReadyToMove)
     return `${newDatabase} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
-  if (state.isClosed)
+  if (databaseReport.isClosed)
     return `${oldDatabase} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
   return `${summary} To move them, run:
   npx sealpost backup --close --file mail.db ${envFlag}

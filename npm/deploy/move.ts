@@ -12,9 +12,9 @@ import type { DatabasePlan } from './database-plan.ts';
 import type { Facts } from './facts.ts';
 import { refuse } from './move-refusal.ts';
 import { awaitsAnyBackup, NO_BACKUP, newStartCondition } from './start-condition.ts';
-import type { Running } from './worker-version.ts';
+import type { WorkerVersion } from './worker-version.ts';
 
-export type DatabaseChange = Facts & { running: Running };
+export type DatabaseChange = Facts & { running: WorkerVersion };
 
 /** When the Worker may retire its database: if `backup` still has all its mails, or as the next two constants say. */
 export type RetireCondition = { backup?: string; force?: true };
@@ -24,7 +24,7 @@ export const UNCONDITIONALLY: RetireCondition = { force: true };
 /** Plans by the phase of the old database. */
 export function planMove(change: DatabaseChange): DatabasePlan {
   const { environment, running } = change;
-  switch (phaseOf(running.state)) {
+  switch (phaseOf(running.databaseReport)) {
     case 'empty':
       return { ...freshStart(change, NO_BACKUP), retire: canRetire(change) ? IF_STILL_EMPTY : undefined };
     case 'in_use':
@@ -40,8 +40,8 @@ export function planMove(change: DatabaseChange): DatabasePlan {
       return handOver(change);
     case 'moved': {
       // It is retired already, but the upload was interrupted or rolled back. Repeat that with the recorded values.
-      const move = running.state?.move ?? refuse(change);
-      return { epoch: move.epoch, awaited: move.awaited ?? undefined };
+      const move = running.databaseReport?.move ?? refuse(change);
+      return { epoch: move.epoch, startCondition: move.awaited ?? undefined };
     }
     case 'unknown':
       return refuse(change);
@@ -51,17 +51,17 @@ export function planMove(change: DatabaseChange): DatabasePlan {
 /** Retires the old database, and has the new one wait for the backup that holds the mails. */
 function handOver(change: DatabaseChange): DatabasePlan {
   // `expects` is the id of the backup that closed the database, or `any_…` if its mails were lost.
-  const backup = change.running.state?.expects;
+  const backup = change.running.databaseReport?.expects;
   if (!canRetire(change) || !backup) return refuse(change);
   const plan = { epoch: nextEpoch(change), retire: { backup } };
-  if (!isTargetInUse(change)) return { ...plan, awaited: backup };
+  if (!isTargetInUse(change)) return { ...plan, startCondition: backup };
   // After a loss, a database with mails is the lost one found again, and needs no restore.
   return awaitsAnyBackup(backup) ? plan : refuse(change);
 }
 
 /** Plans a version that does not take over the old database. `prefix` is `NO_BACKUP` or `ANY_BACKUP`. */
 export function freshStart(facts: Facts, prefix: string): DatabasePlan {
-  return { epoch: nextEpoch(facts), awaited: newStartCondition(prefix) };
+  return { epoch: nextEpoch(facts), startCondition: newStartCondition(prefix) };
 }
 
 /** The epoch grows with each change of database, so that a rollback is recognised. */
@@ -76,9 +76,9 @@ export const isTargetInUse = ({ turso }: Facts) => turso?.isOpen && turso.hasMai
 export function isSameOrCopy({ running, saved, turso }: Facts): boolean {
   if (!turso?.createdAt) return false;
   // If the Worker does not report when its Turso database was created, this machine's record of it is used.
-  const hasRecord = saved.database === running?.database && !running?.isObject;
+  const hasRecord = saved.database === running?.database && !running?.usesDurableObject;
   const savedCreatedAt = hasRecord ? saved.databaseCreatedAt : undefined;
-  return turso.createdAt === (running?.state?.createdAt ?? savedCreatedAt);
+  return turso.createdAt === (running?.databaseReport?.createdAt ?? savedCreatedAt);
 }
 
 /** Whether the database changes, and the deployed version can retire the old one. */
@@ -86,5 +86,5 @@ export function canRetire(facts: Facts): boolean {
   const { environment, running } = facts;
   if (running?.database === environment.database || isSameOrCopy(facts)) return false;
   // `move` is null only if the Worker has responded, supports moves, and has not retired its database already.
-  return running?.state?.move === null && running.name === environment.workerName;
+  return running?.databaseReport?.move === null && running.name === environment.workerName;
 }

@@ -25,13 +25,13 @@ export function printNextSteps(deploying: Deploying, troubles: string[]): void {
     );
   printTokenLocation(deploying, troubles);
   for (const steps of manualSteps) say(`\nLeft to do at the provider. ${steps}`);
-  if (troubles.includes('database_closed') && awaitsBackup(databasePlan.awaited)) printRestoreSteps(deploying);
+  if (troubles.includes('database_closed') && awaitsBackup(databasePlan.startCondition)) printRestoreSteps(deploying);
   else printAppSteps(deploying);
 }
 
 /** App tokens from an environment variable take precedence over those that this machine has saved. */
-const savedTokensApply = ({ saved, origins }: Deploying['secrets']) =>
-  saved.producerToken && saved.operatorToken && origins.PRODUCER_TOKENS !== 'shell';
+const savedTokensApply = ({ nextFile, origins }: Deploying['secrets']) =>
+  nextFile.producerToken && nextFile.operatorToken && origins.PRODUCER_TOKENS !== 'shell';
 
 /** Lists the apps that send over a service binding, and so need no token. */
 const boundAppsOf = ({ config }: Environment) => parseSettings(config.vars).boundApps.join(', ');
@@ -41,7 +41,7 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
     ? "Sealpost's own secrets and tokens"
     : 'The tokens of your app and of its operators';
   // Only a version that accepts this machine's admin token gives a report.
-  const isUnconfirmed = running && !running.state;
+  const isUnconfirmed = running && !running.databaseReport;
   const uploadedKeys = 'KEY_SECRETS' in secrets.upload;
   // A first deployment that failed here and was finished elsewhere leaves secrets that the Worker never got.
   if (savedTokensApply(secrets) && isUnconfirmed && !uploadedKeys)
@@ -64,14 +64,14 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
 }
 
 /** The new version refuses mail until a backup is restored. */
-function printRestoreSteps({ environment, running, databasePlan: { awaited, loss } }: Deploying): void {
-  const wasAlreadyWaiting = awaited === running?.vars.AWAITED_BACKUP;
-  const which = awaitsAnyBackup(awaited) ? 'your newest backup' : 'the backup that closed the former database';
+function printRestoreSteps({ environment, running, databasePlan: { startCondition, lossEvidence } }: Deploying): void {
+  const wasAlreadyWaiting = startCondition === running?.vars.AWAITED_BACKUP;
+  const which = awaitsAnyBackup(startCondition) ? 'your newest backup' : 'the backup that closed the former database';
   const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db --env ${environment.title}`;
   const leave = `To start empty, run \`${environment.deployCommand} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
   // Fail if this run has discovered that mails were lost, or if the previous version already waited
   // for the same restore. Otherwise CI would report success for a Worker that refuses mail.
-  if (awaitsAnyBackup(awaited) && (loss || wasAlreadyWaiting))
+  if (awaitsAnyBackup(startCondition) && (lossEvidence || wasAlreadyWaiting))
     throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
   say(`\n${restore}`);
   if (wasAlreadyWaiting)
@@ -93,7 +93,7 @@ function printAppSteps({ environment, secrets, url, pendingApp }: Deploying): vo
     );
   for (const { service, entrypoint = 'the default export' } of environment.handlers)
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
-  for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
+  for (const endpoint of environment.webhooks) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
   const retryNotice = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
   if (pendingApp)
     say(`\nLeft to do: the app ${pendingApp.worker} ${pendingApp.why}.${retryNotice} ${howToDeploy(pendingApp)}`);

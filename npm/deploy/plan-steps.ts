@@ -30,10 +30,10 @@ export function chooseSteps(
   const { config, database } = environment;
   const missingQueues = environment.queueNames.filter((queue) => !queues.includes(queue)).join(', ');
   const deferredBindings = listOf(deferred, 'binding');
-  const usesTurso = !environment.object;
+  const usesTurso = !environment.durableObjectBinding;
   const migration = `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.
-  const migratesLast = running?.database === database && awaitsBackup(databasePlan.awaited);
+  const migratesLast = running?.database === database && awaitsBackup(databasePlan.startCondition);
   // A variable with a binding's name is the stand-in that an earlier upload left for a deferred binding.
   const haveEventsWaited = environment.handlers.some(({ binding }) => running?.vars[binding]);
 
@@ -96,7 +96,7 @@ function describeUpload({ environment, running }: Facts, databasePlan: DatabaseP
     deferredBindings &&
       `without the binding ${deferredBindings}, since there is no Worker ${listOf(deferred, 'service')} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    changesDatabase && awaitsBackup(databasePlan.awaited) && 'it is closed until that database has the backup',
+    changesDatabase && awaitsBackup(databasePlan.startCondition) && 'it is closed until that database has the backup',
   ]);
 }
 

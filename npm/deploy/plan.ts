@@ -99,15 +99,15 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
 /** Warns of what the new version does not take over from an earlier Worker or database. */
 function takeoverWarnings(facts: Facts, databasePlan: DatabasePlan): string[] {
   const { running, turso, health } = facts;
-  const { awaited, loss } = databasePlan;
+  const { startCondition, lossEvidence } = databasePlan;
   const warnings = [];
   if (isFirstDeployment(facts, databasePlan) && addressStatus(health) === 'unknown')
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
-  if (loss) warnings.push(`${loss}. So it stays closed until a backup is restored`);
+  if (lossEvidence) warnings.push(`${lossEvidence}. So it stays closed until a backup is restored`);
   // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
-  if (!running && (turso?.hasMails || awaitsBackup(awaited)))
+  if (!running && (turso?.hasMails || awaitsBackup(startCondition)))
     warnings.push(
       'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
     );
@@ -115,12 +115,13 @@ function takeoverWarnings(facts: Facts, databasePlan: DatabasePlan): string[] {
 }
 
 /** Warns if the deployed Worker or its database is not given up as the user may expect. */
-function leftBehindWarnings({ environment, running, flag }: Facts, { retire }: DatabasePlan): string[] {
+function leftBehindWarnings({ environment, running, abandonFlag }: Facts, { retire }: DatabasePlan): string[] {
   if (!running) return [];
   if (running.name !== environment.workerName)
     return [`the Worker ${running.name} goes on running until you delete it`];
-  if (!flag) return [];
-  if (running.state?.move) return [`--${flag} has no effect in this run, which only finishes an earlier move`];
+  if (!abandonFlag) return [];
+  if (running.databaseReport?.move)
+    return [`--${abandonFlag} has no effect in this run, which only finishes an earlier move`];
   const staysOpen = running.database !== environment.database && !retire;
   return staysOpen ? [`${running.database} is not closed, so a rollback would send its waiting mails`] : [];
 }
@@ -128,12 +129,13 @@ function leftBehindWarnings({ environment, running, flag }: Facts, { retire }: D
 /** Returns a sentence for the user if the database has, or will get, mails that were hashed with existing secrets. */
 function describeEarlierMails(
   { environment, running, turso }: Facts,
-  { awaited, loss }: DatabasePlan,
+  { startCondition, lossEvidence }: DatabasePlan,
 ): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
-  if (loss) return `${loss}. To give up any mails that it had, run \`${environment.deployCommand} --leave-mails\`.`;
-  if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
-  return running?.isObject && running.database === environment.database
+  if (lossEvidence)
+    return `${lossEvidence}. To give up any mails that it had, run \`${environment.deployCommand} --leave-mails\`.`;
+  if (awaitsBackup(startCondition)) return 'The Worker waits for a backup.';
+  return running?.usesDurableObject && running.database === environment.database
     ? "The Worker's Durable Object may have mails already."
     : undefined;
 }

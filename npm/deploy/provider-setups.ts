@@ -21,7 +21,7 @@ interface ProviderSetup {
   testAddress?: string;
   /** Matches the reasons for a pause in sending that suggest wrong credentials. */
   secretsFail?: RegExp;
-  /** Returns a warning about the planned secrets, if any. `secrets.saved` has the values that this machine knows. */
+  /** Returns a warning about the planned secrets, if any. `secrets.nextFile` has the values that this machine knows. */
   warning?(secrets: SecretPlan, environment: Environment): string | undefined;
   /** Instructions for connecting its events by hand. Absent if the provider has no events. */
   eventSteps?(environment: Environment, url: string, from: string): string;
@@ -55,8 +55,8 @@ export const PROVIDER_SETUPS: Record<string, ProviderSetup> = {
     },
     neverPlain: ['SMTP_URL'],
     secretsFail: /unauthorized|tls_failed|unreachable/,
-    warning: ({ saved }) =>
-      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(hostOf(saved.SMTP_URL))
+    warning: ({ nextFile }) =>
+      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(hostOf(nextFile.SMTP_URL))
         ? 'SMTP_URL names this machine, which a Worker at Cloudflare cannot reach: its mails will wait'
         : undefined,
   },

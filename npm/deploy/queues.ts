@@ -46,11 +46,11 @@ async function createAndDetectPlan(
 }
 
 /** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */
-export function freePlanWarnings({ object, config }: Environment): string[] {
+export function freePlanWarnings({ durableObjectBinding, config }: Environment): string[] {
   // Only a Durable Object has this limit.
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
   const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
-  return object && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
+  return durableObjectBinding && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
     ? [`wrangler.toml has the batches of the free plan, whose database is smaller: ${remedy}`]
     : [];
 }
@@ -60,7 +60,7 @@ function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
   lower(environment.varsTable, 'SUBREQUEST_BUDGET');
   lower(environment.varsTable, 'DATABASE_LIMIT_MB');
-  if (environment.object && !('DATABASE_LIMIT_MB' in environment.config.vars))
+  if (environment.durableObjectBinding && !('DATABASE_LIMIT_MB' in environment.config.vars))
     addTo(
       environment.varsTable,
       `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`,
@@ -84,7 +84,8 @@ function checkLimits(fitted: Environment): void {
       `max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET}`,
     );
   const hasFittingLimit = Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB;
-  if (fitted.object && !hasFittingLimit) throw editByHand(`DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB}`);
+  if (fitted.durableObjectBinding && !hasFittingLimit)
+    throw editByHand(`DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB}`);
 }
 
 /** Lowers one key of a table to the free plan's limit. */

@@ -1,7 +1,7 @@
 // Connects Resend's delivery events to the Worker during `deploy`, through a webhook. Where the API key does not allow
 // that, the user gets instructions instead.
 //
-// `secrets.upload` goes to the Worker, and `secrets.saved` is saved on this machine for later deployments.
+// `secrets.upload` goes to the Worker, and `secrets.nextFile` is saved on this machine for later deployments.
 // `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { sayPart } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
@@ -45,12 +45,12 @@ export async function connectResend({ environment, secrets, running, url: worker
   // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
   const previousUrl = trimUrl(running?.vars.PUBLIC_URL);
   if (secrets.has('WEBHOOK_SECRETS')) {
-    if (previousUrl) secrets.saved.webhookEndpoint ??= resendEndpoint(previousUrl);
+    if (previousUrl) secrets.nextFile.webhookEndpoint ??= resendEndpoint(previousUrl);
     return;
   }
   const url = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
-  for (const key of [secrets.saved.RESEND_API_KEY, secrets.saved.RESEND_ACCOUNT_KEY]) {
+  for (const key of [secrets.nextFile.RESEND_API_KEY, secrets.nextFile.RESEND_ACCOUNT_KEY]) {
     if (!key) continue;
     const listed = await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key);
     if (listed.status !== 200) continue;
@@ -83,7 +83,7 @@ async function setUpWebhook(
     if (status !== 200) return;
   }
   // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
-  Object.assign(secrets.saved, {
+  Object.assign(secrets.nextFile, {
     WEBHOOK_SECRETS: body.signing_secret,
     webhookId: existingWebhook ? undefined : body.id,
     webhookEndpoint: endpoint,
@@ -96,7 +96,7 @@ async function setUpWebhook(
 /** Points Resend's webhook at the Worker's new address. Returns instructions if the user has to act. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.saved;
+  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.nextFile;
   const endpoint = resendEndpoint(workerUrl);
   if (!previousUrl || previousUrl === endpoint) return undefined;
   let isMoved = false;
@@ -105,8 +105,8 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
       isMoved ||=
         (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   }
-  secrets.saved.webhookEndpoint = endpoint;
-  writeDeployedFile(environment, secrets.saved);
+  secrets.nextFile.webhookEndpoint = endpoint;
+  writeDeployedFile(environment, secrets.nextFile);
   if (!isMoved)
     return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${previousUrl} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);

@@ -5,13 +5,13 @@
 // it (the deployed version has them).
 import { Failure } from '../lib/say.mjs';
 import type { Facts } from './facts.ts';
-import type { Running } from './worker-version.ts';
+import type { WorkerVersion } from './worker-version.ts';
 
 /**
  * Chooses between the deployed version (`running`) and the last upload (`newest`). Fails if the facts do not show which
  * of the two has the mails.
  */
-export function versionWithMails({ environment, running, newest, health }: Facts): Running | undefined {
+export function versionWithMails({ environment, running, newest, health }: Facts): WorkerVersion | undefined {
   if (!running || !newest || newest.database === running.database) return running;
   const status = databaseStatus(running, health);
   if (status === 'has_the_mails') return running;
@@ -31,13 +31,13 @@ Then ${environment.deployAgain}.`);
 
 /** Says what is known about the deployed version's database. A `closed` one may or may not have been replaced. */
 function databaseStatus(
-  { state, vars }: Running,
+  { databaseReport, vars }: WorkerVersion,
   { body }: Facts['health'],
 ): 'has_the_mails' | 'moved' | 'closed' | 'unknown' {
-  if (state) {
+  if (databaseReport) {
     // Workers before 0.5.0 omit `move`, so only null confirms that no other database has replaced this one.
-    if (!state.isClosed || state.move === null) return 'has_the_mails';
-    return state.move ? 'moved' : 'closed';
+    if (!databaseReport.isClosed || databaseReport.move === null) return 'has_the_mails';
+    return databaseReport.move ? 'moved' : 'closed';
   }
   // The report needs an admin's token. Without it, only the problems in the public `/health` are known.
   const isThisVersion = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID;
@@ -49,7 +49,7 @@ function databaseStatus(
 const mayHideClosedDatabase = (trouble: string): boolean =>
   /^(database_|setting)/.test(trouble) && !trouble.startsWith('database_full');
 
-function wasOnceDeployed(newest: Running, { vars }: Running): boolean {
+function wasOnceDeployed(newest: WorkerVersion, { vars }: WorkerVersion): boolean {
   // Only `deploy` changes these variables, so a new value proves that the newest version was once deployed. Their
   // absence proves nothing: most versions of release 0.4.0 lack them too.
   return ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some((name) => newest.vars[name] && newest.vars[name] !== vars[name]);

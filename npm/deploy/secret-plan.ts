@@ -37,7 +37,7 @@ export class SecretPlan {
   /** Where each value in `upload` comes from. */
   readonly origins: Record<string, 'shell' | 'file' | 'generated'> = {};
   /** The new content of `.sealpost/deployed.json`, which is written before the upload. */
-  readonly saved: DeployedFile;
+  readonly nextFile: DeployedFile;
   readonly warnings: string[] = [];
   /** Whether that file has the current `APP_WEBHOOK_SECRETS`. */
   hasSigningSecrets = false;
@@ -49,9 +49,9 @@ export class SecretPlan {
 
   constructor(facts: Facts, settings: Settings) {
     this.#facts = facts;
-    this.saved = { ...facts.saved };
+    this.nextFile = { ...facts.saved };
     // Without a Durable Object, the database is at Turso.
-    if (!facts.environment.object) this.#addTursoToken();
+    if (!facts.environment.durableObjectBinding) this.#addTursoToken();
     this.#addProviderCredentials(settings);
     this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
@@ -101,9 +101,9 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     { fileKey = name, uploadedValue = value, shellValue = this.#facts.shell[name] } = {},
   ): void {
     if (value === shellValue) this.origins[name] = 'shell';
-    else this.origins[name] = value === this.saved[fileKey] ? 'file' : 'generated';
+    else this.origins[name] = value === this.nextFile[fileKey] ? 'file' : 'generated';
     this.upload[name] = uploadedValue;
-    this.saved[fileKey] = value;
+    this.nextFile[fileKey] = value;
   }
 
   /** Adds a credential, or fails with where to find it (`source`) and a command that sets `examples`. */
@@ -111,9 +111,9 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const { environment } = this.#facts;
     // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
     if (environment.variable(name)) return;
-    this.#addIfSupplied(name, this.saved[name]);
+    this.#addIfSupplied(name, this.nextFile[name]);
     // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
-    const isAvailable = name === 'DATABASE_TOKEN' ? this.saved[name] : this.has(name);
+    const isAvailable = name === 'DATABASE_TOKEN' ? this.nextFile[name] : this.has(name);
     if (!isAvailable) throw new MissingSecret(name, source, withVariables(examples, environment.deployCommand));
   }
 
@@ -122,7 +122,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     if (environment.variable(name)) return;
     // The file does not bring back an optional secret that the running Worker lacks.
     const mayBeDeletedOnPurpose = running?.name === environment.workerName;
-    this.#addIfSupplied(name, mayBeDeletedOnPurpose ? undefined : this.saved[name]);
+    this.#addIfSupplied(name, mayBeDeletedOnPurpose ? undefined : this.nextFile[name]);
   }
 
   #addIfSupplied(name: string, savedValue: string | undefined): void {
@@ -134,7 +134,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const { environment, running } = this.#facts;
     this.#addRequired('DATABASE_TOKEN', `\`turso db tokens create ${environment.workerName}\` prints it`);
     // After a change of database, the Worker's token belongs to the old one, so the file's value does replace it.
-    if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.saved.DATABASE_TOKEN ?? '');
+    if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.nextFile.DATABASE_TOKEN ?? '');
   }
 
   #addProviderCredentials(settings: Settings): void {
@@ -143,7 +143,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       for (const [name, { source }] of Object.entries(secrets)) this.#addRequired(name, source, exampleValues(secrets));
       for (const name of optionalSecrets) {
         // A saved session token does not fit newly supplied credentials.
-        if (Object.keys(secrets).some((each) => shell[each])) delete this.saved[name];
+        if (Object.keys(secrets).some((each) => shell[each])) delete this.nextFile[name];
         this.#addOptional(name);
       }
       const text = warning?.(this, environment);

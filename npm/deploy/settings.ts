@@ -92,11 +92,11 @@ export function readSettings(
   };
 }
 
-function bindingNames({ config: { send_email: senders, services = [] }, object }: Environment): string[] {
+function bindingNames({ config: { send_email: senders, services = [] }, durableObjectBinding }: Environment): string[] {
   return [
     ...senders.map(({ name }) => name),
     ...services.map(({ binding }) => binding),
-    ...(object ? [object.name] : []),
+    ...(durableObjectBinding ? [durableObjectBinding.name] : []),
   ];
 }
 

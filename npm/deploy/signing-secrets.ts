@@ -21,11 +21,11 @@ interface SigningPlan {
 export function planSigningSecrets(facts: Facts): SigningPlan {
   const passedList = facts.shell[APP_WEBHOOK];
   if (passedList) return planPassedList(facts, passedList);
-  return facts.environment.endpoints.length > 0 ? planSavedList(facts) : { isKnownHere: false };
+  return facts.environment.webhooks.length > 0 ? planSavedList(facts) : { isKnownHere: false };
 }
 
 function planPassedList(facts: Facts, passedList: string): SigningPlan {
-  const listToUpload = withSecrets(facts.environment.endpoints, passedList);
+  const listToUpload = withSecrets(facts.environment.webhooks, passedList);
   const replacesOtherList = facts.secretNames.includes(APP_WEBHOOK) && reportedHash(facts) !== sha256(passedList);
   if (replacesOtherList && withSecrets(deployedWebhooks(facts), passedList) !== passedList)
     throw new Failure(
@@ -35,7 +35,7 @@ function planPassedList(facts: Facts, passedList: string): SigningPlan {
 }
 
 function planSavedList(facts: Facts): SigningPlan {
-  const { endpoints: webhooks } = facts.environment;
+  const { webhooks } = facts.environment;
   const { [APP_WEBHOOK]: savedList, appWebhookSha256: lastUploadHash } = facts.saved;
   const newList = withSecrets(webhooks, savedList);
   if (!facts.secretNames.includes(APP_WEBHOOK)) return { isKnownHere: true, listToUpload: newList };
@@ -53,8 +53,8 @@ function planSavedList(facts: Facts): SigningPlan {
 }
 
 /** An upload inherits the newest version's secrets, so the hash of an older version proves nothing. */
-const reportedHash = ({ running }: Facts) => (running?.isNewest ? running.state?.appWebhookSha256 : undefined);
+const reportedHash = ({ running }: Facts) => (running?.isNewest ? running.databaseReport?.appWebhookSha256 : undefined);
 
 /** The webhooks of wrangler.toml that the deployed Worker has already. */
 const deployedWebhooks = ({ environment, running }: Facts) =>
-  environment.endpoints.filter(({ name }) => running?.endpoints.includes(name));
+  environment.webhooks.filter(({ name }) => running?.webhookNames.includes(name));

@@ -59,7 +59,7 @@ async function saveSecrets(deploying: Deploying): Promise<void> {
   const { environment, settings, secrets } = deploying;
   // Each provider in use may add a secret, such as its webhook's. That needs the Worker's address.
   for (const { beforeUpload } of settings.publicUrl ? providersInUse(settings) : []) await beforeUpload?.(deploying);
-  writeDeployedFile(environment, secrets.saved);
+  writeDeployedFile(environment, secrets.nextFile);
 }
 
 /**
@@ -100,11 +100,12 @@ async function connectEvents(deploying: Deploying): Promise<void> {
 }
 
 /** Records the upload in this machine's file, where later commands look for the Worker and its database. */
-function saveUpload({ environment, url, secrets: { saved, hasSigningSecrets } }: Deploying): void {
+function saveUpload({ environment, url, secrets: { nextFile, hasSigningSecrets } }: Deploying): void {
   const { workerName, filesAt, database } = environment;
-  Object.assign(saved, { workerUrl: url, worker: workerName, filesAt, database });
-  if (hasSigningSecrets && saved.APP_WEBHOOK_SECRETS) saved.appWebhookSha256 = sha256(saved.APP_WEBHOOK_SECRETS);
-  writeDeployedFile(environment, saved);
+  Object.assign(nextFile, { workerUrl: url, worker: workerName, filesAt, database });
+  if (hasSigningSecrets && nextFile.APP_WEBHOOK_SECRETS)
+    nextFile.appWebhookSha256 = sha256(nextFile.APP_WEBHOOK_SECRETS);
+  writeDeployedFile(environment, nextFile);
 }
 
 async function requireUnchanged(deploying: Deploying): Promise<void> {

@@ -27,12 +27,15 @@ function bindingFaults(environment: Environment): string[] {
   const mainQueue = environment.trimmedVariable('QUEUE_NAME');
   if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === mainQueue))
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
-  const { object, config } = environment;
+  const { durableObjectBinding, config } = environment;
   const isDeclared =
     config.exports?.[OBJECT_CLASS] ||
     config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
   // With `script_name`, the class is declared by another Worker.
-  if (object && (object.class_name !== OBJECT_CLASS || !(isDeclared || object.script_name)))
+  if (
+    durableObjectBinding &&
+    (durableObjectBinding.class_name !== OBJECT_CLASS || !(isDeclared || durableObjectBinding.script_name))
+  )
     faults.push(
       `the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`,
     );

@@ -10,16 +10,16 @@ import { trimUrl } from './url.ts';
 import { requestWithTokens } from './worker.ts';
 
 /** A version of Sealpost's Worker at Cloudflare, usually the deployed one. */
-export interface Running {
+export interface WorkerVersion {
   name: string;
   vars: Record<string, string>;
   /** A normalised name of its database, for comparisons. */
   database: string;
   /** False if that database is hosted at Turso. */
-  isObject: boolean;
+  usesDurableObject: boolean;
   /** The bucket and prefix of its large attachments. */
   filesAt: string | undefined;
-  endpoints: string[];
+  webhookNames: string[];
   /** Set by rollback.ts if this version's database has the mails, although an older version is deployed. */
   isRolledBack?: true;
   /** Whether no version has been uploaded after this one. */
@@ -28,7 +28,7 @@ export interface Running {
   migrationTag?: string;
   /** This and the next two members are set only if this exact version has responded to an admin's token. */
   url?: string;
-  state?: State;
+  databaseReport?: State;
   /** The Worker's list of its tokens. */
   listing?: Listing;
 }
@@ -41,24 +41,24 @@ export async function findRunning(
   api: Api,
   queues: Queue[],
   { environment, saved, bindings }: Pick<Facts, 'environment' | 'saved' | 'bindings'>,
-): Promise<Running | undefined> {
+): Promise<WorkerVersion | undefined> {
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
   // An older deployed.json has the Worker's name only within its description of the database.
   const lastDeployedName = saved.worker ?? /^the Durable Object of (\S+)/.exec(saved.database ?? '')?.[1];
   const candidates = [...consumerWorkers, environment.workerName, lastDeployedName].flatMap((name) => name ?? []);
-  let running: Running | undefined;
+  let running: WorkerVersion | undefined;
   for (const name of new Set(candidates)) {
     const workerBindings = name === environment.workerName ? bindings : await api.bindings(name);
     if (workerBindings && isSealpost(workerBindings))
-      running ??= await withAdminReports(runningOf(name, workerBindings), environment, api, saved);
+      running ??= await withAdminReports(describeVersion(name, workerBindings), environment, api, saved);
   }
   return running;
 }
 
 /** Describes a version from its bindings, which at Cloudflare include its variables. */
-export function runningOf(name: string, bindings: Binding[]): Running {
+export function describeVersion(name: string, bindings: Binding[]): WorkerVersion {
   const texts = bindings.filter(({ type }) => type === 'plain_text' || type === 'json');
   const vars = Object.fromEntries(texts.map((binding) => [binding.name, String(binding.text ?? binding.json).trim()]));
   const [object, bucket] = ['DATABASE', 'FILES'].map((wanted) => bindings.find((binding) => binding.name === wanted));
@@ -67,19 +67,19 @@ export function runningOf(name: string, bindings: Binding[]): Running {
     name,
     vars,
     database: databaseName(vars, object?.script_name ?? name),
-    isObject: !vars.DATABASE_URL,
+    usesDurableObject: !vars.DATABASE_URL,
     filesAt: bucket && filesAt(bucket, name, vars),
-    endpoints: endpointsOf({ vars, services }).map((endpoint) => endpoint.name),
+    webhookNames: endpointsOf({ vars, services }).map((endpoint) => endpoint.name),
   };
 }
 
 /** Adds the state of the database and the list of tokens, if the Worker accepts an admin token of this machine. */
 async function withAdminReports(
-  running: Running,
+  running: WorkerVersion,
   environment: Environment,
   api: Api,
   saved: DeployedFile,
-): Promise<Running> {
+): Promise<WorkerVersion> {
   const tokens = adminTokens(saved);
   running.migrationTag = await api.migrationTag(running.name);
   if (tokens.length === 0) return running;
@@ -96,7 +96,7 @@ async function withAdminReports(
       ...running,
       isNewest: await api.runsNewest(running.name),
       url,
-      state: body as State,
+      databaseReport: body as State,
       listing: listed.items && (listed as Listing),
     };
   }

@@ -2,7 +2,7 @@
 // must never lose mails or secrets silently, or leave two databases open, that is, accepting and sending mail.
 //
 // `planOf(facts)` throws a refusal, or returns the `steps` and a `databasePlan`. The main facts are:
-// - `running`: the deployed version. `running.state` is its report on its database, if it responded.
+// - `running`: the deployed version. It has a `databaseReport` if it responded.
 // - `saved`: the secrets and notes that `deploy` has stored on this machine.
 // - `turso`: the database in wrangler.toml, if it is hosted at Turso and is not a Durable Object.
 import assert from 'node:assert/strict';
@@ -21,23 +21,23 @@ import {
 } from './deploy-world.mjs';
 
 /** Replaces the deployed version's report on its database. Undefined means that it did not respond. */
-const withReport = (facts, state) => ({ ...facts, running: { ...facts.running, state } });
+const withReport = (facts, databaseReport) => ({ ...facts, running: { ...facts.running, databaseReport } });
 
 test('a database that may be a copy is verified first, refused if that is impossible, and never closed', () => {
   const facts = deployedWith(TURSO_ONE, TURSO_TWO);
   // An equal creation time means the same database under another URL, or a copy of it. The plan treats it as the same:
   // `epoch`, which rises with each change of database, stays 0.
-  facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
+  facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.databaseReport.createdAt };
   const { steps, databasePlan } = planOf(facts);
   assert.deepEqual([steps[0][0], databasePlan], ['verify', { epoch: 0, verifiesAddress: true }]);
   const saved = { ...facts.saved, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
   // Verification is impossible if the Worker does not respond, or if its database is closed.
-  for (const state of [undefined, { ...facts.running.state, isClosed: true, expects: 'bkp_1' }])
+  for (const databaseReport of [undefined, { ...facts.running.databaseReport, isClosed: true, expects: 'bkp_1' }])
     assert.throws(
-      () => planOf({ ...withReport(facts, state), saved }),
+      () => planOf({ ...withReport(facts, databaseReport), saved }),
       /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
     );
-  assert.equal(planOf({ ...facts, flag: 'leave-mails' }).databasePlan.retire, undefined);
+  assert.equal(planOf({ ...facts, abandonFlag: 'leave-mails' }).databasePlan.retire, undefined);
 });
 
 test('another machine can resume an interrupted first deployment, and still detects a deleted Worker', () => {
@@ -47,8 +47,8 @@ test('another machine can resume an interrupted first deployment, and still dete
     world.deploy(inCi(), { crashesAt });
     assert.deepEqual(world.deploy(inCi()).databasePlan, { epoch: 0 });
     world.deleteWorker();
-    assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).databasePlan.loss, /its queues are there/);
-    assert.match(world.deploy(inCi()).databasePlan.loss, /its queues are there/);
+    assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).databasePlan.lossEvidence, /its queues are there/);
+    assert.match(world.deploy(inCi()).databasePlan.lossEvidence, /its queues are there/);
   }
 });
 
@@ -66,18 +66,23 @@ test('a rollback to the empty Worker of a first deployment does not hide the lat
 test('a Worker of an earlier release is upgraded before it moves', () => {
   const facts = deployedWith({}, TURSO_ONE);
   // A state without the field `move` comes from a release before 0.5.0.
-  facts.running.state = { holdsData: true, isClosed: true, expects: 'bkp_1' };
+  facts.running.databaseReport = { holdsData: true, isClosed: true, expects: 'bkp_1' };
   assert.throws(() => planOf(facts), /must be upgraded before a move/);
 });
 
 test('versions of 0.4.0 with two databases stop a deployment, unless the deployed one is seen to be open', () => {
   const facts = deployedWith({});
   const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
-  // The newest version uses Turso, and the deployed one the Durable Object. With no `DEPLOYMENT_ID` or `state`, the
+  // The newest version uses Turso, and the deployed one the Durable Object. With no `DEPLOYMENT_ID` or report, the
   // only clues are the `body` of `/health`, and whether the newest version awaited a backup, as it does in a move.
   const planWith = (body, AWAITED_BACKUP) => () => {
     const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
-    return planOf({ ...facts, running: { ...facts.running, vars, state: undefined }, newest, health: { body } });
+    return planOf({
+      ...facts,
+      running: { ...facts.running, vars, databaseReport: undefined },
+      newest,
+      health: { body },
+    });
   };
   for (const body of [
     {},
@@ -85,8 +90,8 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
     { troubles: ['setting_invalid'] },
     { troubles: [], deployment: 'another' },
   ])
-    for (const awaited of [undefined, 'bkp_1'])
-      assert.throws(planWith(body, awaited), /versions deploy.*versions upload/s);
+    for (const startCondition of [undefined, 'bkp_1'])
+      assert.throws(planWith(body, startCondition), /versions deploy.*versions upload/s);
   assert.throws(planWith({ troubles: ['database_closed'] }), /versions deploy.*versions upload/s);
   assert.throws(planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
   assert.doesNotThrow(planWith({ troubles: ['rows_late'] }));
@@ -105,7 +110,7 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
     });
   for (const keys of ['k1:a', 'k2:a', 'k1:a,k22:b'])
     assert.throws(() => planWith(keys), /with k[12], which this KEY_SECRETS lacks/);
-  assert.match(String(planWith('k1:a', { flag: 'leave-mails' }).warnings), /KEY_SECRETS lacks/);
+  assert.match(String(planWith('k1:a', { abandonFlag: 'leave-mails' }).warnings), /KEY_SECRETS lacks/);
   for (const secretNames of [[], ['KEY_SECRETS', 'RECIPIENT_SECRET']])
     assert.match(
       String(planWith('k2:b, k1:a', { secretNames }).warnings),
@@ -117,7 +122,7 @@ test('a database that has lost its tables gets new ones only once the Worker wai
   const { steps, databasePlan } = planOf({ ...deployedWith(TURSO_ONE), turso: { hasMails: false, isOpen: false } });
   // The prefix `any_` means that any backup may be restored.
   assert.deepEqual(
-    [steps.map(([step]) => step), databasePlan.awaited.slice(0, 4)],
+    [steps.map(([step]) => step), databasePlan.startCondition.slice(0, 4)],
     [['secrets', 'upload', 'migrate', 'events'], 'any_'],
   );
 });
@@ -127,23 +132,23 @@ test('a bucket shows that a Worker was deleted, and the saved secrets of that Wo
     ...new World().facts(newMachine({ ...PASSED_SECRETS, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })),
     hasBucket: true,
   };
-  assert.match(planOf(facts).databasePlan.loss, /its bucket is there/);
+  assert.match(planOf(facts).databasePlan.lossEvidence, /its bucket is there/);
   assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
   // The warning says that the new Worker starts with only two tokens: one for an app, and one for an operator.
   assert.match(
-    String(planOf({ ...facts, hasBucket: undefined, flag: 'await-backup' }).warnings),
+    String(planOf({ ...facts, hasBucket: undefined, abandonFlag: 'await-backup' }).warnings),
     /only the first two tokens/,
   );
-  for (const flag of [undefined, 'leave-mails'])
+  for (const abandonFlag of [undefined, 'leave-mails'])
     assert.throws(
-      () => planOf({ ...facts, flag, saved: { keySecrets: 'k1:b' } }),
+      () => planOf({ ...facts, abandonFlag, saved: { keySecrets: 'k1:b' } }),
       /KEY_SECRETS of this shell is not keySecrets/,
     );
 });
 
 test('--await-backup is refused for a database that may be in use', () => {
   for (const vars of DATABASES)
-    assert.throws(() => planOf({ ...deployedWith(vars), flag: 'await-backup' }), /may be in use/);
+    assert.throws(() => planOf({ ...deployedWith(vars), abandonFlag: 'await-backup' }), /may be in use/);
 });
 
 test('an unrelated Worker or a different Sealpost is not replaced', () => {

@@ -89,7 +89,7 @@ class Simulation {
     };
     const { running } = this.world.facts(machine, options);
     // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
-    if (running?.state && this.oneTimeIn(8)) options.flag = 'leave-mails';
+    if (running?.databaseReport && this.oneTimeIn(8)) options.abandonFlag = 'leave-mails';
     const before = {
       lastPublished: this.world.versions.at(-1),
       hasBranch: Boolean(this.world.branch),
@@ -100,11 +100,11 @@ class Simulation {
       const respondingVersion = this.world.versions.indexOf(options.respondingVersion);
       this.trace.push(JSON.stringify([{ ...options, respondingVersion }, machine.vars, plan.databasePlan]));
       this.assertStartsFromMails(plan.running, before);
-      this.recordOutcome(options.flag ?? outcomeOf(plan.databasePlan, running));
-      if (options.flag) this.acceptedMails = [];
+      this.recordOutcome(options.abandonFlag ?? outcomeOf(plan.databasePlan, running));
+      if (options.abandonFlag) this.acceptedMails = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      this.recordOutcome(running?.state?.move ? 'refused after a rollback' : 'refused');
+      this.recordOutcome(running?.databaseReport?.move ? 'refused after a rollback' : 'refused');
       if (error.message.includes('versions upload')) this.resolveAmbiguousVersion(machine, before.lastPublished);
     }
     // CI keeps no files between runs.
@@ -253,10 +253,10 @@ class Simulation {
 
 /** Classifies a deployment. `retire` marks the old database as replaced. */
 function outcomeOf(databasePlan, running) {
-  if (databasePlan.loss) return 'loss';
+  if (databasePlan.lossEvidence) return 'loss';
   if (databasePlan.retire?.backup) return 'move';
   // This deployment replaces a version whose database has already been moved elsewhere.
-  if (running?.state?.move) return 'forward';
+  if (running?.databaseReport?.move) return 'forward';
   return 'deployed';
 }
 

@@ -11,7 +11,7 @@ import { Environment } from '../../npm/deploy/environment.ts';
 import { makePlan } from '../../npm/deploy/plan.ts';
 import { awaitsBackup } from '../../npm/deploy/start-condition.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
-import { runningOf } from '../../npm/deploy/worker-version.ts';
+import { describeVersion } from '../../npm/deploy/worker-version.ts';
 
 const SETTINGS = { providerOf: { notice: 'resend' }, fallback: null, warnings: [] };
 const VARS = {
@@ -140,14 +140,14 @@ export class World {
   publish(bindings, changes) {
     // The round trip through JSON drops the secrets that were set to undefined.
     const secrets = JSON.parse(JSON.stringify({ ...this.versions.at(-1)?.secrets, ...changes }));
-    this.deployed = { bindings, secrets, described: runningOf('sealpost', bindings) };
+    this.deployed = { bindings, secrets, described: describeVersion('sealpost', bindings) };
     this.versions.push(this.deployed);
     this.branch = undefined;
     this.reservation = undefined;
   }
 
   uploadBranch(vars) {
-    this.branch = runningOf('sealpost', bindingsOf({ ...VARS, ...vars }));
+    this.branch = describeVersion('sealpost', bindingsOf({ ...VARS, ...vars }));
   }
 
   health(version) {
@@ -169,14 +169,14 @@ export class World {
    * Begins a command on a machine: advances the clock, and returns the planner's input.
    * `respondingVersion` is a version that responds instead of the deployed one, and with `isDown` no version responds.
    */
-  facts(machine, { flag, respondingVersion = this.deployed, isDown } = {}) {
+  facts(machine, { abandonFlag, respondingVersion = this.deployed, isDown } = {}) {
     const environment = environmentOf(machine);
     const { deployed, queues } = this;
     const doesDeployedRespond = respondingVersion === deployed && !isDown;
     this.now += STEP_MS;
     return {
       environment,
-      flag,
+      abandonFlag,
       shell: machine.shell,
       saved: machine.saved,
       now: this.now,
@@ -200,7 +200,7 @@ export class World {
     return {
       ...deployed.described,
       isNewest: !this.branch && deployed === this.versions.at(-1),
-      ...(hasAdminToken && doesRespond && { state: this.state(deployed) }),
+      ...(hasAdminToken && doesRespond && { databaseReport: this.state(deployed) }),
     };
   }
 
@@ -213,14 +213,14 @@ export class World {
     for (const [step] of plan.steps) {
       if (step === crashesAt) break;
       if (step === 'migrate') this.database(environment.database);
-      if (step === 'secrets') machine.saved = { ...secrets.saved };
+      if (step === 'secrets') machine.saved = { ...secrets.nextFile };
       if (step === 'reserve') this.reservation = [RESERVATION];
       if (step === 'queues') this.queues = ['outbox'];
       // Mark the old database as moved, so that no earlier version can reopen it.
       if (step === 'retire')
         Object.assign(this.databaseOf(this.deployed), {
           isClosed: true,
-          move: { epoch: databasePlan.epoch, to: environment.database, awaited: databasePlan.awaited },
+          move: { epoch: databasePlan.epoch, to: environment.database, awaited: databasePlan.startCondition },
         });
       if (step === 'upload') this.#upload(machine, environment, plan);
     }
@@ -233,7 +233,7 @@ export class World {
       secrets.upload,
     );
     saved.workerUrl = VARS.PUBLIC_URL;
-    if (secrets.hasSigningSecrets) saved.appWebhookSha256 = sha256(secrets.saved.APP_WEBHOOK_SECRETS ?? '');
+    if (secrets.hasSigningSecrets) saved.appWebhookSha256 = sha256(secrets.nextFile.APP_WEBHOOK_SECRETS ?? '');
   }
 }
 

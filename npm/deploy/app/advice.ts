@@ -7,7 +7,7 @@ import { deployedFilePath } from '../secrets.ts';
  * `http_401` for a webhook, or `handler_missing` for an app that should have an `onEvent` method.
  */
 export function endpointAdvice(environment: Environment, refusal: string): string {
-  if (refusal.includes('handler_') || environment.endpoints.length === 0)
+  if (refusal.includes('handler_') || environment.webhooks.length === 0)
     return handlerAdvice(environment, refusal.includes('handler_missing'));
   if (/http_40[013]|secret_missing/.test(refusal))
     return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;

@@ -51,7 +51,7 @@ export async function bindApp(deploying: Deploying): Promise<void> {
 
 /** Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it. */
 export async function retryEvents({ environment, url, secrets }: Deploying): Promise<void> {
-  const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.saved), {
+  const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.nextFile), {
     note: 'deploy has bound the app',
   });
   const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
