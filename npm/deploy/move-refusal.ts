@@ -1,7 +1,6 @@
 // The messages with which `deploy` refuses a change of database that could lose or repeat mails.
 import { Failure } from '../lib/say.mjs';
-import type { DatabaseChange } from './move.ts';
-import { isSameOrCopy } from './move.ts';
+import { type DatabaseChange, isSameOrCopy } from './move.ts';
 
 export const copyAdvice = (deploy: string): string =>
   `A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.
