@@ -59,29 +59,33 @@ pub fn expected() -> BTreeSet<String> {
         .iter()
         .flat_map(|change| source_states(change).map(|from| (from, change.to.as_str())));
     transitions
-        .filter(|transitions| !RARE.contains(transitions))
+        .filter(|transition| !RARE.contains(transition))
         .map(|(from, to)| name(from, to))
         .collect()
 }
 
 /// Whether the table allows this transition with this cause, the stored code for why the state changed.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
-    // A consumer may postpone its mail for any cause in the Worker's separate table of waits, which `Wait::entry_of` reads.
+    // A consumer may postpone its mail for any cause in the Worker's separate table of waits.
     if (from, to) == ("processing", "retry") && Wait::entry_of(cause).is_some() {
         return true;
     }
-    let has_cause = |listed_causes: &[Cause]| listed_causes.iter().any(|listed_causes| *listed_causes == cause);
-    let lists_cause =
-        |change: &StateChange| matches!(change.causes, Causes::Of(listed_causes) if has_cause(listed_causes));
-    // A `Causes::Of` entry allows only the causes that it lists. The other variants also allow any error code, and
-    // every cause that no `Causes::Of` entry lists is assumed to be one.
-    let is_error_code = !ALL.iter().any(lists_cause);
     ALL.iter()
-        .filter(|change| Status::of(to) == Some(change.to) && source_states(change).any(|begin| begin == from))
+        .filter(|change| Status::of(to) == Some(change.to) && source_states(change).any(|source| source == from))
         .any(|change| match change.causes {
-            Causes::Of(listed_causes) => has_cause(listed_causes),
-            Causes::Attempt(listed_causes) | Causes::Unreadable(listed_causes) | Causes::Code(listed_causes) => {
-                is_error_code || has_cause(listed_causes)
+            Causes::Of(listed) => contains(listed, cause),
+            Causes::Attempt(listed) | Causes::Unreadable(listed) | Causes::Code(listed) => {
+                contains(listed, cause) || is_error_code(cause)
             }
         })
+}
+
+/// Whether a cause counts as an error code, which is assumed of every cause that no `Causes::Of` entry lists.
+fn is_error_code(cause: &str) -> bool {
+    !ALL.iter()
+        .any(|change| matches!(change.causes, Causes::Of(listed) if contains(listed, cause)))
+}
+
+fn contains(causes: &[Cause], cause: &str) -> bool {
+    causes.iter().any(|listed| *listed == cause)
 }

@@ -5,8 +5,6 @@
 //! accepted nothing under the old key, because the mail could otherwise go out twice. A row is a mail in `outbox`, and
 //! a fact is the business event that caused it.
 
-use std::collections::BTreeSet;
-
 use super::{Oracle, State};
 use crate::report::Invariant;
 use crate::store::OutboxRow;
@@ -26,7 +24,7 @@ impl State {
             .map(|(key, _)| key.clone())
             .chain([row.key.clone()])
             // The key of an unresolved call that was abandoned in order to try the other provider.
-            .chain(self.responses.first_copies.get(&row.id).cloned())
+            .chain(self.responses.abandoned_keys.get(&row.id).cloned())
             .collect()
     }
 
@@ -38,7 +36,7 @@ impl State {
     }
 
     /// Returns the id of this fact's row among those sent under this key.
-    pub(super) fn row_for_key(&self, key: &str, fact: &str) -> Option<String> {
+    pub(super) fn row_of_fact_under_key(&self, key: &str, fact: &str) -> Option<String> {
         if let Some(id) = self.row_by_key.get(key) {
             return Some(id.clone());
         }
@@ -67,41 +65,28 @@ impl State {
         }
     }
 
-    /// Checks each fact in a request body. A fact may use a new key only if its earlier keys were discarded and
-    /// certainly not accepted.
-    ///
-    /// Deliberate duplicates are exempt: an operator's resend or copy, and a mail that `at_least_once` lets go to the
-    /// other provider while its first call (its "first copy") is unresolved.
-    pub(super) fn check_single_key(&mut self, key: &str, body: &str) {
-        let facts: Vec<String> = self
-            .facts
-            .iter()
-            .filter(|(_, expected_mail)| expected_mail.has_recipient_in(body))
-            .map(|(name, _)| name.clone())
-            .collect();
-        for fact in facts {
-            self.check_recipients_and_files(&fact, body);
-            let is_deliberate_duplicate = self
-                .row_for_key(key, &fact)
-                .and_then(|id| self.rows.get(&id))
-                .is_some_and(|row| row.resend_of.is_some() || row.copy_of.is_some());
-            if is_deliberate_duplicate {
-                continue;
-            }
-            let keys = self.keys_by_fact.entry(fact.clone()).or_default();
-            keys.insert(key.to_owned());
-            let others: BTreeSet<String> = keys.iter().filter(|other| *other != key).cloned().collect();
-            let involves_batch = others
-                .iter()
-                .chain([&key.to_owned()])
-                .any(|key| self.batches.contains_key(key));
-            // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
-            let was_discarded = |other: &String| involves_batch || self.discarded_keys.contains(other);
-            if others.iter().any(|other| {
-                !was_discarded(other) || (self.may_have_been_accepted(other) && !self.is_a_first_copy(other))
-            }) {
-                self.add_violation(Invariant::I5, format!("{fact} was requested under two keys"));
-            }
+    /// Checks that a fact is sent under a new key only if that may replace all its earlier keys. An operator's resend
+    /// or copy is a deliberate duplicate, and exempt.
+    pub(super) fn check_single_key(&mut self, fact: &str, key: &str) {
+        let row = self.row_of_fact_under_key(key, fact).and_then(|id| self.rows.get(&id));
+        if row.is_some_and(OutboxRow::is_sent_again) {
+            return;
+        }
+        self.keys_by_fact
+            .entry(fact.to_owned())
+            .or_default()
+            .insert(key.to_owned());
+        let keys = &self.keys_by_fact[fact];
+        // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
+        let involves_batch = keys.iter().any(|key| self.batches.contains_key(key));
+        let may_be_replaced = |old_key: &String| {
+            let is_retired = involves_batch || self.discarded_keys.contains(old_key);
+            let is_certainly_unsent = !self.may_have_been_accepted(old_key);
+            // The option `at_least_once` accepts the risk of a duplicate when it abandons an unresolved call.
+            is_retired && (is_certainly_unsent || self.is_abandoned_key(old_key))
+        };
+        if !keys.iter().filter(|other| *other != key).all(may_be_replaced) {
+            self.add_violation(Invariant::I5, format!("{fact} was requested under two keys"));
         }
     }
 }

@@ -3,8 +3,7 @@
 //! A fact is a business event that should cause one mail, a row is that mail in `outbox`, and `key` is the call's
 //! idempotency key. The invariants are:
 //!
-//! - I2: Providers accept at most one mail for each fact.
-//! - I3: A mail that went out is never reported as not sent.
+//! - I2: An operator's resend stops once its original is proved sent.
 //! - I5: Every call under one key sends the bytes that were frozen, that is, stored before the first call. Violation
 //!   messages call this stored request "the seal".
 //! - I6: A call needs a live claim (a lease on the mail), the right account and a permitted time.
@@ -12,10 +11,9 @@
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Call, Claim, Learned, Oracle, Role, State, Who};
+use super::{Claim, Learned, Oracle, Role, State, Who};
 use crate::full_messages::REQUESTED_FAMILY;
 use crate::report::Invariant;
-use crate::setting::SHADOW_FAMILY;
 use crate::store::OutboxRow;
 use crate::times::is_quiet;
 use sealpost::config::policy::Policy;
@@ -24,6 +22,29 @@ use sealpost::ports::CallResult;
 
 /// An index into the oracle's list of calls.
 pub type CallId = usize;
+
+/// A call to a provider, as the simulation observed it.
+#[derive(Clone, Debug)]
+pub struct Call {
+    /// The idempotency key.
+    pub key: String,
+    pub provider: &'static str,
+    pub at: i64,
+    /// What the Worker could conclude. `None` while the call is running, or if the Worker crashed.
+    pub learned: Option<Learned>,
+    /// Whether the provider accepted a mail in this call.
+    pub accepted: bool,
+    /// The ids of its rows.
+    pub rows: Vec<String>,
+    /// Whether the Worker has stopped waiting for the response.
+    pub has_ended: bool,
+}
+
+impl Call {
+    pub fn is_unclear(&self) -> bool {
+        matches!(self.learned, None | Some(Learned::Doubt))
+    }
+}
 
 /// A call that is starting.
 #[derive(Clone, Copy)]
@@ -51,6 +72,10 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         state.check_same_bytes(key, body, provider);
+        for fact in state.facts_in(body) {
+            state.check_recipients_and_files(&fact, body);
+            state.check_single_key(&fact, key);
+        }
         state.check_link_in_request(key, body);
         state.check_call_allowed(NewCall {
             who,
@@ -103,63 +128,6 @@ impl Oracle {
         }
     }
 
-    /// Records that the provider accepted a mail under the message id `id`, and checks that the mail was wanted and is
-    /// no duplicate.
-    pub fn check_acceptance(&self, call: CallId, to: &[String], id: &str) {
-        let mut state = self.inner.borrow_mut();
-        let state = &mut *state;
-        state.calls[call].accepted = true;
-        let key = state.calls[call].key.clone();
-        let fact = state
-            .facts
-            .iter()
-            .find(|(_, expected_mail)| to.iter().any(|one| expected_mail.has_recipient_in(one)))
-            .map(|(name, _)| name.clone());
-        state.report.checked(Invariant::I2);
-        let Some(fact) = fact else {
-            state.add_violation(Invariant::I2, "a mail went out that nobody asked for".to_owned());
-            return;
-        };
-        let row_id = state.row_for_key(&key, &fact);
-        if let Some(row) = &row_id {
-            state.row_by_message_id.insert(id.to_owned(), row.clone());
-        }
-        let row = row_id.as_ref().and_then(|id| state.rows.get(id)).cloned();
-        if let Some(row) = &row {
-            state.check_limits_on_acceptance(call, row, to);
-        }
-        // With `at_least_once`, a mail whose first call has an unknown outcome may also go out through the fallback.
-        let may_have_second_copy = row_id
-            .as_ref()
-            .is_some_and(|id| state.responses.first_copies.contains_key(id));
-        // Acceptances are counted for each obligation: a fact, or an operator's request to send its mail again.
-        let obligation_name = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
-        let ids = state.accepted.entry(obligation_name.clone()).or_default();
-        ids.push(id.to_owned());
-        if ids.len() > 1 + usize::from(may_have_second_copy) {
-            let what = format!("{obligation_name} was accepted {} times", ids.len());
-            state.add_violation(Invariant::I2, what);
-        }
-        // A family in shadow mode records its mails, and must never send them.
-        if state
-            .facts
-            .get(&fact)
-            .is_some_and(|expected_mail| expected_mail.family == SHADOW_FAMILY)
-        {
-            state.add_violation(
-                Invariant::I2,
-                format!("{fact} was sent, and its family only runs in shadow"),
-            );
-        }
-        if let Some(id) = row_id
-            && let Some(row) = state.rows.get(&id)
-            && super::rows::NOTHING_WENT_OUT.contains(&row.status.as_str())
-        {
-            let what = format!("{} is {} and went out all the same", row.id, row.status);
-            state.add_violation(Invariant::I3, what);
-        }
-    }
-
     /// Records that the provider refused a call's body as malformed, so that no call under its key can be accepted.
     pub fn record_malformed(&self, call: CallId) {
         let mut state = self.inner.borrow_mut();
@@ -198,7 +166,6 @@ impl State {
                 self.bodies.insert(of_provider, body.to_owned());
             }
         }
-        self.check_single_key(key, body);
     }
 
     fn check_call_allowed(&mut self, call: NewCall<'_>) {
@@ -265,7 +232,7 @@ impl State {
         if self.claim_made_by(who, token).is_none() {
             problems.push("without its claim");
         }
-        let worker_now = now + who.skew;
+        let worker_now = who.clock_at(now);
         let end = token.and_then(|token| self.claim_ends.get(token)).copied();
         if end.is_some_and(|end| worker_now + self.settings.call_ms > end) {
             problems.push("that outlasts its claim");
@@ -273,10 +240,10 @@ impl State {
         if row.scope.as_deref() != Some(scope) {
             problems.push("through another account than the seal's");
         }
-        // Prefer the provider that the request had at the claim (`frozen_for`). The row's provider is overwritten if an
+        // Prefer the provider that the request had at the claim. The row's provider is overwritten if an
         // earlier copy through the other provider proves to be sent.
-        let frozen_for = self.responses.frozen_for.get(&row.id).unwrap_or(&row.provider);
-        if frozen_for.as_deref() != Some(provider) {
+        let provider_at_claim = self.provider_at_claim.get(&row.id).unwrap_or(&row.provider);
+        if provider_at_claim.as_deref() != Some(provider) {
             problems.push("through another provider than the seal's");
         }
         if row.not_before.is_some_and(|at| now + self.settings.skew_ms < at) {
@@ -299,13 +266,12 @@ impl State {
             problems.push("that another provider may have taken");
         }
         let first_unclear_at = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
-        // A call with an unknown outcome may be retried only while the provider remembers its key. For a provider
-        // without idempotency keys, -1 forbids even an immediate retry.
-        let retry_window_ms = match self.settings.windows_ms.get(provider) {
-            None | Some(0) => -1,
-            Some(window) => window + self.settings.skew_ms,
+        // A call with an unknown outcome may be retried only while the provider remembers its key.
+        let is_forgotten = |called_at: i64| match self.settings.windows_ms.get(provider) {
+            None | Some(0) => now >= called_at,
+            Some(window_ms) => now - called_at > window_ms + self.settings.skew_ms,
         };
-        if first_unclear_at.is_some_and(|first| now - first > retry_window_ms) {
+        if first_unclear_at.is_some_and(is_forgotten) {
             problems.push("after the window of an attempt in doubt");
         }
         problems
@@ -315,8 +281,8 @@ impl State {
     /// out is retried under its key, because only that reveals its outcome.
     fn check_resend_is_needed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
         let claim = self.claim_made_by(call.who, token);
-        let before_its_claim = |id: &str| match (self.sent_at.get(id), claim) {
-            (Some(sent_at), Some(claim)) => *sent_at < claim.transaction,
+        let before_its_claim = |id: &str| match (self.sent_in_transaction.get(id), claim) {
+            (Some(sent_in_transaction), Some(claim)) => *sent_in_transaction < claim.transaction,
             _ => false,
         };
         let in_doubt_at_claim = |token: &String| {
@@ -331,32 +297,33 @@ impl State {
     }
 
     fn check_not_suppressed(&mut self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) {
-        let NewCall { who, body, .. } = call;
-        let claim = self.claim_made_by(who, token);
-        if let Some(since) = self.suppressed_since(row, body) {
-            self.report.checked(Invariant::I7);
-            // The one exception is a batch of non-bulk mails that may have been accepted: only an identical retry
-            // reveals the outcome of its other mails. Otherwise, compare the transaction numbers of the suppression and
-            // the claim.
-            let is_in_doubt =
-                token.is_some_and(|token| self.claimed_in_doubt.contains(&(token.clone(), row.id.clone())));
-            if row.batch.is_some() && !row.bulk && is_in_doubt {
-                self.report.event("shared: repeated in spite of a suppression");
-            } else if claim.is_some_and(|claim| since < claim.transaction) {
-                self.add_violation(
-                    Invariant::I7,
-                    format!("a call for {} whose recipient was suppressed", row.id),
-                );
-            }
-        } else if self
-            .suppressed
-            .contains_key(&(row.recipient_hash.clone(), "*".to_owned()))
+        let Some(suppressing_transaction) = self.suppressed_since(row, call.body) else {
+            return self.count_requested_mail_coverage(row, call.body);
+        };
+        self.report.checked(Invariant::I7);
+        let claim = self.claim_made_by(call.who, token);
+        // The one exception is a batch of non-bulk mails that may have been accepted: only an identical retry reveals
+        // the outcome of its other mails.
+        let is_in_doubt = token.is_some_and(|token| self.was_claimed_in_doubt(token, row));
+        if row.batch.is_some() && !row.bulk && is_in_doubt {
+            self.report.event("shared: repeated in spite of a suppression");
+        } else if claim.is_some_and(|claim| suppressing_transaction < claim.transaction) {
+            self.add_violation(
+                Invariant::I7,
+                format!("a call for {} whose recipient was suppressed", row.id),
+            );
+        }
+    }
+
+    /// Counts the case that mail which its recipient asked for passes a suppression of all families (`*`).
+    fn count_requested_mail_coverage(&mut self, row: &OutboxRow, body: &str) {
+        if self.is_suppressed(&row.recipient_hash, "*")
             && row.family == REQUESTED_FAMILY
             && self
-                .expected_mail_of(row)
-                .is_some_and(|expected_mail| body.contains(&expected_mail.recipients[0].address))
+                .recipients_of(row)
+                .first()
+                .is_some_and(|first| body.contains(&first.address))
         {
-            // Only counts coverage: mail that its recipient asked for passed a suppression of all families (`*`).
             self.report.event("requested: sent in spite of a complaint");
         }
     }

@@ -2,7 +2,8 @@
 //! records each change of a mail's state.
 //!
 //! Invariant I10 requires that every change is legal, and that the replay ends at the state of the mail's row in
-//! `outbox`.
+//! `outbox`. A mail's first events, starting with its creation as `pending`, are *derived* from that row. The later
+//! ones are stored in the table `events`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,9 +17,9 @@ impl Oracle {
     pub fn check_last_events(&self, store: &Store) {
         let mut last = BTreeMap::new();
         let mails = store.outbox();
-        let first = mails.keys().flat_map(|id| store.first_events(id));
+        let derived = mails.keys().flat_map(|id| store.first_events(id));
         // `duplicate_seen` only notes that the provider reported a second message id, and is no change of state.
-        for event in first
+        for event in derived
             .chain(store.events(0))
             .filter(|event| event.cause != "duplicate_seen")
         {
@@ -41,9 +42,8 @@ impl Oracle {
 }
 
 impl State {
-    /// Returns the mails' first events that have not been replayed yet. They are derived from a mail's own row, and
-    /// not stored in the table `events`.
-    pub(super) fn unseen_first_events(&self, store: &Store) -> Vec<EventRow> {
+    /// Returns the derived events that have not been replayed yet.
+    pub(super) fn new_derived_events(&self, store: &Store) -> Vec<EventRow> {
         let mut events = Vec::new();
         for id in self.rows.keys() {
             match self.replayed.get(id).map(String::as_str) {
@@ -56,34 +56,28 @@ impl State {
         events
     }
 
-    /// Checks that a dead letter is not retried too often. Two versions that both cannot read a row could otherwise
-    /// pass it back and forth every minute.
-    fn check_retry_interval(&mut self, id: &str, at: i64) {
-        const INTERVAL_MIN_MS: i64 = 5 * 60_000;
-        self.report.checked(Invariant::I12);
-        if let Some(before) = self.retried_at.insert(id.to_owned(), at)
-            && at - before < INTERVAL_MIN_MS
-        {
-            self.add_violation(Invariant::I12, format!("{id} runs in circles between two versions"));
-        }
-    }
-
     /// Replays new entries of the event log. Each must be a legal transition from the previous state, and the last must
     /// match the row. One transaction may make several transitions.
     pub(super) fn check_event_log(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
             self.last_event_seq = self.last_event_seq.max(event.seq);
-            // Some entries, such as delivery reports, are no transitions and have their own checks.
-            if self.check_if_state_is_kept(&event) {
-                continue;
+            match event.cause.as_str() {
+                // These two only add a note to the mail's history.
+                "request_given_up" => self.report.event("event: request_given_up"),
+                "duplicate_seen" => self.report.event("event: duplicate_seen"),
+                cause => match cause.strip_prefix("delivery_") {
+                    Some(delivery) => self.check_delivery_entry(&event, delivery),
+                    None => self.check_transition(&event),
+                },
             }
-            self.check_transition(&event);
-            self.replayed.insert(event.outbox_id, event.to);
         }
         self.check_replay_matches(rows);
     }
 
     fn check_transition(&mut self, event: &EventRow) {
+        if event.cause == "accepted" {
+            self.check_accepted_cause(&event.outbox_id);
+        }
         let from = event.from.as_deref().unwrap_or_default();
         self.report.arrow(arrows::name(from, &event.to));
         if event.cause == "readable_again" {
@@ -100,13 +94,45 @@ impl State {
             );
             self.add_violation(Invariant::I10, what);
         }
-        let previous_state = self.replayed.get(&event.outbox_id).cloned();
+        let previous_state = self.replayed.insert(event.outbox_id.clone(), event.to.clone());
         if previous_state != event.from {
             let what = format!(
                 "an event of {} begins at {:?} and not at {previous_state:?}",
                 event.outbox_id, event.from
             );
             self.add_violation(Invariant::I10, what);
+        }
+    }
+
+    /// Checks that the cause `accepted` is justified: by a response, or by an event that overtook the response of the
+    /// only call that could have succeeded.
+    fn check_accepted_cause(&mut self, id: &str) {
+        let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
+        let outcomes: Vec<Option<&str>> = attempts
+            .filter(|attempt| !attempt.is_ruled_out)
+            .map(|attempt| attempt.outcome.as_deref())
+            .filter(|outcome| !matches!(outcome, Some("refused" | "throttled" | "not_sent")))
+            .collect();
+        if outcomes.contains(&Some("accepted")) {
+            return;
+        }
+        self.report.event("news: before the answer");
+        // No response reported acceptance, so exactly one attempt must remain, and it must have no outcome yet.
+        if outcomes != [None] {
+            let what = format!("{id} was in doubt ({outcomes:?}), and its cause does not say so");
+            self.add_violation(Invariant::I10, what);
+        }
+    }
+
+    /// Checks that a dead letter is not retried too often. Two versions that both cannot read a row could otherwise
+    /// pass it back and forth every minute.
+    fn check_retry_interval(&mut self, id: &str, at: i64) {
+        const INTERVAL_MIN_MS: i64 = 5 * 60_000;
+        self.report.checked(Invariant::I12);
+        if let Some(before) = self.retried_at.insert(id.to_owned(), at)
+            && at - before < INTERVAL_MIN_MS
+        {
+            self.add_violation(Invariant::I12, format!("{id} runs in circles between two versions"));
         }
     }
 

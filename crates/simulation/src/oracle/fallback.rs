@@ -12,13 +12,11 @@
 //! violation only if it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider
 //! may have accepted) must stay with that provider, which `calls.rs` checks.
 
-use std::collections::btree_map::Range;
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use std::collections::BTreeSet;
 
 use sealpost::mail::providers::pause_scope;
 
-use super::{Oracle, State, Who};
+use super::{Call, Oracle, State, Who};
 use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
@@ -33,20 +31,10 @@ const TRUSTED_MS: i64 = 45 * 60_000;
 pub(super) struct Tracker {
     /// The invocations that have a fallback.
     pub(super) workers: BTreeSet<u64>,
-    /// Every state of the pauses, by the number of the transaction that produced it.
-    pub(super) history: BTreeMap<u64, Rc<BTreeMap<String, PauseRow>>>,
     /// The rows that abandoned a request in doubt to try the other provider, which the option `at_least_once` allows.
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     sent_to_fallback: BTreeSet<(String, String)>,
-}
-
-impl Tracker {
-    /// Every state of the pauses from this transaction on.
-    pub(super) fn since(&self, transaction: u64) -> Range<'_, u64, Rc<BTreeMap<String, PauseRow>>> {
-        let first = self.history.range(..=transaction).next_back();
-        self.history.range(first.map_or(0, |(at, _)| *at)..)
-    }
 }
 
 /// Returns the time from which a real mail may probe this pause instead of a health check. The pause sets that time
@@ -59,7 +47,7 @@ fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
 impl Oracle {
     /// Records that an invocation runs with `FALLBACK_PROVIDER`.
     pub fn record_fallback(&self, who: Who) {
-        self.inner.borrow_mut().pauses.fallback.workers.insert(who.invocation);
+        self.inner.borrow_mut().fallback.workers.insert(who.invocation);
     }
 
     /// Checks that a Worker with a fallback is right to call `provider` (F2). `primary` is the mails' own provider, and
@@ -75,70 +63,97 @@ impl Oracle {
     ) {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_for_key(key);
-        let tracker = &mut state.pauses.fallback;
         // `calls.rs` reports a call without a claim.
         let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
             return;
         };
-        let claims = Vec::from_iter(rows.iter().map(|row| (token.clone(), row.id.clone())));
-        if provider != primary {
-            tracker.sent_to_fallback.extend(claims.iter().cloned());
+        let is_fallback = provider != primary;
+        if is_fallback {
+            let claims = rows.iter().map(|row| (token.clone(), row.id.clone()));
+            state.fallback.sent_to_fallback.extend(claims);
         }
-        let is_in_doubt = claims.iter().any(|claim| state.claimed_in_doubt.contains(claim));
-        if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
+        if rows
+            .iter()
+            .any(|row| row.token.is_none() || state.was_claimed_in_doubt(&token, row))
+        {
             return state.report.event("fallback: a mail in doubt stayed");
         }
-        let snapshots = tracker.since(state.claims[&token].transaction);
-        let pauses_of = |provider| {
-            snapshots
-                .clone()
-                .map(move |(_, snapshot)| snapshot.get(&pause_scope(provider)))
-        };
-        let earlier_calls = state
-            .calls
-            .iter()
-            .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
-        let other = if provider == primary { fallback } else { primary };
-        // After a crash, a mail can be in doubt and change its provider although the first one was never called.
-        let is_a_copy = rows.iter().any(|row| tracker.second_copies.contains(&row.id));
-        let other_works = pauses_of(other).all(|pause| pause.is_none())
-            && earlier_calls.clone().all(|call| call.provider != other)
-            && !is_a_copy
-            // Cloudflare cannot send a mail with two reply addresses.
-            && !(other == "cloudflare" && has_two_reply_addresses(body));
-        let mut problems = Vec::new();
-        if provider != primary {
-            state.report.event(match provider {
-                "cloudflare" => "fallback: to Cloudflare",
-                "resend" => "fallback: to Resend",
-                "ses" => "fallback: to SES",
-                _ => "fallback: to a mail server",
-            });
-            problems.extend(other_works.then_some("although its own provider works"));
-        }
-        // A call to a provider that was paused throughout is a probe. While the other provider works, only a mail that
-        // has never been tried may probe. In addition, either the pause was lifted and no call has failed since
-        // (`strikes` is 0), or the time for a real mail has come by the Worker's own clock.
-        if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
-            state.report.event("fallback: a mail probed in a check's place");
-            let allows_mail_probe =
-                |pause: &PauseRow| pause.strikes == 0 || mail_probe_allowed_at(pause) <= now + who.skew;
-            if !pauses_of(provider).flatten().any(allows_mail_probe) || earlier_calls.count() > 0 {
-                problems.push("as a probe, although its other provider works");
-            }
+        if is_fallback {
+            state.report.event(coverage_name(provider));
         }
         state.report.checked(F2);
-        for what in problems {
-            state.add_violation(F2, format!("{} goes to {provider} {what}", rows[0].id));
+        let other = if is_fallback { primary } else { fallback };
+        if !state.could_use_provider(other, &rows, &token, body) {
+            return;
         }
+        if is_fallback {
+            state.add_violation(
+                F2,
+                format!("{} goes to {provider} although its own provider works", rows[0].id),
+            );
+        }
+        state.check_no_needless_probe(provider, &rows, &token, who.clock_at(now));
+    }
+}
+
+fn coverage_name(fallback: &str) -> &'static str {
+    match fallback {
+        "cloudflare" => "fallback: to Cloudflare",
+        "resend" => "fallback: to Resend",
+        "ses" => "fallback: to SES",
+        _ => "fallback: to a mail server",
     }
 }
 
 impl State {
+    /// Whether the claim with this token had no reason to avoid `provider` for these rows.
+    fn could_use_provider(&self, provider: &str, rows: &[OutboxRow], token: &str, body: &str) -> bool {
+        let was_paused = self
+            .pause_since_claim(token, &pause_scope(provider))
+            .iter()
+            .any(Option::is_some);
+        let was_tried = self.calls_with(rows).any(|call| call.provider == provider);
+        // After a crash, a mail can be in doubt and change its provider although the first one was never called.
+        let was_abandoned = rows.iter().any(|row| self.fallback.second_copies.contains(&row.id));
+        let is_unsupported = provider == "cloudflare" && has_two_reply_addresses(body);
+        !(was_paused || was_tried || was_abandoned || is_unsupported)
+    }
+
+    /// Checks a call that could have used the other provider. If `provider` was paused throughout, the call is a probe.
+    /// Its mails must then be untried, and the pause must allow a real mail to probe.
+    fn check_no_needless_probe(&mut self, provider: &str, rows: &[OutboxRow], token: &str, worker_now: i64) {
+        let snapshots = self.pause_since_claim(token, &pause_scope(provider));
+        if snapshots.iter().any(Option::is_none) {
+            return;
+        }
+        // `strikes` is 0 if the pause was lifted and no call has failed since.
+        let allows_mail_probe = snapshots
+            .iter()
+            .flatten()
+            .any(|pause| pause.strikes == 0 || mail_probe_allowed_at(pause) <= worker_now);
+        let was_tried = self.calls_with(rows).next().is_some();
+        self.report.event("fallback: a mail probed in a check's place");
+        if was_tried || !allows_mail_probe {
+            self.add_violation(
+                F2,
+                format!(
+                    "{} goes to {provider} as a probe, although its other provider works",
+                    rows[0].id
+                ),
+            );
+        }
+    }
+
+    fn calls_with(&self, rows: &[OutboxRow]) -> impl Iterator<Item = &Call> {
+        self.calls
+            .iter()
+            .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)))
+    }
+
     /// Checks a changed row (F1). The claim that sent it to the fallback must not fail it, unless the recipient does
     /// not exist.
     pub(super) fn check_fallback_outcome(&mut self, old: &OutboxRow, row: &OutboxRow) {
-        let tracker = &self.pauses.fallback;
+        let tracker = &self.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));
         if !claim.is_some_and(|claim| tracker.sent_to_fallback.contains(&claim)) {
             return;

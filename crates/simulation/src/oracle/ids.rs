@@ -36,11 +36,12 @@ static EVENT_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
 pub(super) struct Ids {
     /// For each row, the id that the app was given.
     pub(super) app_visible_id: BTreeMap<String, String>,
-    ids: BTreeMap<String, SharedId>,
+    /// The rows that share each such id.
+    groups: BTreeMap<String, RowGroup>,
 }
 
 #[derive(Default)]
-struct SharedId {
+struct RowGroup {
     /// The id and state of each row that shares this mail id, oldest first.
     rows: Vec<(String, String)>,
     /// The expected combined state.
@@ -49,7 +50,7 @@ struct SharedId {
     last_event_state: Option<String>,
 }
 
-impl SharedId {
+impl RowGroup {
     fn apply(&mut self, change: &EventRow) {
         match self.rows.iter_mut().find(|(row, _)| *row == change.outbox_id) {
             Some((_, state)) => state.clone_from(&change.to),
@@ -87,26 +88,18 @@ impl State {
         store: &Store,
     ) -> Vec<(&'a EventRow, String)> {
         let mut state_changes = Vec::new();
-        for change in changes.iter().filter(|one| one.from.as_ref() != Some(&one.to)) {
-            let row = &change.outbox_id;
-            let app_visible_id = self
-                .ids
-                .app_visible_id
-                .get(row)
-                .or_else(|| self.shared_id(row))
-                .unwrap_or(row)
-                .clone();
-            self.ids.app_visible_id.insert(row.clone(), app_visible_id.clone());
-            let id = self.ids.ids.entry(app_visible_id).or_default();
-            id.apply(change);
-            let state = id.combined_state(change);
-            if id.state != state {
-                id.state.clone_from(&state);
+        for change in changes.iter().filter(|change| change.from.as_ref() != Some(&change.to)) {
+            let app_visible_id = self.assign_app_visible_id(&change.outbox_id);
+            let group = self.ids.groups.entry(app_visible_id).or_default();
+            group.apply(change);
+            let state = group.combined_state(change);
+            if group.state != state {
+                group.state.clone_from(&state);
                 state_changes.push((change, state));
             }
-            id.last_event_state = store
+            group.last_event_state = store
                 .one_text(&EVENT_STATE_SQL, &change.seq.to_string())
-                .or(id.last_event_state.take());
+                .or(group.last_event_state.take());
         }
         for change in changes {
             self.check_polled_state(&change.outbox_id, store);
@@ -114,57 +107,67 @@ impl State {
         state_changes
     }
 
+    fn assign_app_visible_id(&mut self, row_id: &str) -> String {
+        let known = self
+            .ids
+            .app_visible_id
+            .get(row_id)
+            .or_else(|| self.inherited_id(row_id));
+        let id = known.map_or(row_id, String::as_str).to_owned();
+        self.ids.app_visible_id.insert(row_id.to_owned(), id.clone());
+        id
+    }
+
     /// Returns the id that a row inherits from its original, if any.
     ///
     /// A resend of an `unknown` mail always inherits it, and so does a copy that replaces its original. Any other copy
     /// inherits it unless the original counts as gone out, which makes the copy a separate mail.
-    fn shared_id(&self, row: &str) -> Option<&String> {
-        let row = self.rows.get(row)?;
-        let first = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
-        let app_visible_id = self.ids.app_visible_id.get(&first.id)?;
-        let has_gone = ["sent", "external", "shadowed"].contains(&self.ids.ids[app_visible_id].state.as_str());
-        (row.resend_of.is_some() || first.cause == "replaced_by_copy" || !has_gone).then_some(app_visible_id)
+    fn inherited_id(&self, row_id: &str) -> Option<&String> {
+        let row = self.rows.get(row_id)?;
+        let original = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
+        let app_visible_id = self.ids.app_visible_id.get(&original.id)?;
+        let has_gone = ["sent", "external", "shadowed"].contains(&self.ids.groups[app_visible_id].state.as_str());
+        (row.resend_of.is_some() || original.cause == "replaced_by_copy" || !has_gone).then_some(app_visible_id)
     }
 
     /// Checks that polling this row's id returns the combined state, agrees with the last event, and does not deny a
     /// mail that a provider may have accepted.
-    fn check_polled_state(&mut self, row: &str, store: &Store) {
-        let Some(app_visible_id) = self.ids.app_visible_id.get(row) else {
+    fn check_polled_state(&mut self, row_id: &str, store: &Store) {
+        let Some(app_visible_id) = self.ids.app_visible_id.get(row_id) else {
             return;
         };
-        let id = &self.ids.ids[app_visible_id];
+        let group = &self.ids.groups[app_visible_id];
         let Some(polled) = store.one_text(&POLLED_STATE_SQL, app_visible_id) else {
             return;
         };
         self.report.checked(E6);
-        let mut rows = id.rows.iter().filter_map(|(row, _)| self.rows.get(row));
+        let mut rows = group.rows.iter().filter_map(|(id, _)| self.rows.get(id));
         // For an id with a single row, `rows.rs` makes this check.
-        let falsely_unsent = id.rows.len() > 1
+        let falsely_unsent = group.rows.len() > 1
             && polled != "external"
             && NOTHING_WENT_OUT.contains(&polled.as_str())
             && rows.any(|row| self.keys(row).iter().any(|key| self.may_have_been_accepted(key)));
-        if falsely_unsent
-            || polled != id.state
-            || (!STATES_WITHOUT_EVENT.contains(&polled.as_str()) && id.last_event_state.as_ref() != Some(&polled))
-        {
+        let needs_event = !STATES_WITHOUT_EVENT.contains(&polled.as_str());
+        let contradicts_event = needs_event && group.last_event_state.as_ref() != Some(&polled);
+        if polled != group.state || contradicts_event || falsely_unsent {
             let what = format!(
                 "{app_visible_id} polls {polled}, was last told as {:?}, and has the rows {:?}",
-                id.last_event_state, id.rows
+                group.last_event_state, group.rows
             );
             self.add_violation(E6, what);
         }
     }
 
-    /// Whether this row resends an `unknown` mail that has since been proved sent. `before` gets that mail's id, and
-    /// returns whether the proof came early enough to count.
-    pub(super) fn original_was_proved_sent(&self, row: &str, before: impl Fn(&str) -> bool) -> bool {
+    /// Whether this row resends an `unknown` mail that has since been proved sent. `is_in_time` gets that mail's id,
+    /// and returns whether the proof came early enough to count.
+    pub(super) fn original_was_proved_sent(&self, row_id: &str, is_in_time: impl Fn(&str) -> bool) -> bool {
         let rows = self
             .ids
             .app_visible_id
-            .get(row)
-            .map(|app_visible_id| &self.ids.ids[app_visible_id].rows);
-        let mut earlier = rows.into_iter().flatten().take_while(|(id, _)| id != row);
+            .get(row_id)
+            .map(|app_visible_id| &self.ids.groups[app_visible_id].rows);
+        let mut earlier = rows.into_iter().flatten().take_while(|(id, _)| id != row_id);
         // `resolved_at` shows that an operator has decided about the mail, so it was `unknown` before.
-        earlier.any(|(id, state)| state == "sent" && self.rows[id].resolved_at.is_some() && before(id))
+        earlier.any(|(id, state)| state == "sent" && self.rows[id].resolved_at.is_some() && is_in_time(id))
     }
 }

@@ -40,29 +40,30 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         state.report.checked(Invariant::I11);
-        let Some(unclaimed_rows) = state.seen_unclaimed.get(&who.invocation) else {
+        let has_written = state.unclaimed_after_writes.contains_key(&who.invocation);
+        if !has_written {
             state.add_violation(
                 Invariant::I11,
                 "a message is forgotten, and nothing was written".to_owned(),
             );
             return;
-        };
+        }
         let row = Envelope::read(Some(body))
             .ok()
             .and_then(|envelope| state.rows.get(&envelope.outbox_id));
-        match row {
-            // The message names no existing mail, so it must be in the quarantine, the table `parking`.
-            None if store.one_number("SELECT count(*) FROM parking WHERE body = ?1", body) == 0 => {
+        let Some(row) = row else {
+            let is_quarantined = store.one_number("SELECT count(*) FROM parking WHERE body = ?1", body) > 0;
+            if !is_quarantined {
                 let what = "a message that nobody understood is forgotten, and was not parked".to_owned();
                 state.add_violation(Invariant::I11, what);
             }
-            // The dead-letter queue's handler is exempt, because the periodic job queues a mail again when its claim
-            // expires.
-            Some(row) if who.role == Role::Consumer && !unclaimed_rows.contains(&row.id) => {
-                let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
-                state.add_violation(Invariant::I11, what);
-            }
-            _ => {}
+            return;
+        };
+        let was_unclaimed = state.unclaimed_after_writes[&who.invocation].contains(&row.id);
+        // The dead-letter queue's handler is exempt: the periodic job queues a mail again when its claim expires.
+        if who.role == Role::Consumer && !was_unclaimed {
+            let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
+            state.add_violation(Invariant::I11, what);
         }
     }
 }

@@ -13,39 +13,58 @@
 //! - A *call* is a request to a provider, and a *key* is its idempotency key. Its body is *frozen* (stored) beforehand.
 //! - A *claim* is one invocation's lease on rows, identified by a random token.
 
+mod acceptances;
+mod admission;
 pub mod arrows;
 mod batches;
 mod calls;
+mod claims;
+mod commit;
+mod daily_quota;
+mod deduplication;
+mod delivery_status;
 mod event_log;
 mod events;
 mod fallback;
-mod full_messages;
 mod ids;
-mod ledger;
 mod limits;
 mod messages;
 mod order;
 mod outcomes;
 mod pauses;
+mod probes;
 mod provider_events;
 mod rate_limit;
+mod recipient_limit;
+mod request_content;
 mod responses;
 mod rows;
+mod secret_links;
+mod suppressions;
 mod verdicts;
+mod waking;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-pub use calls::CallId;
+pub use calls::{Call, CallId};
 pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
 pub use full_messages::Recipient;
 pub use provider_events::ReportedEvent;
-pub use responses::Call;
 
 use super::report::{Invariant, Report};
 use super::store::{AttemptRow, OutboxRow, Store};
 use super::times::Times;
+
+type FactName = String;
+type RowId = String;
+type Key = String;
+type Token = String;
+/// A provider's id for a mail that it accepted.
+type MessageId = String;
+/// Names a duty to send one mail: a fact, or an operator's request to send its mail again.
+type Obligation = String;
 
 /// A broken invariant, with a description of what happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,6 +115,13 @@ pub struct Who {
     pub invocation: u64,
     /// The offset of the invocation's clock from the true time, in ms.
     pub skew: i64,
+}
+
+impl Who {
+    /// Returns what the invocation's own clock shows at the true time `now`.
+    const fn clock_at(self, now: i64) -> i64 {
+        now + self.skew
+    }
 }
 
 /// The mail that an app expects for one fact.
@@ -153,7 +179,7 @@ pub struct Oracle {
     inner: RefCell<State>,
 }
 
-/// Everything that the oracle has observed. Facts are identified by name, rows by id, and transactions by their number.
+/// Everything that the oracle has observed. Transactions are identified by their number.
 #[derive(Default)]
 struct State {
     settings: Settings,
@@ -162,76 +188,76 @@ struct State {
     report: Report,
 
     // What apps and operators requested.
-    facts: BTreeMap<String, ExpectedMail>,
+    facts: BTreeMap<FactName, ExpectedMail>,
     /// The facts that were submitted with their usual content, and those submitted with conflicting content.
-    submitted: BTreeSet<String>,
-    submitted_with_conflict: BTreeSet<String>,
+    submitted: BTreeSet<FactName>,
+    submitted_with_conflict: BTreeSet<FactName>,
     /// For each fact, the mail id that a caller first received.
-    returned_ids: BTreeMap<String, ReturnedId>,
+    returned_ids: BTreeMap<FactName, ReturnedId>,
     /// For each row whose outcome stayed unknown and which an operator sent again, the new row's id as it was returned.
-    resend_ids: BTreeMap<String, String>,
+    resend_ids: BTreeMap<RowId, RowId>,
     /// For each row that an operator created as a copy, the mail that it counts as in `accepted`. A dead letter never
     /// went out, so its copy counts as the original. Any other copy counts as a new mail.
-    copies: BTreeMap<String, String>,
+    obligation_of_copy: BTreeMap<RowId, Obligation>,
 
     // The database.
     transactions: u64,
-    rows: Rc<BTreeMap<String, OutboxRow>>,
+    rows: Rc<BTreeMap<RowId, OutboxRow>>,
     /// The Worker's own record of each attempt to send a row, by attempt id. An attempt is open until it has an
     /// outcome.
     attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// The original row of each fact.
-    row_by_fact: BTreeMap<String, String>,
+    row_by_fact: BTreeMap<FactName, RowId>,
     /// The fact of each row, recognised by a recipient's address.
-    fact_of: BTreeMap<String, String>,
+    fact_of: BTreeMap<RowId, FactName>,
     /// When each row was last changed, by the true time.
-    changed_at: BTreeMap<String, i64>,
-    /// The transaction in which each row became `sent`.
-    sent_at: BTreeMap<String, u64>,
+    changed_at: BTreeMap<RowId, i64>,
+    sent_in_transaction: BTreeMap<RowId, u64>,
     /// Each row whose content has a secret link, with that link, in recording order.
-    links: Vec<(String, String)>,
+    links: Vec<secret_links::StoredLink>,
 
     // Claims.
     /// All claims so far, by token.
-    claims: BTreeMap<String, Claim>,
+    claims: BTreeMap<Token, Claim>,
     /// The expiry time of each claim, by token.
-    claim_ends: BTreeMap<String, i64>,
+    claim_ends: BTreeMap<Token, i64>,
     /// The claims, by token and row, that found an attempt which may have been accepted.
-    claimed_in_doubt: BTreeSet<(String, String)>,
+    claimed_in_doubt: BTreeSet<(Token, RowId)>,
     /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
-    claimed_with_unclear_request: BTreeSet<(String, String, String)>,
+    claimed_with_unclear_request: BTreeSet<(Token, RowId, Key)>,
     /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
     /// messages.
-    seen_unclaimed: BTreeMap<u64, BTreeSet<String>>,
+    unclaimed_after_writes: BTreeMap<u64, BTreeSet<RowId>>,
+    /// The provider that each row named while it was last claimed. The row may name another by now: if an earlier copy
+    /// turns out to have been accepted, that copy's provider is written back.
+    provider_at_claim: BTreeMap<RowId, Option<String>>,
 
     // Provider calls and their keys.
     calls: Vec<Call>,
     /// The row of each single-mail key.
-    row_by_key: BTreeMap<String, String>,
+    row_by_key: BTreeMap<Key, RowId>,
     /// The rows that each batch has or had, by its key.
-    batches: BTreeMap<String, BTreeSet<String>>,
+    batches: BTreeMap<Key, BTreeSet<RowId>>,
     /// The keys that each fact has been sent under.
-    keys_by_fact: BTreeMap<String, BTreeSet<String>>,
+    keys_by_fact: BTreeMap<FactName, BTreeSet<Key>>,
     /// Keys of single mails whose frozen request was discarded.
-    discarded_keys: BTreeSet<String>,
+    discarded_keys: BTreeSet<Key>,
     /// The first request body for each provider and key.
     bodies: BTreeMap<String, String>,
     /// The expected body of each frozen request that refers to stored files, with the files inserted, by the request's
     /// hash.
     assembled: BTreeMap<String, String>,
     /// Keys whose request body the provider always refuses.
-    malformed: BTreeSet<String>,
-    /// The accepted message ids for each obligation to send one mail: a fact, or an operator's request to send it
-    /// again.
-    accepted: BTreeMap<String, Vec<String>>,
+    malformed: BTreeSet<Key>,
+    accepted: BTreeMap<Obligation, Vec<MessageId>>,
     /// The row of each mail that the provider accepted, by its message id.
-    row_by_message_id: BTreeMap<String, String>,
+    row_by_message_id: BTreeMap<MessageId, RowId>,
 
     // Provider events and suppressions.
     /// All events that occurred at the provider, whether or not they reached the Worker.
     occurred_events: Vec<ReportedEvent>,
     /// The provider events that the Worker has acknowledged, by message id.
-    acknowledged_events: BTreeMap<String, Vec<ReportedEvent>>,
+    acknowledged_events: BTreeMap<MessageId, Vec<ReportedEvent>>,
     /// The active suppressions by recipient hash and family, each with the transaction in which it began.
     suppressed: BTreeMap<(String, String), u64>,
     ever_suppressed: BTreeSet<(String, String)>,
@@ -242,17 +268,22 @@ struct State {
     /// The sequence number of the last entry of the event log that has been checked.
     last_event_seq: i64,
     /// Each row's state according to the event log.
-    replayed: BTreeMap<String, String>,
+    replayed: BTreeMap<RowId, String>,
     /// Each row's delivery status according to the event log.
-    delivery_of: BTreeMap<String, String>,
+    delivery_of: BTreeMap<RowId, String>,
     /// When each dead letter was last retried because a version could read it again.
-    retried_at: BTreeMap<String, i64>,
+    retried_at: BTreeMap<RowId, i64>,
 
     // The state of the submodules with these names.
     ids: ids::Ids,
     responses: responses::Tracker,
     rate_limit: rate_limit::Tracker,
     limits: limits::Tracker,
+    recipient_limit: recipient_limit::Tracker,
+    daily_quota: daily_quota::Tracker,
+    fallback: fallback::Tracker,
+    probes: probes::Tracker,
+    admission: admission::Tracker,
     order: order::Tracker,
     pauses: pauses::Tracker,
     events: events::Tracker,
@@ -356,13 +387,6 @@ impl State {
             crate::trace::Trace::newest().add_violation(invariant, &what);
             self.violations.push(Violation { invariant, what });
         }
-    }
-
-    /// Whether this invocation made the claim that has this token.
-    fn made_claim(&self, who: Who, token: &str) -> bool {
-        self.claims
-            .get(token)
-            .is_some_and(|claim| claim.invocation == who.invocation)
     }
 
     /// How many attempts of a row are open or may have been accepted.

@@ -33,7 +33,7 @@ pub(super) struct Tracker {
     /// The ms between two slots of each bucket, or 0 for no limit.
     intervals: Intervals,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
-    pub(super) missing_families: BTreeSet<(u64, String)>,
+    missing_families: BTreeSet<(u64, String)>,
     /// Each invocation's last database request.
     last_requests: BTreeMap<u64, DatabaseRequest>,
     buckets: BTreeMap<String, Vec<SlotUse>>,
@@ -53,6 +53,46 @@ struct SlotUse {
     requested_at: i64,
     called_at: i64,
     mails: i64,
+}
+
+impl SlotUse {
+    /// Whether this call waited, and an earlier call's slots ended during that wait.
+    fn has_waited_for(self, earlier: &[Self], interval_ms: i64) -> bool {
+        let mut ends = earlier.iter().map(|call| call.called_at + call.mails * interval_ms);
+        self.called_at - self.requested_at > WAITED_MS
+            && ends.any(|end| (self.requested_at..=self.called_at).contains(&end))
+    }
+}
+
+struct Period {
+    mails: i64,
+    ms: i64,
+}
+
+#[derive(Clone, Copy)]
+enum Bucket<'a> {
+    Provider(&'a str),
+    Family(&'a str),
+    Domain(&'a str),
+}
+
+impl Bucket<'_> {
+    fn name(self) -> String {
+        match self {
+            Self::Provider(provider) => provider.to_owned(),
+            Self::Family(family) => format!("family {family}"),
+            Self::Domain(domain) => format!("domain {domain}"),
+        }
+    }
+
+    /// Returns the coverage report's name for a call that this bucket delayed.
+    const fn delay_event(self) -> &'static str {
+        match self {
+            Self::Provider(_) => "pace: the provider's kept a call back",
+            Self::Family(_) => "pace: a family's kept a call back",
+            Self::Domain(_) => "pace: a domain's kept a call back",
+        }
+    }
 }
 
 impl Oracle {
@@ -81,7 +121,7 @@ impl Oracle {
         let is_retry = requests.get(&who.invocation).is_some_and(|last| !last.has_succeeded);
         if !is_retry {
             let request = DatabaseRequest {
-                at: now + who.skew,
+                at: who.clock_at(now),
                 has_succeeded: false,
             };
             requests.insert(who.invocation, request);
@@ -104,7 +144,7 @@ impl Oracle {
     pub fn check_lookup_rate(&self, who: Who, now: i64, provider: &str) {
         let mut state = self.inner.borrow_mut();
         let interval_ms = state.rate_limit.intervals.provider;
-        state.check_bucket(who, now, provider, interval_ms, 1);
+        state.check_bucket(who, now, Bucket::Provider(provider), interval_ms, 1);
         state.check_both_lanes(who, now, provider);
     }
 }
@@ -120,6 +160,18 @@ impl State {
 
     pub(super) fn intervals(&self) -> &Intervals {
         &self.rate_limit.intervals
+    }
+
+    /// Returns the ms between two mails of a family, or 0 if it has no limit that this invocation's version knows.
+    pub(super) fn family_interval_ms(&self, who: Who, family: &str) -> i64 {
+        if self
+            .rate_limit
+            .missing_families
+            .contains(&(who.invocation, family.to_owned()))
+        {
+            return 0;
+        }
+        self.intervals().families.get(family).copied().unwrap_or(0)
     }
 
     /// Returns the domains of the recipients that the app submitted for this mail.
@@ -138,8 +190,9 @@ impl State {
             .collect();
         let intervals = self.rate_limit.intervals.clone();
         let is_urgent = self.rows_for_key(key).iter().any(|row| intervals.is_urgent(row));
-        if !is_urgent || intervals.urgent == 0 {
-            self.check_bucket(who, now, provider, intervals.provider, 1);
+        let uses_urgent_lane = is_urgent && intervals.urgent > 0;
+        if !uses_urgent_lane {
+            self.check_bucket(who, now, Bucket::Provider(provider), intervals.provider, 1);
             self.check_call_spacing(who, now, provider);
         }
         self.check_both_lanes(who, now, provider);
@@ -153,55 +206,43 @@ impl State {
                 *domains.entry(domain).or_default() += 1;
             }
         }
-        families.retain(|family, _| {
-            !self
-                .rate_limit
-                .missing_families
-                .contains(&(who.invocation, family.clone()))
-        });
         for (family, mails) in families {
-            let interval_ms = intervals.families.get(&family).copied().unwrap_or(0);
-            self.check_bucket(who, now, &format!("family {family}"), interval_ms, mails);
+            let interval_ms = self.family_interval_ms(who, &family);
+            self.check_bucket(who, now, Bucket::Family(&family), interval_ms, mails);
         }
         for (domain, mails) in domains {
-            self.check_bucket(who, now, &format!("domain {domain}"), intervals.domain, mails);
+            self.check_bucket(who, now, Bucket::Domain(&domain), intervals.domain, mails);
         }
     }
 
     /// Adds a call that needs `mails` slots to a bucket, and checks that it fits. An `interval_ms` of 0 means no limit.
-    fn check_bucket(&mut self, who: Who, now: i64, bucket: &str, interval_ms: i64, mails: i64) {
+    fn check_bucket(&mut self, who: Who, now: i64, bucket: Bucket<'_>, interval_ms: i64, mails: i64) {
         if interval_ms == 0 {
             return;
         }
         self.report.checked(Invariant::P1);
-        let called_at = now + who.skew;
-        let slot_use = SlotUse {
-            requested_at: self.slots_requested_at(who).min(called_at),
-            called_at,
-            mails,
-        };
-        let slots = self.rate_limit.buckets.entry(bucket.to_owned()).or_default();
-        // For coverage only: whether this call waited, and an earlier call's slots ended during that wait.
-        let was_delayed = slot_use.called_at - slot_use.requested_at > WAITED_MS
-            && slots.iter().any(|before| {
-                (slot_use.requested_at..=called_at).contains(&(before.called_at + before.mails * interval_ms))
-            });
-        slots.push(slot_use);
-        let overfull_period = find_overfull_period(slots, slot_use, |within| within / interval_ms);
-        if was_delayed {
-            // Count which kind of rate limit ("pace" in the coverage report) delayed the call.
-            self.report.event(match bucket.split(' ').next() {
-                Some("family") => "pace: a family's kept a call back",
-                Some("domain") => "pace: a domain's kept a call back",
-                _ => "pace: the provider's kept a call back",
-            });
+        let slot_use = self.slot_use(who, now, mails);
+        let name = bucket.name();
+        let slots = self.rate_limit.buckets.entry(name.clone()).or_default();
+        if slot_use.has_waited_for(slots, interval_ms) {
+            self.report.event(bucket.delay_event());
         }
+        slots.push(slot_use);
         if mails > 1 {
             self.report.event("pace: a batch took its slots");
         }
-        if let Some((mails, within)) = overfull_period {
-            let what = format!("{bucket}: {mails} within {within} ms, and there is a slot every {interval_ms} ms");
+        if let Some(Period { mails, ms }) = find_overfull_period(slots, slot_use, |ms| ms / interval_ms) {
+            let what = format!("{name}: {mails} within {ms} ms, and there is a slot every {interval_ms} ms");
             self.add_violation(Invariant::P1, what);
+        }
+    }
+
+    fn slot_use(&self, who: Who, now: i64, mails: i64) -> SlotUse {
+        let called_at = who.clock_at(now);
+        SlotUse {
+            requested_at: self.slots_requested_at(who).min(called_at),
+            called_at,
+            mails,
         }
     }
 
@@ -212,19 +253,14 @@ impl State {
             return;
         }
         self.report.checked(Invariant::P1);
-        let called_at = now + who.skew;
-        let slot_use = SlotUse {
-            requested_at: self.slots_requested_at(who).min(called_at),
-            called_at,
-            mails: 1,
-        };
+        let slot_use = self.slot_use(who, now, 1);
         let slots = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
         slots.push(slot_use);
         // The `+ 1` is for the second lane's last call, which needs no interval after it either.
-        if let Some((calls, within)) =
-            find_overfull_period(slots, slot_use, |within| within / ordinary + within / urgent + 1)
+        if let Some(Period { mails: calls, ms }) =
+            find_overfull_period(slots, slot_use, |ms| ms / ordinary + ms / urgent + 1)
         {
-            let what = format!("{provider}: {calls} within {within} ms, with slots every {ordinary} and {urgent} ms");
+            let what = format!("{provider}: {calls} within {ms} ms, with slots every {ordinary} and {urgent} ms");
             self.add_violation(Invariant::P1, what);
         }
     }
@@ -250,9 +286,9 @@ impl State {
     }
 }
 
-/// Finds a period around the `new` call that has more mails than slots, and returns its number of mails and its length.
+/// Finds a period around the `new` call that has more mails than slots.
 /// `capacity` returns how many intervals fit into a length.
-fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
+fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<Period> {
     let ends = slots
         .iter()
         .map(|slot| slot.called_at)
@@ -263,14 +299,15 @@ fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) 
             .map(|slot| slot.requested_at)
             .filter(|start| *start <= new.requested_at);
         for start in starts {
-            let within = slots
+            let calls = slots
                 .iter()
                 .filter(|slot| slot.requested_at >= start && slot.called_at <= end);
-            let (mails, most) = within.fold((0, 0), |(sum, most), slot| (sum + slot.mails, most.max(slot.mails)));
+            let mails = calls.clone().map(|call| call.mails).sum();
+            let largest_call = calls.map(|call| call.mails).max().unwrap_or(0);
             // The last call's intervals may extend past the period. Any call could be the last, so subtract the
             // largest.
-            if mails - most > capacity(end - start) {
-                return Some((mails, end - start));
+            if mails - largest_call > capacity(end - start) {
+                return Some(Period { mails, ms: end - start });
             }
         }
     }

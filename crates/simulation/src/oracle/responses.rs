@@ -14,17 +14,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{CallId, Learned, Oracle, State, Who};
+use super::{Call, CallId, Learned, Oracle, State, Who};
 use crate::report::Invariant::{A1, A2, I2, I3, I6};
-use crate::store::OutboxRow;
+use crate::store::{AttemptRow, OutboxRow};
 
 #[derive(Default)]
 pub(super) struct Tracker {
     /// The idempotency key of each row's first copy.
-    pub(super) first_copies: BTreeMap<String, String>,
-    /// The provider that each row named while it was last claimed. The row may name another by now: if its first copy
-    /// turns out to have been accepted, that copy's provider is written back.
-    pub(super) frozen_for: BTreeMap<String, Option<String>>,
+    pub(super) abandoned_keys: BTreeMap<String, String>,
     /// The rows that a provider refused because of their own content or recipient.
     refused_rows: BTreeSet<String>,
     /// The hashes of the recipients that were refused as nonexistent.
@@ -40,19 +37,19 @@ impl Oracle {
         state.responses.refused_rows.extend(state.calls[call].rows.clone());
     }
 
-    /// Records that the provider refuses one address, as nonexistent if `is_nonexistent`. That may fail a mail only if it
-    /// has no other recipient.
+    /// Records that the provider refuses one address, as nonexistent if `is_nonexistent`. That may fail a mail only if
+    /// it has no other recipient.
     pub fn record_address_refusal(&self, call: CallId, address: &str, is_nonexistent: bool) {
         let state = &mut *self.inner.borrow_mut();
         state.report.event("bystander: a junk address was refused");
         for id in &state.calls[call].rows {
-            let all = &state.facts[&state.fact_of[id]].recipients;
-            if let Some(one) = all.iter().find(|one| one.address == address) {
-                if all.len() == 1 {
+            let recipients = &state.facts[&state.fact_of[id]].recipients;
+            if let Some(recipient) = recipients.iter().find(|recipient| recipient.address == address) {
+                if recipients.len() == 1 {
                     state.responses.refused_rows.insert(id.clone());
                 }
                 if is_nonexistent {
-                    state.responses.unknown_users.insert(one.hash.clone());
+                    state.responses.unknown_users.insert(recipient.hash.clone());
                 }
             }
         }
@@ -71,17 +68,12 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(A2);
         for id in state.calls[call].rows.clone() {
-            let mut open = state
-                .attempts
-                .values()
-                .filter(|one| one.outbox_id == id && one.outcome.is_none());
-            // An SMTP attempt is stored as ruled out (certainly not accepted) until the handover.
-            match open.find(|one| !one.is_ruled_out && state.claims[&one.token].invocation == who.invocation) {
-                None => state.add_violation(A2, format!("{id} gets its final dot, and no attempt says so")),
-                Some(one) if state.claim_ends[&one.token] < now + who.skew => {
-                    state.add_violation(I6, format!("{id} gets its final dot after its claim"));
-                }
-                Some(_) => {}
+            let Some(attempt) = state.handed_over_attempt(who, &id) else {
+                state.add_violation(A2, format!("{id} gets its final dot, and no attempt says so"));
+                continue;
+            };
+            if state.claim_ends[&attempt.token] < who.clock_at(now) {
+                state.add_violation(I6, format!("{id} gets its final dot after its claim"));
             }
         }
     }
@@ -97,7 +89,7 @@ impl Oracle {
         state
             .row_by_fact
             .get(fact)
-            .is_some_and(|id| state.responses.first_copies.contains_key(id))
+            .is_some_and(|id| state.responses.abandoned_keys.contains_key(id))
     }
 
     /// The calls with the mail of this fact, under whatever key.
@@ -108,84 +100,77 @@ impl Oracle {
     }
 }
 
-/// A call to a provider, as the simulation observed it.
-#[derive(Clone, Debug)]
-pub struct Call {
-    /// The idempotency key.
-    pub key: String,
-    pub provider: &'static str,
-    pub at: i64,
-    /// What the Worker could conclude. `None` while the call is running, or if the Worker crashed.
-    pub learned: Option<Learned>,
-    /// Whether the provider accepted a mail in this call.
-    pub accepted: bool,
-    /// The ids of its rows.
-    pub rows: Vec<String>,
-    /// Whether the Worker has stopped waiting for the response.
-    pub has_ended: bool,
-}
-
-impl Call {
-    pub fn is_unclear(&self) -> bool {
-        matches!(self.learned, None | Some(Learned::Doubt))
-    }
-}
-
 impl State {
     /// Checks that a changed row's failure or doubt is justified by the provider's responses.
     pub(super) fn check_against_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
-            self.report.checked(A1);
-            if !self.responses.refused_rows.contains(&row.id) {
-                self.add_violation(
-                    A1,
-                    format!("{} has failed ({}), and no refusal was about it", row.id, row.cause),
-                );
-            }
+            self.check_was_refused(row);
         }
         // `doubts` is the row's count of attempts that may have been accepted.
-        let first_copy = self.responses.first_copies.get(&row.id);
-        if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_been_accepted(key)) {
+        if row.status == "retry" && row.doubts == 0 {
+            self.check_no_doubt_is_forgotten(row);
+        }
+        let has_new_doubt = row.doubts > old.doubts && old.status != "sent";
+        if has_new_doubt && row.provider.as_deref() == Some("smtp") {
+            self.check_was_handed_over(who, old);
+        }
+    }
+
+    fn check_was_refused(&mut self, row: &OutboxRow) {
+        self.report.checked(A1);
+        if !self.responses.refused_rows.contains(&row.id) {
+            self.add_violation(
+                A1,
+                format!("{} has failed ({}), and no refusal was about it", row.id, row.cause),
+            );
+        }
+    }
+
+    fn check_no_doubt_is_forgotten(&mut self, row: &OutboxRow) {
+        let abandoned_key = self.responses.abandoned_keys.get(&row.id);
+        if abandoned_key.is_some_and(|key| self.may_have_been_accepted(key)) {
             self.add_violation(
                 I3,
                 format!("{} has forgotten that its first copy may have gone out", row.id),
             );
         }
-        if row.doubts > old.doubts && old.status != "sent" && row.provider.as_deref() == Some("smtp") {
-            self.report.checked(A2);
-            if !self.responses.reached_handover.contains(&row.id) {
-                self.add_violation(A2, format!("{} is in doubt before its handover", row.id));
-            } else if old
-                .token
-                .as_ref()
-                .is_none_or(|token| self.claims[token].invocation != who.invocation)
-            {
-                self.add_violation(A2, format!("{} is handed over without a claim", row.id));
-            }
+    }
+
+    fn check_was_handed_over(&mut self, who: Who, row: &OutboxRow) {
+        self.report.checked(A2);
+        let holds_claim = row.token.as_ref().is_some_and(|token| self.made_claim(who, token));
+        if !self.responses.reached_handover.contains(&row.id) {
+            self.add_violation(A2, format!("{} is in doubt before its handover", row.id));
+        } else if !holds_claim {
+            self.add_violation(A2, format!("{} is handed over without a claim", row.id));
         }
     }
 
-    /// Records that a row abandons a request in doubt. Returns whether that is allowed, which needs `at_least_once` and
-    /// a fallback provider.
-    pub(super) fn check_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
-        if !self.settings.at_least_once_families.contains(&old.family.as_str())
-            || !self.pauses.fallback.workers.contains(&who.invocation)
-        {
-            return false;
-        }
+    /// Returns this invocation's open SMTP attempt for a row, if the database shows its handover. Until then, an
+    /// attempt is stored as ruled out (certainly not accepted).
+    fn handed_over_attempt(&self, who: Who, row_id: &str) -> Option<&AttemptRow> {
+        self.attempts
+            .values()
+            .filter(|attempt| attempt.outbox_id == row_id && attempt.outcome.is_none())
+            .find(|attempt| !attempt.is_ruled_out && self.made_claim(who, &attempt.token))
+    }
+
+    /// Whether a row may abandon a request in doubt, which needs `at_least_once` and a fallback provider.
+    pub(super) fn may_abandon_request(&self, who: Who, row: &OutboxRow) -> bool {
+        self.settings.at_least_once_families.contains(&row.family.as_str())
+            && self.fallback.workers.contains(&who.invocation)
+    }
+
+    /// Records that a row abandons its request in doubt, and checks that it has not done so before.
+    pub(super) fn check_abandons_only_once(&mut self, row: &OutboxRow) {
         self.report.event("fallback: a second copy");
-        if self
-            .responses
-            .first_copies
-            .insert(old.id.clone(), old.key.clone())
-            .is_some()
-        {
-            self.add_violation(I2, format!("{} gives up a second request in doubt", old.id));
+        let earlier_key = self.responses.abandoned_keys.insert(row.id.clone(), row.key.clone());
+        if earlier_key.is_some() {
+            self.add_violation(I2, format!("{} gives up a second request in doubt", row.id));
         }
-        true
     }
 
-    pub(super) fn is_a_first_copy(&self, key: &str) -> bool {
-        self.responses.first_copies.values().any(|first| first == key)
+    pub(super) fn is_abandoned_key(&self, key: &str) -> bool {
+        self.responses.abandoned_keys.values().any(|first| first == key)
     }
 }

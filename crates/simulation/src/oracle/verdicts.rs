@@ -5,7 +5,7 @@
 //! So the oracle counts accepted mails by *obligation*, which is either a fact or one such request. This file also lets
 //! simulated operators look up what really happened at the provider.
 //!
-//! A *row* is a mail's database record. As a `&str`, it is that record's id.
+//! A *row* is a mail's database record.
 
 use super::{Learned, Oracle, State};
 use crate::report::Invariant;
@@ -13,9 +13,9 @@ use crate::store::OutboxRow;
 
 impl Oracle {
     /// Returns the message ids of the mails that providers accepted for a row.
-    pub fn accepted_message_ids(&self, row: &str) -> Vec<String> {
+    pub fn accepted_message_ids(&self, row_id: &str) -> Vec<String> {
         let state = self.inner.borrow();
-        let mails = state.row_by_message_id.iter().filter(|(_, row_id)| *row_id == row);
+        let mails = state.row_by_message_id.iter().filter(|(_, owner)| *owner == row_id);
         mails.map(|(id, _)| id.clone()).collect()
     }
 
@@ -38,24 +38,24 @@ impl Oracle {
         }
     }
 
-    /// Checks that the id in a response to an operator names a resend of `row`, and that a repeated request gets the
-    /// same id.
-    pub fn check_resend_response(&self, row: &str, resend_id: &str) {
+    /// Checks that the id in a response to an operator names a resend of this row, and that a repeated request gets
+    /// the same id.
+    pub fn check_resend_response(&self, original_id: &str, resend_id: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
-        let is_its_own = state.rows.get(resend_id).and_then(|row| row.resend_of.as_deref()) == Some(row);
+        let is_its_own = state.rows.get(resend_id).and_then(|resend| resend.resend_of.as_deref()) == Some(original_id);
         if !is_its_own {
-            let what = format!("{row} is said to be sent again as {resend_id}, which is no row of it");
+            let what = format!("{original_id} is said to be sent again as {resend_id}, which is no row of it");
             state.add_violation(Invariant::I2, what);
         }
-        match state.resend_ids.get(row).cloned() {
+        match state.resend_ids.get(original_id).cloned() {
             Some(first) if first != resend_id => {
-                let what = format!("{row} is sent again as {first} and as {resend_id}");
+                let what = format!("{original_id} is sent again as {first} and as {resend_id}");
                 state.add_violation(Invariant::I2, what);
             }
             Some(_) => {}
             None => {
-                state.resend_ids.insert(row.to_owned(), resend_id.to_owned());
+                state.resend_ids.insert(original_id.to_owned(), resend_id.to_owned());
             }
         }
     }
@@ -65,7 +65,7 @@ impl State {
     /// Returns the name of the obligation that this row fulfils.
     pub(super) fn obligation(&self, row: &OutboxRow) -> String {
         let fact = self.fact_of.get(&row.id).cloned().unwrap_or_default();
-        if let Some(obligation_name) = self.copies.get(&row.id) {
+        if let Some(obligation_name) = self.obligation_of_copy.get(&row.id) {
             obligation_name.clone()
         } else if row.resend_of.is_some() {
             format!("{fact}, again as {}", row.id)
@@ -85,16 +85,16 @@ impl State {
         } else {
             format!("{}, copied as {}", self.obligation(original), row.id)
         };
-        self.copies.insert(row.id.clone(), obligation_name);
+        self.obligation_of_copy.insert(row.id.clone(), obligation_name);
     }
 
     /// Checks a new resend of the row `original_id`: it has the same recipient and family, has a new idempotency
     /// key, and is the only one.
     pub(super) fn check_resend(&mut self, row: &OutboxRow, original_id: &str) {
         self.report.checked(Invariant::I2);
-        let first = self.rows.get(original_id).cloned();
-        let is_valid = first.is_some_and(|first| {
-            first.key != row.key && first.recipient_hash == row.recipient_hash && first.family == row.family
+        let original = self.rows.get(original_id).cloned();
+        let is_valid = original.is_some_and(|original| {
+            original.key != row.key && original.recipient_hash == row.recipient_hash && original.family == row.family
         });
         if !is_valid {
             let what = format!("{} is no repetition of {original_id}", row.id);

@@ -44,7 +44,7 @@ impl Oracle {
             let due = expected
                 .records
                 .iter()
-                .filter(|record| times.contains(&record.at))
+                .filter(|record| times.contains(&record.committed_at))
                 .count();
             routes.is_in_feed(is_shop, expected.belongs_to_shop)
                 && expected.ids.iter().filter(|id| seen.contains(*id)).count() < due

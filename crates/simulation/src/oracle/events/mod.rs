@@ -60,7 +60,7 @@ impl Routes {
 struct Key {
     mail: String,
     kind: String,
-    at: i64,
+    happened_at: i64,
 }
 
 /// A mail as its app knows it.
@@ -73,7 +73,7 @@ struct AppMail {
 /// When an event was recorded: by the true time, and by its writer's clock.
 #[derive(Clone, Copy)]
 struct Record {
-    at: i64,
+    committed_at: i64,
     writer_time: i64,
 }
 
@@ -89,7 +89,7 @@ struct ExpectedEvents {
 /// The webhook's attempts to deliver one event id.
 struct Posts {
     /// How many other events had been posted before this event's first post.
-    number: usize,
+    position: usize,
     count: u32,
     last_at: i64,
     has_arrived: bool,
@@ -122,13 +122,13 @@ impl Tracker {
         self.routes?.endpoint(expected.belongs_to_shop)
     }
 
-    /// Expects an event of this kind, which happened at `at`, about the mail with this row.
-    fn expect_event(&mut self, row_id: &str, kind: String, at: i64, record: Record) {
+    /// Expects an event of this kind about the mail with this row.
+    fn expect_event(&mut self, row_id: &str, kind: String, happened_at: i64, record: Record) {
         let Some(mail) = self.mails.get(row_id) else { return };
         let key = Key {
             mail: mail.id.clone(),
             kind,
-            at,
+            happened_at,
         };
         let expected = self.expected.entry(key).or_default();
         expected.belongs_to_shop = mail.belongs_to_shop;
@@ -143,7 +143,7 @@ impl Tracker {
             _ => return,
         };
         let record = Record {
-            at: now,
+            committed_at: now,
             writer_time: change.at,
         };
         self.expect_event(&change.outbox_id, kind, change.at, record);
@@ -160,7 +160,7 @@ impl Tracker {
             };
             if self.counted.insert(event.unique_name) {
                 let record = Record {
-                    at: now,
+                    committed_at: now,
                     writer_time: event.recorded_at,
                 };
                 self.expect_event(&event.outbox_id, kind, event.at, record);
@@ -248,10 +248,10 @@ impl State {
         let tracker = &mut self.events;
         // Once retention has deleted a provider event, the app's event shows the time at which it was recorded instead.
         let is_match = |key: &Key, expected: &ExpectedEvents| {
-            let is_old = now - key.at > KEPT_MS;
+            let is_old = now - key.happened_at > KEPT_MS;
             key.mail == mail
                 && key.kind == kind
-                && (key.at == at || (is_old && expected.records.iter().any(|record| record.writer_time == at)))
+                && (key.happened_at == at || (is_old && expected.records.iter().any(|record| record.writer_time == at)))
         };
         if let Some(key) = tracker.key_by_event_id.get(&id).cloned() {
             if !is_match(&key, &tracker.expected[&key]) {

@@ -7,12 +7,12 @@
 //!
 //! Events are grouped by `Key`: mail, type and time. A `Record` notes when the database stored one event. A key usually
 //! has one record, but a provider may report the same bounce under two ids. The app must then get two events, each with
-//! its own id, so the checks compare the number of posted `ids` with the number of `records`.
+//! its own id, so the checks compare the number of posted ids with the number of `records`.
 
 use serde_json::Value as Json;
 
-use super::{DAY_MS, ExpectedEvents, KEPT_MS, Key, Posts, Record, SOON_MS, Tracker};
-use crate::oracle::Oracle;
+use super::{DAY_MS, KEPT_MS, Key, Posts, Record, SOON_MS, Tracker};
+use crate::oracle::{Oracle, State};
 use crate::report::Invariant::{E1, E2, E4};
 
 /// How long the simulation waits for an event: a day of retries, plus time for the last ones.
@@ -23,29 +23,53 @@ const LOOKBACK_MS: i64 = 300_000;
 const BACKOFF_FIRST_MS: i64 = 5_000;
 const BACKOFF_CAP_MS: i64 = 1_800_000;
 
+/// The events of one key that the webhook must deliver, and its posts for that key.
+struct DueEvents<'a> {
+    key: &'a Key,
+    endpoint: usize,
+    first_committed_at: i64,
+    records: Vec<Record>,
+    /// One entry for each event id that has been posted.
+    posts: Vec<&'a Posts>,
+}
+
+impl DueEvents<'_> {
+    /// Whether each due event has posts that meet `condition`.
+    fn all_posted(&self, condition: impl Fn(&Posts) -> bool) -> bool {
+        self.posts.iter().filter(|posts| condition(posts)).count() >= self.records.len()
+    }
+}
+
 impl Tracker {
-    /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
-    fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &ExpectedEvents, Vec<Record>)> {
-        // A record's `at` is the true time, like `until`. Its `writer_time` is the stored timestamp, from a Worker's
-        // possibly skewed clock. The lookback applies to that timestamp, so events within the skew of its start are not
-        // required.
+    /// Returns the events that have an endpoint and were committed up to `until`.
+    fn due_events(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = DueEvents<'_>> {
+        // The lookback applies to the stored timestamp, from a Worker's possibly skewed clock. So events within the
+        // skew of its start are not required.
         let since = self.webhook_since.map_or(0, |at| at - LOOKBACK_MS + skew_ms);
-        let expected = self
-            .expected
-            .iter()
-            .filter(move |(_, expected)| self.endpoint_for(expected).is_some());
-        expected.map(move |(key, expected)| {
-            let due = expected
-                .records
-                .iter()
-                .filter(|record| record.writer_time >= since && record.at <= until);
-            (key, expected, due.copied().collect())
+        let is_due = move |record: &Record| record.writer_time >= since && record.committed_at <= until;
+        self.expected.iter().filter_map(move |(key, expected)| {
+            Some(DueEvents {
+                key,
+                endpoint: self.endpoint_for(expected)?,
+                first_committed_at: expected.records[0].committed_at,
+                records: expected.records.iter().copied().filter(is_due).collect(),
+                posts: expected.ids.iter().filter_map(|id| self.posts.get(id)).collect(),
+            })
         })
     }
 
-    fn count_posted(&self, expected: &ExpectedEvents, predicate: impl Fn(&Posts) -> bool) -> usize {
-        let posts = expected.ids.iter().filter_map(|id| self.posts.get(id));
-        posts.filter(|posts| predicate(posts)).count()
+    /// Records a post, and returns its event's position.
+    fn record_post(&mut self, id: &str, now: i64) -> usize {
+        let position = self.posts.len();
+        let posts = self.posts.entry(id.to_owned()).or_insert(Posts {
+            position,
+            count: 0,
+            last_at: now,
+            has_arrived: false,
+        });
+        posts.count += 1;
+        posts.last_at = now;
+        posts.position
     }
 }
 
@@ -63,51 +87,25 @@ impl Oracle {
             // The unexpected event has been reported as a violation, and has no position.
             return usize::MAX;
         };
-        let tracker = &mut state.events;
-        let expected = &tracker.expected[&key];
-        let is_right_endpoint = tracker.endpoint_for(expected) == Some(endpoint);
-        let number = tracker.posts.len();
-        let posts = tracker.posts.entry(id.to_owned()).or_insert(Posts {
-            number,
-            count: 0,
-            last_at: 0,
-            has_arrived: false,
-        });
-        // 5 s after one post, 10 s after two, and so on. `min(16)` keeps the shift from overflowing.
-        let wait = ((BACKOFF_FIRST_MS << posts.count.min(16)) / 2).min(BACKOFF_CAP_MS) - state.settings.skew_ms;
-        // After a day, an early post may be an operator's manual retry.
-        let is_needless_or_early =
-            posts.has_arrived || (now - posts.last_at < wait && now - expected.records[0].at < DAY_MS);
-        if is_fault_free && posts.count == 0 {
-            let is_soon = expected.records.iter().any(|record| now - record.at <= SOON_MS);
-            state.report.event(if is_soon {
-                "app: posted within 2 s of its record"
-            } else {
-                "app: posted later"
-            });
+        if is_fault_free {
+            state.check_post_timing(id, &key, now);
         }
-        posts.count += 1;
-        posts.last_at = now;
-        let number = posts.number;
-        if is_fault_free && is_needless_or_early {
-            state.add_violation(
-                E4,
-                format!("{id} is posted again without need, or before its wait is over"),
-            );
-        }
-        if !is_right_endpoint {
+        if state.events.endpoint_for(&state.events.expected[&key]) != Some(endpoint) {
             state.add_violation(E2, format!("{id} goes to another app's endpoint"));
         }
-        number
+        state.events.record_post(id, now)
     }
 
     /// Records that the endpoint has processed the event, even if its response is then lost.
     pub fn record_event_arrival(&self, id: &str) {
         let state = &mut *self.inner.borrow_mut();
-        let posts = state.events.posts.get_mut(id);
-        if posts.is_some_and(|posts| std::mem::replace(&mut posts.has_arrived, true)) {
+        let Some(posts) = state.events.posts.get_mut(id) else {
+            return;
+        };
+        if posts.has_arrived {
             state.report.event("app: an event arrived twice");
         }
+        posts.has_arrived = true;
     }
 
     /// Whether an event recorded up to `until` has not arrived and may still be retried.
@@ -115,25 +113,19 @@ impl Oracle {
         let state = self.inner.borrow();
         state
             .events
-            .for_webhook(until, state.settings.skew_ms)
-            .any(|(_, expected, due)| {
-                let is_missing = state.events.count_posted(expected, |posts| posts.has_arrived) < due.len();
-                is_missing && due.iter().any(|record| now < record.at + AWAITED_MS)
-            })
+            .due_events(until, state.settings.skew_ms)
+            .filter(|due| !due.all_posted(|posts| posts.has_arrived))
+            .any(|due| due.records.iter().any(|record| now < record.committed_at + AWAITED_MS))
     }
 
     /// Describes the events recorded up to `until` that were never posted, except those for the `hanging` endpoint.
     pub fn unposted(&self, until: i64, hanging: Option<usize>) -> Vec<String> {
         let state = self.inner.borrow();
-        let routes = state.events.routes.unwrap_or_default();
-        let late = state
+        state
             .events
-            .for_webhook(until, state.settings.skew_ms)
-            .filter(|(_, expected, due)| {
-                routes.endpoint(expected.belongs_to_shop) != hanging
-                    && state.events.count_posted(expected, |_| true) < due.len()
-            });
-        late.map(|(Key { mail, kind, .. }, ..)| format!("{kind} of {mail}"))
+            .due_events(until, state.settings.skew_ms)
+            .filter(|due| Some(due.endpoint) != hanging && due.posts.len() < due.records.len())
+            .map(|due| format!("{} of {}", due.key.kind, due.key.mail))
             .collect()
     }
 
@@ -141,10 +133,11 @@ impl Oracle {
     pub fn check_events_arrived(&self, until: i64) {
         let state = &mut *self.inner.borrow_mut();
         let mut lost = Vec::new();
-        for (Key { mail, kind, .. }, expected, due) in state.events.for_webhook(until, state.settings.skew_ms) {
+        for due in state.events.due_events(until, state.settings.skew_ms) {
             state.report.checked(E1);
-            let is_done = |posts: &Posts| posts.has_arrived || posts.last_at >= expected.records[0].at + DAY_MS;
-            if state.events.count_posted(expected, is_done) < due.len() {
+            let is_done = |posts: &Posts| posts.has_arrived || posts.last_at >= due.first_committed_at + DAY_MS;
+            if !due.all_posted(is_done) {
+                let Key { mail, kind, .. } = due.key;
                 lost.push(format!("{kind} of {mail} never arrived, and was not tried for a day"));
             }
         }
@@ -155,7 +148,7 @@ impl Oracle {
     pub fn long_refused(&self, now: i64) -> Option<String> {
         let tracker = &self.inner.borrow().events;
         let refused = tracker.posts.iter().find(|(id, posts)| {
-            let at = tracker.expected[&tracker.key_by_event_id[*id]].records[0].at;
+            let at = tracker.expected[&tracker.key_by_event_id[*id]].records[0].committed_at;
             !posts.has_arrived && posts.last_at >= at + DAY_MS && now < at + KEPT_MS
         });
         refused.map(|(id, _)| id.clone())
@@ -168,4 +161,34 @@ impl Oracle {
             state.add_violation(E1, format!("an operator sent {id} again, and it did not arrive"));
         }
     }
+}
+
+impl State {
+    /// Checks that a repeated post is needed and has waited for its backoff. A first post only counts for coverage.
+    fn check_post_timing(&mut self, id: &str, key: &Key, now: i64) {
+        let records = &self.events.expected[key].records;
+        let Some(earlier) = self.events.posts.get(id) else {
+            let is_soon = records.iter().any(|record| now - record.committed_at <= SOON_MS);
+            return self.report.event(if is_soon {
+                "app: posted within 2 s of its record"
+            } else {
+                "app: posted later"
+            });
+        };
+        let is_early = now - earlier.last_at < shortest_backoff_ms(earlier.count) - self.settings.skew_ms;
+        let may_be_manual_retry = now - records[0].committed_at >= DAY_MS;
+        if earlier.has_arrived || (is_early && !may_be_manual_retry) {
+            self.add_violation(
+                E4,
+                format!("{id} is posted again without need, or before its wait is over"),
+            );
+        }
+    }
+}
+
+/// Returns 5 s after one post, 10 s after two, and so on.
+fn shortest_backoff_ms(posts: u32) -> i64 {
+    BACKOFF_FIRST_MS
+        .saturating_mul(2_i64.saturating_pow(posts - 1))
+        .min(BACKOFF_CAP_MS)
 }

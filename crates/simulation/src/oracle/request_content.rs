@@ -3,16 +3,13 @@
 //!
 //! - I1: The request has every attachment, and every recipient in the right field, unless there is a reason to omit
 //!   them.
-//! - I7: Mail is withheld from exactly the addresses that are suppressed, not allowed or over their limit.
+//! - I7: With an allow list, the request names only allowed addresses.
 //! - I8: No `bcc` address is visible to the other recipients.
-//!
-//! A family is a kind of mail. The "requested family" is mail that its recipient asked for, such as a password reset. A
-//! spam complaint about another family does not stop it, but a bounce does.
 
 use serde_json::Value as Json;
 
 use super::{ExpectedMail, Oracle, State};
-use crate::full_messages::{ALLOWED, REQUESTED_FAMILY};
+use crate::full_messages::ALLOWED;
 use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
 
@@ -50,20 +47,6 @@ impl Oracle {
             state.add_violation(Invariant::I7, "a call names somebody who is not allowed".to_owned());
         }
     }
-
-    /// Records that an operator or the recipient is about to request this recipient's suppression.
-    pub fn record_manual_suppression(&self, hash: &str) {
-        self.inner.borrow_mut().manually_suppressed.insert(hash.to_owned());
-    }
-}
-
-/// Returns the (hash, scope) entries that would suppress a mail of this family.
-///
-/// The scope `*` means all families. It is omitted for the requested family, because [`Store::suppressed`] lists that
-/// family separately whenever a general suppression covers it.
-fn suppression_keys(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
-    let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
-    scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
 }
 
 impl State {
@@ -71,25 +54,15 @@ impl State {
         self.facts.get(self.fact_of.get(&row.id)?)
     }
 
+    /// Returns the facts that have a recipient's address in `text`.
+    pub(super) fn facts_in(&self, text: &str) -> Vec<String> {
+        let facts = self.facts.iter().filter(|(_, mail)| mail.has_recipient_in(text));
+        facts.map(|(name, _)| name.clone()).collect()
+    }
+
     /// Returns the recipients that the app submitted for this row.
     pub(super) fn recipients_of(&self, row: &OutboxRow) -> &[Recipient] {
         self.expected_mail_of(row).map_or(&[], |mail| &mail.recipients)
-    }
-
-    /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
-    pub(super) fn suppressed_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
-        let named = self.expected_mail_of(row)?.recipients.iter();
-        let named = named.filter(|recipient| body.contains(&recipient.address));
-        let stops = named.flat_map(|recipient| suppression_keys(&recipient.hash, &row.family));
-        stops.filter_map(|key| self.suppressed.get(&key).copied()).min()
-    }
-
-    /// Whether a request may omit this recipient: the run has an allow list and the address is outside its domain
-    /// (`ALLOWED`), or the address was over its limit, or it was suppressed at some time.
-    pub(super) fn may_be_left_out(&self, recipient: &Recipient, family: &str) -> bool {
-        (self.settings.is_restricted && !recipient.address.ends_with(ALLOWED))
-            || self.limits.stopped.contains(&recipient.address)
-            || suppression_keys(&recipient.hash, family).any(|key| self.ever_suppressed.contains(&key))
     }
 
     /// Checks that a request body has this fact's attachments and recipients.
@@ -129,38 +102,6 @@ impl State {
                 );
             }
         }
-    }
-
-    /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
-    pub(super) fn check_suppression_justified(&mut self, row: &OutboxRow) {
-        let mut recipients = self.recipients_of(row).iter();
-        if recipients.any(|recipient| recipient.field == "to" && !self.may_be_left_out(recipient, &row.family)) {
-            let what = format!("{} is suppressed, and somebody in to may get it", row.id);
-            self.add_violation(Invariant::I7, what);
-        }
-    }
-
-    /// Checks that a suppression of the requested family has a stronger reason than a complaint about another family.
-    pub(super) fn check_requested_suppression(&mut self, hash: &str) {
-        let mut suppressing_events = self
-            .occurred_events
-            .iter()
-            .filter(|event| event.suppresses.as_deref() == Some(hash));
-        if !self.manually_suppressed.contains(hash)
-            && !suppressing_events.any(|event| self.suppresses_requested_mail(event))
-        {
-            let what = "requested mail is stopped, and nobody said anything against it".to_owned();
-            self.add_violation(Invariant::I7, what);
-        }
-    }
-
-    /// Whether a suppressing event also stops the requested family.
-    pub(super) fn suppresses_requested_mail(&self, event: &super::ReportedEvent) -> bool {
-        let row = self
-            .row_by_message_id
-            .get(&event.message_id)
-            .and_then(|id| self.rows.get(id));
-        event.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
     }
 
     /// Computes the body that calls must send for a newly frozen request, by replacing its placeholders with the files.

@@ -1,0 +1,114 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks how bulk mails are *admitted*: put into
+//! the queue. Invariant P2 keeps a large mailing from delaying more urgent mail:
+//!
+//! - Bulk mails are admitted only by the relay, the job that runs every minute, or singly by an operator.
+//! - The relay admits no more than the rate limits of the provider and the family (kind of mail) can send within its
+//!   next two runs. If that is 120 mails, and the *backlog* (admitted and unfinished) is 50, it may admit 70.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sealpost::mail::envelope::Envelope;
+
+use super::{Commit, Oracle, Role, State, Who};
+use crate::report::Invariant;
+use crate::store::OutboxRow;
+
+#[derive(Default)]
+pub(super) struct Tracker {
+    /// For each run of the relay, the mails that were in the backlog at all its transactions since it last admitted
+    /// any. It must have counted these. Other mails changed while it ran, so it may have missed them.
+    known_backlog: BTreeMap<u64, BTreeSet<String>>,
+}
+
+impl Oracle {
+    /// Checks that only the relay or an operator puts a bulk mail's message into the queue.
+    pub fn check_bulk_publisher(&self, who: Who, body: &str) {
+        let mut state = self.inner.borrow_mut();
+        let row = Envelope::read(Some(body))
+            .ok()
+            .and_then(|envelope| state.rows.get(&envelope.outbox_id).cloned());
+        let Some(row) = row.filter(|row| row.bulk) else { return };
+        state.report.checked(Invariant::P2);
+        // A single mail that an operator sends again is queued at once.
+        if ![Role::Relay, Role::People].contains(&who.role) {
+            let what = format!("{:?} hands {} over, a bulk mail", who.role, row.id);
+            state.add_violation(Invariant::P2, what);
+        }
+    }
+}
+
+impl State {
+    /// Checks how many bulk mails a transaction of the relay admitted.
+    pub(super) fn check_bulk_admission(&mut self, commit: Commit<'_>) {
+        let Commit {
+            who,
+            now,
+            before,
+            after,
+            ..
+        } = commit;
+        if who.role != Role::Relay {
+            return;
+        }
+        let mut backlog = Vec::from_iter(after.values().filter(|row| is_admitted(row)));
+        if let Some(known) = self.admission.known_backlog.remove(&who.invocation) {
+            backlog.retain(|row| known.contains(&row.id));
+        }
+        let admitted = newly_admitted_by_family(commit);
+        if admitted.is_empty() {
+            let ids = backlog.iter().map(|row| row.id.clone());
+            self.admission.known_backlog.insert(who.invocation, ids.collect());
+            return self.count_waiting_bulk_mail(who.clock_at(now));
+        }
+        self.report.event("bulk: a mail was admitted");
+        backlog.retain(|row| before.get(&row.id).is_some_and(is_admitted));
+        for (family, count) in &admitted {
+            let family_backlog = backlog.iter().filter(|row| row.family == *family).count();
+            self.check_capacity(family, *count, family_backlog, self.family_interval_ms(who, family));
+        }
+        self.check_capacity("*", admitted.values().sum(), backlog.len(), self.intervals().provider);
+    }
+
+    /// Checks that `count` more mails fit under a rate limit of one mail per `interval_ms`, where 0 means no limit.
+    fn check_capacity(&mut self, name: &str, count: i64, backlog: usize, interval_ms: i64) {
+        if interval_ms == 0 {
+            return;
+        }
+        self.report.checked(Invariant::P2);
+        let two_runs_ms = self.intervals().drain;
+        let capacity = (two_runs_ms / interval_ms - i64::try_from(backlog).expect("few")).max(0);
+        if count > capacity {
+            let what =
+                format!("{count} bulk mails of {name} are admitted, and {capacity} drain before the next two ticks");
+            self.add_violation(Invariant::P2, what);
+        }
+    }
+
+    fn count_waiting_bulk_mail(&mut self, worker_now: i64) {
+        let is_due = |row: &OutboxRow| row.relay_at.is_some_and(|at| at <= worker_now);
+        if self.rows.values().any(|row| awaits_admission(row) && is_due(row)) {
+            self.report.event("bulk: a mail waited for its admission");
+        }
+    }
+}
+
+/// Counts the mails that a transaction admitted. Those past their deadline do not count: they expire without a call.
+fn newly_admitted_by_family(commit: Commit<'_>) -> BTreeMap<&str, i64> {
+    let mut counts = BTreeMap::new();
+    for row in commit.after.values().filter(|row| row.status == "enqueued") {
+        let is_past_deadline = row.not_after.is_some_and(|end| end <= commit.who.clock_at(commit.now));
+        if commit.before.get(&row.id).is_some_and(awaits_admission) && !is_past_deadline {
+            *counts.entry(row.family.as_str()).or_default() += 1;
+        }
+    }
+    counts
+}
+
+/// Whether a bulk mail needs admission. One that the provider may have accepted (`doubts`) is retried without it.
+fn awaits_admission(row: &OutboxRow) -> bool {
+    row.bulk && row.doubts == 0 && ["pending", "retry"].contains(&row.status.as_str())
+}
+
+fn is_admitted(row: &OutboxRow) -> bool {
+    row.bulk && ["enqueued", "processing"].contains(&row.status.as_str())
+}

@@ -1,0 +1,216 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks `per_day`, an app's daily quota of
+//! recipients.
+//!
+//! - L3: Providers accept no more from an app in a day than its quota allows.
+//! - L4: A mail is held only by its own app's quota, and is released when quota is free.
+//!
+//! A row is a mail in `outbox`. It is "metered" if its app is the one with `per_day`, and "in doubt" if the provider
+//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill. A `Stage` holds the
+//! deployed limits.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use super::limits::{InvocationLimits, day};
+use super::{Commit, DAY_MS, Oracle, Recipient, State, Who};
+use crate::limits::Stage;
+use crate::report::Invariant::{L3, L4};
+use crate::store::OutboxRow;
+
+#[derive(Default)]
+pub(super) struct Tracker {
+    counted_attempts: Vec<CountedAttempt>,
+    /// The last call for each row that was not in doubt, if it was made under `per_day`.
+    pub(super) charges: BTreeMap<String, Charge>,
+    /// When `per_day` first held each row.
+    pub(super) held_at: BTreeMap<String, i64>,
+}
+
+/// An attempt that `per_day` may have counted.
+struct CountedAttempt {
+    row: String,
+    /// The days on which it may have been counted. There are two if its invocation ran past midnight.
+    days: RangeInclusive<i64>,
+    /// The number of the transaction in which a consumer claimed (leased) the row.
+    claim_transaction: u64,
+}
+
+/// A provider call that counts against `per_day`.
+pub(super) struct Charge {
+    day: i64,
+    per_day: usize,
+    transaction: u64,
+    is_accepted: bool,
+}
+
+impl Oracle {
+    /// Checks L4 after a run of the relay, the periodic job that releases held mails. The next mail in line may keep
+    /// waiting only if its share of the quota is used up.
+    pub fn check_daily_release(&self, who: Who, now: i64) {
+        let state = &mut *self.inner.borrow_mut();
+        let held = state.rows.values().filter(|row| row.is_over_limit());
+        let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
+            return;
+        };
+        let InvocationLimits { stage, first_day } = &state.limits.invocations[&who.invocation];
+        let uses_quota = |row: &&OutboxRow| {
+            let had_attempt_today = state.daily_quota.counted_attempts.iter().any(|attempt| {
+                attempt.row == row.id && attempt.days.end() >= first_day && *attempt.days.start() <= day(who, now)
+            });
+            let was_released = state.daily_quota.held_at.contains_key(&row.id) && !row.is_over_limit();
+            let is_unfinished = row.relay_at.is_some();
+            had_attempt_today || (was_released && is_unfinished)
+        };
+        let quota_users = state.rows.values().filter(uses_quota);
+        let used: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
+        state.report.checked(L4);
+        if stage
+            .per_day
+            .is_none_or(|mails| used < state.share_of(held, mails as usize, day(who, now)))
+        {
+            let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
+            state.add_violation(L4, what);
+        }
+    }
+}
+
+impl State {
+    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any family is urgent,
+    /// the last tenth is reserved for urgent mail that became due on this day.
+    fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
+        let became_due_today = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
+        let settings = self.intervals();
+        if row.bulk {
+            per_day - per_day / 5
+        } else if settings.urgent_families.is_empty() || (settings.is_urgent(row) && became_due_today) {
+            per_day
+        } else {
+            per_day - per_day / 10
+        }
+    }
+
+    pub(super) fn record_metered_attempts(&mut self, commit: Commit<'_>, first_day: i64) {
+        for (id, attempt) in self.attempts.iter() {
+            if !commit.attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) {
+                self.daily_quota.counted_attempts.push(CountedAttempt {
+                    row: attempt.outbox_id.clone(),
+                    days: first_day..=day(commit.who, commit.now),
+                    claim_transaction: self.claims.get(&attempt.token).map_or(0, |claim| claim.transaction),
+                });
+            }
+        }
+    }
+
+    /// Checks that `per_day` applies to each mail that a transaction began to hold (L4).
+    pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+        let Commit { now, before, after, .. } = commit;
+        for row in after.values().filter(|row| row.is_over_limit()) {
+            let event = match before.get(&row.id) {
+                Some(old) if old.is_over_limit() => continue,
+                None => "per_day: held by the intake",
+                Some(_) if row.is_sent_again() => "per_day: a copy was held",
+                Some(old) if old.sha256.is_some() => "per_day: a frozen mail was held",
+                Some(_) => "per_day: held by a consumer",
+            };
+            self.report.event(event);
+            self.daily_quota.held_at.entry(row.id.clone()).or_insert(now);
+            // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
+            if stage.per_day.is_none() || !self.is_metered(&row.id) || row.doubts > 0 {
+                self.add_violation(L4, format!("{} is held by a limit that does not apply to it", row.id));
+            }
+        }
+    }
+
+    /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
+    pub(super) fn charge_daily_limit(&mut self, who: Who, now: i64, key: &str) {
+        let Some(invocation) = self.limits.invocations.get(&who.invocation) else {
+            return;
+        };
+        let per_day = invocation.stage.per_day;
+        let rows = self.rows_for_key(key);
+        // A member without a claim means that this call repeats an earlier batch.
+        let is_in_doubt = rows.iter().any(|row| {
+            row.token
+                .as_ref()
+                .is_none_or(|token| self.was_claimed_in_doubt(token, row))
+        });
+        for row in rows {
+            if !self.is_metered(&row.id) {
+                continue;
+            }
+            match per_day {
+                Some(_) if is_in_doubt => self.report.event("per_day: repeated in doubt"),
+                Some(per_day) => {
+                    let charge = Charge {
+                        day: day(who, now),
+                        per_day: per_day as usize,
+                        transaction: self.transactions,
+                        is_accepted: false,
+                    };
+                    self.daily_quota.charges.insert(row.id, charge);
+                }
+                None if is_in_doubt => {}
+                // The limit has been removed, so this call is free, and the earlier one certainly sent nothing.
+                None => drop(self.daily_quota.charges.remove(&row.id)),
+            }
+        }
+    }
+
+    /// Checks L3 for a mail that the provider has just accepted.
+    pub(super) fn check_per_day(&mut self, row: &OutboxRow) {
+        let Some(charge) = self.daily_quota.charges.get_mut(&row.id) else {
+            return;
+        };
+        charge.is_accepted = true;
+        let (day, per_day) = (charge.day, charge.per_day);
+        self.report.checked(L3);
+        let mails = self.accepted_on(day).count();
+        let sent_before_claim = self.recipients_before_claim(row, day);
+        let was_share_full = sent_before_claim >= self.share_of(row, per_day, day);
+        // A deployment may change the limit during the day.
+        let highest_limit = self
+            .accepted_on(day)
+            .map(|(_, charge)| charge.per_day)
+            .fold(per_day, usize::max);
+        if was_share_full || mails > highest_limit || self.is_share_exceeded(row, highest_limit, day) {
+            let what = format!(
+                "{} is mail {mails} of its day, after {sent_before_claim} recipients, with per_day={per_day}",
+                row.id
+            );
+            self.add_violation(L3, what);
+        }
+    }
+
+    /// Returns the charges of this day that a provider accepted, each with its row's id.
+    fn accepted_on(&self, day: i64) -> impl Iterator<Item = (&String, &Charge)> {
+        self.daily_quota
+            .charges
+            .iter()
+            .filter(move |(_, charge)| charge.is_accepted && charge.day == day)
+    }
+
+    /// Counts the recipients of the day's accepted calls that began before this mail was first claimed on that day.
+    fn recipients_before_claim(&self, row: &OutboxRow, day: i64) -> usize {
+        let mut attempts = self.daily_quota.counted_attempts.iter();
+        let first_attempt = attempts.find(|attempt| attempt.row == row.id && attempt.days.contains(&day));
+        self.accepted_on(day)
+            .filter(|(_, charge)| first_attempt.is_none_or(|attempt| charge.transaction < attempt.claim_transaction))
+            .map(|(id, _)| self.certain_recipients(&self.rows[id]))
+            .sum()
+    }
+
+    /// Whether the day's mails with this row's share or a smaller one together exceed that share.
+    fn is_share_exceeded(&self, row: &OutboxRow, per_day: usize, day: i64) -> bool {
+        let share = self.share_of(row, per_day, day);
+        let shares = self
+            .accepted_on(day)
+            .map(|(id, _)| self.share_of(&self.rows[id], per_day, day));
+        shares.filter(|other| *other <= share).count() > share
+    }
+
+    /// Counts an accepted mail's recipients who cannot have been left out. There is at least one.
+    fn certain_recipients(&self, row: &OutboxRow) -> usize {
+        let is_certain = |recipient: &&Recipient| !self.may_be_left_out(recipient, &row.family);
+        self.recipients_of(row).iter().filter(is_certain).count().max(1)
+    }
+}

@@ -1,0 +1,161 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks `max_per_recipient`, which limits the
+//! mails of one family (kind of mail) to one person within a time window.
+//!
+//! - L1: Providers accept no more mails for a person than the limit allows.
+//! - L2: A mail is withheld ("stopped") only from a person who has reached the limit.
+//!
+//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A `Stage` holds the
+//! deployed limits.
+
+use std::collections::BTreeSet;
+
+use super::{Commit, State};
+use crate::limits::Stage;
+use crate::report::Invariant::{L1, L2};
+use crate::store::{OutboxRow, Store};
+
+/// How much earlier than its row's timestamp a request may have read the clock, because it waited to share a
+/// transaction with other requests (a group commit).
+const SLACK_MS: i64 = 3_000;
+
+#[derive(Default)]
+pub(super) struct Tracker {
+    /// The mails that `max_per_recipient` applied to, in recording order.
+    counted_mails: Vec<CountedMail>,
+    /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
+    /// to one fact.
+    pub(super) stopped: BTreeSet<String>,
+}
+
+/// A mail to one person, as `max_per_recipient` counts it.
+struct CountedMail {
+    row: String,
+    address: String,
+    /// The family and the recipient's hash.
+    family_and_hash: (String, String),
+    due_at: i64,
+    /// The limit when the mail was recorded: this many mails within `window_ms`.
+    mails: usize,
+    window_ms: i64,
+    is_accepted: bool,
+    /// Whether an operator has purged (bulk-canceled) the mail. It then stops counting, even if the purge is undone.
+    was_purged: bool,
+}
+
+impl CountedMail {
+    /// Whether this mail and `others` together exceed the limit in some window. `slack_ms` is added to the window's
+    /// length.
+    fn exceeds_limit<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
+        let others = others
+            .filter(|other| other.family_and_hash == self.family_and_hash)
+            .map(|other| other.due_at);
+        let times = Vec::from_iter(others.chain([self.due_at]));
+        let mut windows = times.iter().map(|from| *from..from + self.window_ms + slack_ms);
+        windows.any(|window| {
+            window.contains(&self.due_at) && times.iter().filter(|at| window.contains(at)).count() > self.mails
+        })
+    }
+}
+
+impl State {
+    /// Checks a transaction's new mails against `max_per_recipient`, in recording order.
+    pub(super) fn check_new_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+        let Commit { before, after, .. } = commit;
+        let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
+        new.sort_by_key(|row| row.seq);
+        for row in &new {
+            self.check_recipient_limit(row, stage, commit.store);
+            // A simulated request has one mail or three, so any other number means a group commit.
+            if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
+                self.report.event("max_per_recipient: stopped in a group");
+            }
+        }
+    }
+
+    /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit (L2). Other
+    /// invariants ensure that the rest get it.
+    fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
+        const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts
+          WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
+        let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
+        let is_limited = self.is_subject_to_limits(&row.id) && !row.is_sent_again();
+        let limit = stage.per_recipient.filter(|_| is_limited);
+        let (Some((mails, window_s)), Some(expected_mail)) = (limit, self.expected_mail_of(row).cloned()) else {
+            if !stopped.is_empty() {
+                self.add_violation(
+                    L2,
+                    format!("{} is stopped by a limit that does not apply to it", row.id),
+                );
+            }
+            return;
+        };
+        for recipient in expected_mail.recipients {
+            let is_stopped = stopped.contains(&recipient.hash);
+            if recipient.field != "to" {
+                if is_stopped {
+                    self.add_violation(L2, format!("{} is kept from somebody in {}", row.id, recipient.field));
+                }
+                continue;
+            }
+            let mail = CountedMail {
+                row: row.id.clone(),
+                address: recipient.address,
+                family_and_hash: (row.family.clone(), recipient.hash),
+                due_at: row.created_at.max(expected_mail.times.opens.unwrap_or_default()),
+                mails: mails as usize,
+                window_ms: i64::from(window_s) * 1_000,
+                is_accepted: false,
+                was_purged: false,
+            };
+            if is_stopped {
+                self.check_limit_was_reached(&mail);
+                self.recipient_limit.stopped.insert(mail.address.clone());
+            }
+            self.recipient_limit.counted_mails.push(mail);
+        }
+        if row.status == "suppressed" {
+            self.check_suppression_justified(row);
+        }
+    }
+
+    /// Checks that the recipient of a withheld mail had reached their limit (L2).
+    fn check_limit_was_reached(&mut self, mail: &CountedMail) {
+        self.report.checked(L2);
+        let counts = |other: &&CountedMail| {
+            !self.recipient_limit.stopped.contains(&other.address)
+                && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
+        };
+        // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
+        if !mail.exceeds_limit(self.recipient_limit.counted_mails.iter().filter(counts), SLACK_MS) {
+            self.add_violation(L2, format!("{} is kept from somebody who has room for it", mail.row));
+        }
+    }
+
+    /// Checks L1. Each accepted mail is counted with those recorded before it, against the limit that applied when it
+    /// was recorded.
+    pub(super) fn check_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
+        let Tracker { counted_mails, stopped } = &mut self.recipient_limit;
+        for mail in counted_mails.iter_mut().filter(|mail| mail.row == row.id) {
+            self.report.checked(L1);
+            mail.is_accepted |= to.iter().any(|recipient| recipient.contains(&mail.address));
+        }
+        let accepted = Vec::from_iter(counted_mails.iter().filter(|mail| mail.is_accepted));
+        let is_over = |at: &usize| {
+            stopped.contains(&accepted[*at].address)
+                || accepted[*at].exceeds_limit(
+                    accepted[..*at].iter().copied().filter(|other| !other.was_purged),
+                    -SLACK_MS,
+                )
+        };
+        if let Some(at) = (0..accepted.len()).find(is_over) {
+            let what = format!("{} went to somebody beyond their limit", accepted[at].row);
+            self.add_violation(L1, what);
+        }
+    }
+
+    pub(super) fn record_purges(&mut self, commit: Commit<'_>) {
+        for mail in &mut self.recipient_limit.counted_mails {
+            mail.was_purged |= commit.after.get(&mail.row).is_some_and(|row| row.cause == "purged");
+        }
+    }
+}

@@ -1,0 +1,161 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks suppressions, which stop mail to one
+//! recipient for one family (kind of mail) or for all (`*`). A recipient is identified by the hash of their address.
+//!
+//! Invariant I7 requires that a hard bounce or a complaint suppresses the recipient, and that no mail is withheld
+//! without a reason.
+//!
+//! The "requested family" is mail that its recipient asked for, such as a password reset. A spam complaint about
+//! another family does not stop it, but a bounce does.
+
+use super::{Oracle, Recipient, ReportedEvent, State};
+use crate::full_messages::{ALLOWED, REQUESTED_FAMILY};
+use crate::report::Invariant;
+use crate::store::{OutboxRow, Store};
+
+/// Selects when a recipient's suppression was last lifted, or 0. It reads the history, because a later event clears
+/// `lifted_at`.
+const LIFTED_AT: &str = "SELECT coalesce(max(at), 0) FROM suppression_history
+  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'";
+
+/// Selects when an event (in table `receipts`) was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is
+/// unmatched. The parameter is the message id, a space and the event type.
+const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at), 9223372036854775807))
+  FROM receipts WHERE message_id || ' ' || news = ?1";
+
+impl Oracle {
+    /// Records that an operator or the recipient is about to request this recipient's suppression.
+    pub fn record_manual_suppression(&self, hash: &str) {
+        self.inner.borrow_mut().manually_suppressed.insert(hash.to_owned());
+    }
+}
+
+impl State {
+    /// Records the transaction in which each suppression began, so that calls can be checked against it. Also checks
+    /// that each new suppression by an event is justified.
+    pub(super) fn check_new_suppressions(&mut self, store: &Store) {
+        let transaction = self.transactions;
+        let active = store.suppressed();
+        self.suppressed.retain(|suppression, _| active.contains(suppression));
+        // Each suppression is a recipient's hash and a family (kind of mail).
+        for suppression in active.iter() {
+            if self.suppressed.contains_key(suppression) {
+                continue;
+            }
+            let (hash, family) = suppression;
+            // Count the recipient's active suppressions for a bounce or a complaint. `fact_at` is when that happened.
+            let by_event = store.one_number(
+                "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND fact_at IS NOT NULL
+                   AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
+                hash,
+            );
+            // An address that the provider refused as nonexistent is suppressed without any event.
+            let by_event = by_event > 0 && !self.responses.unknown_users.contains(hash);
+            if by_event && !self.has_new_suppressing_event(hash, store) {
+                let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
+                self.add_violation(Invariant::I7, what);
+            }
+            if by_event && family == REQUESTED_FAMILY {
+                self.check_requested_suppression(hash);
+            }
+            self.ever_suppressed.insert(suppression.clone());
+            self.suppressed.insert(suppression.clone(), transaction);
+        }
+    }
+
+    /// Whether an event calls for this recipient's suppression. To restore a lifted suppression, it must be later than
+    /// all events that had been received and matched before the lift.
+    fn has_new_suppressing_event(&self, hash: &str, store: &Store) -> bool {
+        let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_deref() == Some(hash);
+        let occurred_events = self.occurred_events.iter().filter(suppresses_recipient);
+        let Some(latest_event_at) = occurred_events.map(|reported| reported.at).max() else {
+            return false;
+        };
+        let lifted_at = store.one_number(LIFTED_AT, hash);
+        let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
+        let mut before_lift = received_events.filter(|reported| {
+            let id_and_type = format!("{} {}", reported.message_id, reported.event_type);
+            reported.acknowledged_at + self.settings.skew_ms < lifted_at
+                && store.one_number(APPLIED_AT, &id_and_type) < lifted_at
+        });
+        before_lift.all(|reported| reported.at < latest_event_at)
+    }
+
+    /// Checks that a suppression of the requested family has a stronger reason than a complaint about another family.
+    fn check_requested_suppression(&mut self, hash: &str) {
+        let mut suppressing_events = self
+            .occurred_events
+            .iter()
+            .filter(|event| event.suppresses.as_deref() == Some(hash));
+        if !self.manually_suppressed.contains(hash)
+            && !suppressing_events.any(|event| self.suppresses_requested_mail(event))
+        {
+            let what = "requested mail is stopped, and nobody said anything against it".to_owned();
+            self.add_violation(Invariant::I7, what);
+        }
+    }
+
+    /// Whether a suppressing event also stops the requested family.
+    fn suppresses_requested_mail(&self, event: &ReportedEvent) -> bool {
+        let row = self
+            .row_by_message_id
+            .get(&event.message_id)
+            .and_then(|id| self.rows.get(id));
+        event.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
+    }
+
+    /// Checks that an acknowledged event about `row` has suppressed the recipient with this hash.
+    pub(super) fn check_event_has_suppressed(
+        &mut self,
+        event: &ReportedEvent,
+        hash: &str,
+        row: &OutboxRow,
+        store: &Store,
+    ) {
+        self.report.checked(Invariant::I7);
+        let is_suppressed = self.is_suppressed(hash, "*")
+            && (self.is_suppressed(hash, REQUESTED_FAMILY) || !self.suppresses_requested_mail(event));
+        let may_be_lifted_since = store.one_number(LIFTED_AT, hash) + self.settings.skew_ms >= event.at;
+        if !is_suppressed && !may_be_lifted_since {
+            let what = format!("{} said {}, and may be written to", row.id, event.event_type);
+            self.add_violation(Invariant::I7, what);
+        }
+    }
+
+    pub(super) fn is_suppressed(&self, hash: &str, scope: &str) -> bool {
+        self.suppressed.contains_key(&(hash.to_owned(), scope.to_owned()))
+    }
+
+    /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
+    pub(super) fn check_suppression_justified(&mut self, row: &OutboxRow) {
+        let mut recipients = self.recipients_of(row).iter();
+        if recipients.any(|recipient| recipient.field == "to" && !self.may_be_left_out(recipient, &row.family)) {
+            let what = format!("{} is suppressed, and somebody in to may get it", row.id);
+            self.add_violation(Invariant::I7, what);
+        }
+    }
+
+    /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
+    pub(super) fn suppressed_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
+        let named = self.expected_mail_of(row)?.recipients.iter();
+        let named = named.filter(|recipient| body.contains(&recipient.address));
+        let stops = named.flat_map(|recipient| suppression_keys(&recipient.hash, &row.family));
+        stops.filter_map(|key| self.suppressed.get(&key).copied()).min()
+    }
+
+    /// Whether a request may omit this recipient: the run has an allow list and the address is outside its domain
+    /// (`ALLOWED`), or the address was over its limit, or it was suppressed at some time.
+    pub(super) fn may_be_left_out(&self, recipient: &Recipient, family: &str) -> bool {
+        (self.settings.is_restricted && !recipient.address.ends_with(ALLOWED))
+            || self.recipient_limit.stopped.contains(&recipient.address)
+            || suppression_keys(&recipient.hash, family).any(|key| self.ever_suppressed.contains(&key))
+    }
+}
+
+/// Returns the (hash, scope) entries that would suppress a mail of this family.
+///
+/// The scope `*` means all families. It is omitted for the requested family, because [`Store::suppressed`] lists that
+/// family separately whenever a general suppression covers it.
+fn suppression_keys(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
+    let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
+    scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
+}

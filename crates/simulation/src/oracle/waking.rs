@@ -1,0 +1,97 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks that paused mails are woken: made due at
+//! once.
+//!
+//! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
+//! is up, a single *probe* tests whether it can end, while other mails keep waiting.
+//!
+//! Invariant P3 requires that the transaction that ends a pause or releases its probe also wakes the waiting mails,
+//! unless another pause holds them. The pauses of providers are not checked for this.
+
+use sealpost::mail::providers::PAUSE_PREFIX;
+
+use super::pauses::PauseChange;
+use super::{Commit, Role, State};
+use crate::report::Invariant;
+use crate::store::{OutboxRow, PauseRow};
+
+impl State {
+    /// Checks each pause that was deleted, was shortened by an operator, or had its probe released.
+    pub(super) fn check_waking(&mut self, commit: Commit<'_>, pauses: PauseChange<'_>) {
+        let is_operator = commit.who.role == Role::People;
+        for (scope, before) in pauses
+            .before
+            .iter()
+            .filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX))
+        {
+            let is_lifted = match pauses.after.get(scope) {
+                None => true,
+                // If the reason has changed, the scope is still paused, so no mail has to wake.
+                Some(after) if is_operator => after.until < before.until && after.reason == before.reason,
+                Some(after) => self.was_probe_released(before, after, pauses.worker_now),
+            };
+            if is_lifted {
+                self.check_mails_woken(scope, commit, pauses);
+            }
+        }
+    }
+
+    /// Whether a probe was released without a result, so that another claim may probe at once.
+    fn was_probe_released(&mut self, before: &PauseRow, after: &PauseRow, worker_now: i64) -> bool {
+        // A changed reason or failure count (`strikes`) means that the probe failed instead. After a delayed write, the
+        // renewed pause may already have expired.
+        let is_released = before.probe.is_some()
+            && after.probe.is_none()
+            && after.until <= worker_now
+            && before.until > worker_now
+            && (after.strikes, &after.reason) == (before.strikes, &before.reason);
+        if is_released {
+            self.report.event("pause: a probe without a call was given back");
+        }
+        is_released
+    }
+
+    fn check_mails_woken(&mut self, scope: &str, commit: Commit<'_>, pauses: PauseChange<'_>) {
+        self.report.checked(Invariant::P3);
+        let is_by_probe = commit.who.role.sends();
+        let pause = pauses.after.get(scope);
+        if is_by_probe && pause.is_none() {
+            self.report.event("pause: its probe ended it");
+        }
+        let may_keep_waiting = pause.is_some_and(|pause| woke_mail_for_quota_probe(pause, commit));
+        for row in commit.after.values().filter(|row| covers(scope, row)) {
+            if !may_keep_waiting && waits_only_for(scope, row, pauses) {
+                self.add_violation(
+                    Invariant::P3,
+                    format!("{} sleeps on when the pause of {scope} is over", row.id),
+                );
+            }
+            let was_paused = commit.before.get(&row.id).is_some_and(|old| old.cause == "paused");
+            if was_paused && row.cause == "pause_lifted" {
+                self.report.event(if is_by_probe {
+                    "pause: what its probe woke"
+                } else {
+                    "pause: what a lift woke"
+                });
+            }
+        }
+    }
+}
+
+/// Whether a mail was woken to probe a provider's quota. That may still be used up, so the Worker wakes only a few.
+fn woke_mail_for_quota_probe(pause: &PauseRow, commit: Commit<'_>) -> bool {
+    let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && commit.before.get(&row.id) != Some(row);
+    pause.reason.ends_with("quota") && pause.strikes > 0 && commit.after.values().any(was_woken)
+}
+
+fn waits_only_for(scope: &str, row: &OutboxRow, pauses: PauseChange<'_>) -> bool {
+    let is_waiting = row.status == "retry" && row.next_attempt_at.is_some_and(|at| at > pauses.worker_now);
+    // A family's pause may have held only some mails, which wait with `provider_refuses`. A pause of `*` never does.
+    let has_family_pause_ended = scope != "*" && !pauses.after.contains_key(scope);
+    let is_for_pause = row.cause == "paused" || (has_family_pause_ended && row.cause == "provider_refuses");
+    let has_other_pause = pauses.after.keys().any(|other| other != scope && covers(other, row));
+    is_waiting && is_for_pause && !has_other_pause
+}
+
+fn covers(scope: &str, row: &OutboxRow) -> bool {
+    scope == "*" || row.family == scope
+}
