@@ -2,15 +2,18 @@
 //! race each other and give up waiting.
 //!
 //! A *fact* is a business event that must lead to at most one mail. Sometimes a caller *contradicts* a fact: it submits
-//! `fact.other`, the same key with different data, which must be reported as a conflict. Each submission and response
-//! is passed to the oracle, the simulation's invariant checker, for I1 (nothing is lost) and I2 (one fact, one mail).
+//! the same key with different data, which must be reported as a conflict. Each submission and response is passed to
+//! the oracle, the simulation's invariant checker.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use sealpost::pipeline::intake::{IntakeError, record_intents};
+use sealpost::config::Config;
+use sealpost::pipeline::after_intake::are_all_left_to_queue;
+use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
 use serde_json::{Value as Json, json};
 
+use super::after_response::send_or_queue;
 use super::apps;
 use super::choices::Subject;
 use super::faults::{CALLER_TIMEOUT, CONFLICTING_REQUEST, INVOCATION_CRASH};
@@ -20,7 +23,6 @@ use super::ports::Worker;
 use super::report::Invariant;
 use super::setting::{Fact, Program};
 use super::sim::Sim;
-use super::urgent::after_the_response;
 
 /// The most attempts that a caller makes for one request.
 const ATTEMPTS_MAX: u32 = 5;
@@ -50,50 +52,75 @@ enum CallerResponse {
     Crashed,
 }
 
-/// The facts of one request. The flag is true if the request carries the fact's conflicting intent.
-#[derive(Clone)]
-struct Request {
-    facts: Vec<(Fact, bool)>,
+/// Where a handler leaves its response, and the caller polls for it.
+type ResponseSlot = RefCell<Option<CallerResponse>>;
+
+/// One entry of a request.
+struct Submission {
+    fact: Fact,
+    contradicts: bool,
 }
 
-/// Schedules one to three requests for each fact of the run.
-pub fn start(sim: &Rc<Sim>) {
-    crowd(sim);
-    let setting = &sim.setting;
-    let spread = u32::try_from(setting.fault_phase_ms.min(240_000)).expect("short");
-    for fact in &setting.facts {
-        let times = 1 + sim.choices.below(Subject::Callers, 3);
-        for _ in 0..times {
-            // Chances are out of 1,000: 6% of the requests conflict, and 30% carry a second fact.
-            let contradicts = sim.choices.chance(Subject::Callers, 60);
-            let mut facts = vec![(fact.clone(), contradicts)];
-            if sim.choices.chance(Subject::Callers, 300) {
-                let other = sim
-                    .choices
-                    .below(Subject::Callers, u32::try_from(setting.facts.len()).expect("few"));
-                facts.push((setting.facts[other as usize].clone(), false));
-            }
-            let mut at = i64::from(sim.choices.below(Subject::Callers, spread));
-            let (permille, lead_ms) = if fact.times.quiet.is_some() {
-                (800, BEFORE_QUIET_HOURS_MS)
-            } else {
-                (300, LAST_MOMENT_MS)
-            };
-            if let Some(end) = fact.last_moment
-                && sim.choices.chance(Subject::Callers, permille)
-            {
-                // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
-                at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
-            }
-            sim.spawn_after(at, async move |caller| {
-                call(&caller, Request { facts }).await;
-            });
+impl Submission {
+    fn plain(fact: Fact) -> Self {
+        Self {
+            fact,
+            contradicts: false,
+        }
+    }
+
+    fn intent(&self) -> &Json {
+        if self.contradicts {
+            &self.fact.other
+        } else {
+            &self.fact.intent
         }
     }
 }
 
+/// Schedules one to three requests for each fact of the run.
+pub fn start(sim: &Rc<Sim>) {
+    submit_held_backlog(sim);
+    for fact in &sim.setting.facts {
+        for _ in 0..=sim.choices.below(Subject::Callers, 3) {
+            let request = draw_request(sim, fact.clone());
+            sim.spawn_after(draw_delay_ms(sim, fact), async move |sim| call(&sim, &request).await);
+        }
+    }
+}
+
+/// Draws a request for a fact: 6% contradict it, and 30% carry a second fact.
+fn draw_request(sim: &Sim, fact: Fact) -> Vec<Submission> {
+    let (choices, facts) = (&sim.choices, &sim.setting.facts);
+    let contradicts = choices.chance(Subject::Callers, 60);
+    let mut request = vec![Submission { fact, contradicts }];
+    if choices.chance(Subject::Callers, 300) {
+        let second = choices.below(Subject::Callers, u32::try_from(facts.len()).expect("few"));
+        request.push(Submission::plain(facts[second as usize].clone()));
+    }
+    request
+}
+
+/// Draws how long a caller waits before it submits a fact.
+fn draw_delay_ms(sim: &Sim, fact: &Fact) -> i64 {
+    let spread_ms = u32::try_from(sim.setting.fault_phase_ms.min(240_000)).expect("short");
+    let usual_delay_ms = i64::from(sim.choices.below(Subject::Callers, spread_ms));
+    let (permille, lead_ms) = if fact.times.quiet.is_some() {
+        (800, BEFORE_QUIET_HOURS_MS)
+    } else {
+        (300, LAST_MOMENT_MS)
+    };
+    if let Some(deadline) = fact.last_moment
+        && sim.choices.chance(Subject::Callers, permille)
+    {
+        // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
+        return (deadline - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
+    }
+    usual_delay_ms
+}
+
 /// Submits the run's backlog, if it has one: many mails of a family (mail type) on hold, which must not delay others.
-fn crowd(sim: &Rc<Sim>) {
+fn submit_held_backlog(sim: &Rc<Sim>) {
     for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
         submit(sim, chunk.to_vec());
     }
@@ -101,11 +128,9 @@ fn crowd(sim: &Rc<Sim>) {
 
 /// Submits these facts in one request, in the background.
 pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
-    let request = Request {
-        facts: facts.into_iter().map(|fact| (fact, false)).collect(),
-    };
+    let request = Vec::from_iter(facts.into_iter().map(Submission::plain));
     let caller = Rc::clone(sim);
-    sim.kernel.spawn(async move { call(&caller, request).await });
+    sim.kernel.spawn(async move { call(&caller, &request).await });
 }
 
 /// Submits facts that were not planned at the start of the run, after giving the oracle the mail to expect for each.
@@ -125,32 +150,33 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 }
 
 /// Sends a request, retries it with back-off, and passes the result to the oracle.
-async fn call(sim: &Rc<Sim>, request: Request) {
+async fn call(sim: &Rc<Sim>, request: &[Submission]) {
     for attempt in 0..ATTEMPTS_MAX {
         // While faults are injected, one caller in ten waits only 40 ms, and probably times out.
         let impatient = sim.active_faults().is_some() && sim.choices.chance(Subject::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
-        match attempt_request(sim, &request, wait).await {
+        let (invocation, slot) = spawn_handler(sim, request);
+        match await_response(sim, invocation, &slot, wait).await {
             Some(CallerResponse::Accepted(ids)) => {
-                for ((fact, _), id) in request.facts.iter().zip(&ids) {
+                for (Submission { fact, .. }, id) in request.iter().zip(&ids) {
                     sim.oracle.check_returned_id(&fact.name, id, asked_at, sim.now());
                 }
                 return;
             }
             Some(CallerResponse::Replayed(items)) => {
-                for ((fact, conflicts), item) in request.facts.iter().zip(&items) {
+                for (submission, item) in request.iter().zip(&items) {
                     if item.changed {
-                        let changed_fact = vec![(fact.clone(), *conflicts)];
-                        check_conflict(sim, &Request { facts: changed_fact });
+                        check_conflict(sim, std::slice::from_ref(submission));
                     } else {
-                        sim.oracle.check_returned_id(&fact.name, &item.id, asked_at, sim.now());
+                        sim.oracle
+                            .check_returned_id(&submission.fact.name, &item.id, asked_at, sim.now());
                     }
                 }
                 return;
             }
             Some(CallerResponse::Conflict) => {
-                check_conflict(sim, &request);
+                check_conflict(sim, request);
                 return;
             }
             // A rolled-back version lacks a family, so this refusal is correct and the caller retries.
@@ -173,42 +199,34 @@ async fn call(sim: &Rc<Sim>, request: Request) {
 }
 
 /// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
-fn check_conflict(sim: &Rc<Sim>, request: &Request) {
+fn check_conflict(sim: &Rc<Sim>, request: &[Submission]) {
     sim.count_fault(CONFLICTING_REQUEST);
     sim.oracle.report().checked(Invariant::I2);
     let was_contradicted = sim
         .oracle
-        .has_conflicting_submissions(request.facts.iter().map(|(fact, _)| fact.name.as_str()));
+        .has_conflicting_submissions(request.iter().map(|one| one.fact.name.as_str()));
     if !was_contradicted {
         let what = "a request was refused as a contradiction, and nobody contradicted it".to_owned();
         sim.oracle.report_violation(Invariant::I2, what);
     }
 }
 
-/// Makes one attempt on a random instance, which may crash. Returns `None` if no response came within `wait_ms`.
-async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
+/// Hands a request to a random instance, which may crash. Returns the invocation's number and its response slot.
+fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot>) {
     // Avoid replays while a scenario measures latency: replayed mails wait for the cron job, which may not run then.
-    let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
-    for (fact, conflicts) in &request.facts {
-        sim.oracle.record_submission(&fact.name, *conflicts);
+    let as_replay = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
+    for Submission { fact, contradicts } in request {
+        sim.oracle.record_submission(&fact.name, *contradicts);
     }
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Intake, instance);
     let invocation = worker.who.invocation;
     // An intent that needs a secret link gets one that is unique to this invocation.
     let intents: Vec<_> = request
-        .facts
         .iter()
-        .map(|(fact, conflicts)| {
-            ledger::with_secret_link(if *conflicts { &fact.other } else { &fact.intent }, invocation)
-        })
+        .map(|one| ledger::with_secret_link(one.intent(), invocation))
         .collect();
-    let names: Vec<_> = request
-        .facts
-        .iter()
-        .take(3)
-        .map(|(fact, _)| fact.name.clone())
-        .collect();
+    let names: Vec<_> = request.iter().take(3).map(|one| one.fact.name.clone()).collect();
     sim.note(|| {
         format!(
             "a caller states {} to #{invocation} ({})",
@@ -216,27 +234,29 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
             instance.program.name()
         )
     });
-    let response = Rc::new(RefCell::new(None));
+    let slot = Rc::new(ResponseSlot::default());
     // The await, from the first to the ninth, at which the handler crashes, if it does.
     let crashes_in = sim.draw_crash(Subject::Crashes, 9);
-    let (slot_on_crash, world) = (Rc::clone(&response), Rc::clone(sim));
-    let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        world.count_fault(INVOCATION_CRASH);
-        world.note(|| format!("#{invocation} dies"));
-        slot_on_crash.borrow_mut().get_or_insert(CallerResponse::Crashed);
-    });
-    let response_slot = Rc::clone(&response);
-    let handler = async move {
-        // This first await allows a crash before the handler has done anything.
-        worker.sim.kernel.sleep(1).await;
-        handle(&worker, &intents, replayed, &response_slot).await;
+    let on_crash: Box<dyn FnOnce()> = {
+        let (sim, slot) = (Rc::clone(sim), Rc::clone(&slot));
+        Box::new(move || {
+            sim.count_fault(INVOCATION_CRASH);
+            sim.note(|| format!("#{invocation} dies"));
+            slot.borrow_mut().get_or_insert(CallerResponse::Crashed);
+        })
     };
+    let handler = handle(worker, intents, as_replay, Rc::clone(&slot));
     sim.kernel
         .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
+    (invocation, slot)
+}
+
+/// Returns `None` if no response comes within `wait_ms`.
+async fn await_response(sim: &Sim, invocation: u64, slot: &ResponseSlot, wait_ms: i64) -> Option<CallerResponse> {
     let until = sim.now() + wait_ms;
     loop {
         sim.kernel.sleep(POLL_MS.min(wait_ms)).await;
-        if let Some(response) = response.borrow().clone() {
+        if let Some(response) = slot.borrow().clone() {
             sim.note(|| format!("#{invocation} answered {}", describe(&response)));
             return Some(response);
         }
@@ -262,46 +282,53 @@ fn describe(response: &CallerResponse) -> String {
 }
 
 /// Imitates the Worker's handler: records the intents, responds, and then publishes the mails.
-async fn handle(worker: &Worker, intents: &[Json], replayed: bool, response_slot: &RefCell<Option<CallerResponse>>) {
-    let config = apps::config_of_caller(worker);
-    let body = json!({ "intents": intents }).to_string();
-    let mut items = Vec::new();
-    // `planted.intake` is a deliberately faulty replacement for the intake, used to test the simulation itself.
-    let recorded = match worker.sim.planted.intake {
-        None if replayed => {
-            // Submit the intents as a replay, which needs a batch name.
-            let batch = format!("b{}", worker.who.invocation);
-            ledger::submit_replay(worker, &config, intents, &batch)
-                .await
-                .map(|(all, accepted)| {
-                    items = all;
-                    accepted
-                })
+async fn handle(worker: Worker, intents: Vec<Json>, as_replay: bool, slot: Rc<ResponseSlot>) {
+    // This first await allows a crash before the handler has done anything.
+    worker.sim.kernel.sleep(1).await;
+    let config = apps::config_of_caller(&worker);
+    match record(&worker, &config, &intents, as_replay).await {
+        Ok((response, accepted)) => {
+            slot.replace(Some(response));
+            send_or_queue(&worker, &config, &accepted.to_publish).await;
+            // For queued mails, the queue's consumer starts the apps' webhook.
+            if !are_all_left_to_queue(&accepted.to_publish) {
+                apps::start_webhook(&worker.sim);
+            }
         }
-        None => record_intents(worker, &config, body.as_bytes(), &[]).await,
-        Some(faulty_intake) => faulty_intake(worker, &config, body.as_bytes()).await,
-    };
-    let accepted = match recorded {
-        Ok(accepted) => accepted,
         Err(error) => {
-            response_slot.replace(Some(match error {
-                IntakeError::Request(problem) if problem.code.status() == 409 => CallerResponse::Conflict,
-                IntakeError::Request(problem) if problem.code.status() < 500 => {
-                    CallerResponse::Refused(problem.code.status())
-                }
-                IntakeError::Request(_) | IntakeError::Database(_) => CallerResponse::Failed,
-            }));
-            return;
+            slot.replace(Some(error_response(&error)));
         }
+    }
+}
+
+async fn record(
+    worker: &Worker,
+    config: &Config,
+    intents: &[Json],
+    as_replay: bool,
+) -> Result<(CallerResponse, Accepted), IntakeError> {
+    let body = json!({ "intents": intents }).to_string();
+    // `planted.intake` is a deliberately faulty replacement for the intake, used to test the simulation itself.
+    let accepted = match worker.sim.planted.intake {
+        Some(faulty_intake) => faulty_intake(worker, config, body.as_bytes()).await?,
+        None if as_replay => {
+            let batch_name = format!("b{}", worker.who.invocation);
+            let (items, accepted) = ledger::submit_replay(worker, config, intents, &batch_name).await?;
+            return Ok((CallerResponse::Replayed(items), accepted));
+        }
+        None => record_intents(worker, config, body.as_bytes(), &[]).await?,
     };
     let ids = accepted.mails.iter().map(|receipt| receipt.id.clone()).collect();
-    response_slot.replace(Some(if replayed && worker.sim.planted.intake.is_none() {
-        CallerResponse::Replayed(items)
-    } else {
-        CallerResponse::Accepted(ids)
-    }));
-    // Start the apps' webhook, unless every mail was left to the queue, whose consumer starts it.
-    if !after_the_response(worker, &config, &accepted.to_publish).await {
-        apps::start_webhook(&worker.sim);
+    Ok((CallerResponse::Accepted(ids), accepted))
+}
+
+fn error_response(error: &IntakeError) -> CallerResponse {
+    match error {
+        IntakeError::Request(problem) => match problem.code.status() {
+            409 => CallerResponse::Conflict,
+            status @ ..500 => CallerResponse::Refused(status),
+            _ => CallerResponse::Failed,
+        },
+        IntakeError::Database(_) => CallerResponse::Failed,
     }
 }

@@ -95,11 +95,14 @@ pub const SUBJECTS: usize = 23;
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];
 
+enum Source {
+    Random(Seeded),
+    Tape(Vec<u32>),
+}
+
 /// The state of one subject's decisions.
 struct Track {
-    random: Seeded,
-    /// The tape to replay instead of using `random`.
-    given: Option<Vec<u32>>,
+    source: Source,
     /// The numbers drawn so far.
     taken: Vec<u32>,
 }
@@ -111,25 +114,20 @@ pub struct Choices(Rc<RefCell<Vec<Track>>>);
 impl Choices {
     /// Decisions drawn from a seed.
     pub fn from_seed(seed: u64) -> Self {
-        Self::new(|subject| {
-            (
-                // Hash the seed with the subject's index, so that each subject gets its own sequence.
-                Seeded::new(mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1))),
-                None,
-            )
-        })
+        // Hash the seed with the subject's index, so that each subject gets its own sequence.
+        let seed_of = |subject| mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1));
+        Self::new(|subject| Source::Random(Seeded::new(seed_of(subject))))
     }
 
     /// Replays decisions from tapes. Past the end of a tape, every decision is zero.
     pub fn from_tapes(tapes: &Tapes) -> Self {
-        Self::new(|subject| (Seeded::new(0), Some(tapes[subject].clone())))
+        Self::new(|subject| Source::Tape(tapes[subject].clone()))
     }
 
-    fn new(track: impl Fn(usize) -> (Seeded, Option<Vec<u32>>)) -> Self {
-        let tracks = (0..SUBJECTS).map(|subject| {
-            let (random, given) = track(subject);
-            let taken = Vec::new();
-            Track { random, given, taken }
+    fn new(source_of: impl Fn(usize) -> Source) -> Self {
+        let tracks = (0..SUBJECTS).map(|subject| Track {
+            source: source_of(subject),
+            taken: Vec::new(),
         });
         Self(Rc::new(RefCell::new(tracks.collect())))
     }
@@ -138,9 +136,9 @@ impl Choices {
     pub fn below(&self, subject: Subject, bound: u32) -> u32 {
         let bound = bound.max(1);
         let track = &mut self.0.borrow_mut()[subject as usize];
-        let drawn = match &track.given {
-            None => u32::try_from(track.random.number() >> 32).expect("32 bits"),
-            Some(tape) => tape.get(track.taken.len()).copied().unwrap_or(0),
+        let drawn = match &track.source {
+            Source::Random(random) => u32::try_from(random.number() >> 32).expect("32 bits"),
+            Source::Tape(tape) => tape.get(track.taken.len()).copied().unwrap_or(0),
         } % bound;
         track.taken.push(drawn);
         drawn

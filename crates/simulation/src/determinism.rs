@@ -1,8 +1,7 @@
 //! Checks that the simulation is deterministic.
 //!
 //! A seed must give the same trace, byte for byte: in a reused database and a new one, on another thread, replayed from
-//! its tapes (its recorded random decisions), through the database's wire protocol, and in another process. A `Lane`
-//! executes runs in one database; `NOTHING` means that no bug is planted.
+//! its tapes (its recorded random decisions), through the database's wire protocol, and in another process.
 
 use std::ops::Range;
 use std::process::Command;
@@ -20,7 +19,6 @@ pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
     digest_of(traced(seeds, lane))
 }
 
-/// Runs each seed and keeps its trace, which the argument `true` requests.
 fn traced(seeds: Range<u64>, mut lane: Lane) -> impl Iterator<Item = Ran> {
     seeds.map(move |seed| lane.seed(seed, true))
 }
@@ -41,29 +39,44 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
         let other = scope.spawn(run);
         (run(), other.join().expect("the other thread"))
     });
-    let mut reused_lane = Lane::new(&NOTHING);
-    for (((seed, first), second), opposite_run) in seeds
-        .clone()
-        .zip(&baseline)
-        .zip(&other_thread_runs)
-        .zip(baseline.iter().rev())
-    {
-        require_equal(seed, "on another thread", first, second)?;
-        // First run the seed from the opposite end of the range: what it leaves in the database must not affect the
-        // next run. Its trace is not kept, which must not change the number of trace lines.
-        let other = seeds.end - 1 - (seed - seeds.start);
-        if reused_lane.seed(other, false).lines != opposite_run.lines {
-            return Err(format!("seed {other} runs otherwise where nobody keeps its trace"));
-        }
+    for ((seed, expected), actual) in seeds.clone().zip(&baseline).zip(&other_thread_runs) {
+        require_equal(seed, "on another thread", expected, actual)?;
+    }
+    let by_seed = Vec::from_iter(seeds.clone().zip(&baseline));
+    compare_replays(&by_seed)?;
+    for (seed, expected) in by_seed {
         require_equal(
             seed,
-            "from its tapes, after another run",
-            first,
-            &reused_lane.tapes(&first.tapes, true),
+            "in a new database",
+            expected,
+            &Lane::new(&NOTHING).seed(seed, true),
         )?;
-        require_equal(seed, "in a new database", first, &Lane::new(&NOTHING).seed(seed, true))?;
     }
-    let here = digest_of(baseline);
+    compare_digests(seeds, &digest_of(baseline))
+}
+
+/// Replays each run from its tapes, right after another seed has used the same database.
+fn compare_replays(baseline: &[(u64, &Ran)]) -> Result<(), String> {
+    let mut lane = Lane::new(&NOTHING);
+    let others = baseline.iter().rev();
+    for (&(seed, expected), &(other_seed, other_expected)) in baseline.iter().zip(others) {
+        compare_untraced(&mut lane, other_seed, other_expected)?;
+        let replayed = lane.tapes(&expected.tapes, true);
+        require_equal(seed, "from its tapes, after another run", expected, &replayed)?;
+    }
+    Ok(())
+}
+
+/// Runs a seed without keeping its trace, which must not change the number of trace lines.
+fn compare_untraced(lane: &mut Lane, seed: u64, expected: &Ran) -> Result<(), String> {
+    if lane.seed(seed, false).lines != expected.lines {
+        return Err(format!("seed {seed} runs otherwise where nobody keeps its trace"));
+    }
+    Ok(())
+}
+
+/// Compares the digest `here` with those from another process and through the database's wire protocol.
+fn compare_digests(seeds: Range<u64>, here: &str) -> Result<(), String> {
     let with_protocol = digest(seeds.clone(), Lane::new(&NOTHING).with_protocol());
     for (how, there) in [
         ("another process", digest_elsewhere(&seeds)?),

@@ -14,13 +14,13 @@ use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_in_memory::respond_whole;
 use serde_json::Value as Json;
 
+use super::after_response::send_or_queue;
 use super::apps;
 use super::choices::Subject;
 use super::faults::INVOCATION_CRASH;
 use super::oracle::Role;
 use super::ports::Worker;
 use super::sim::{Instance, Sim};
-use super::urgent::after_the_response;
 
 /// The client's timeout, in ms.
 const WAIT_MS: i64 = 15_000;
@@ -158,7 +158,7 @@ async fn handle(
         .check_no_personal_data("an answer", &response.body.to_string());
     let starts_webhook = response.starts_webhook(sim_request.method);
     response_slot.replace(Some(Some((response.status, response.body))));
-    after_the_response(worker, &config, &response.to_publish).await;
+    send_or_queue(worker, &config, &response.to_publish).await;
     if starts_webhook {
         apps::start_webhook(&worker.sim);
     }

@@ -248,8 +248,8 @@ impl EndpointFault {
 pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::new(|| {
     let mut all: Vec<&'static str> = DATABASE.iter().map(|fault| fault.name()).collect();
     all.extend(PROVIDER.iter().map(|(_, name)| *name));
-    all.extend(super::ports::smtp::FAULTS.iter().map(|(_, name, ..)| *name));
-    all.extend(super::ports::ses::FAULTS.iter().map(|(_, name, _)| *name));
+    all.extend(super::ports::smtp::FAULTS.iter().map(|fault| fault.name));
+    all.extend(super::ports::ses::FAULTS.iter().map(|fault| fault.name));
     all.extend(QUEUE.map(QueueFault::name));
     all.extend(OTHER_FAULTS);
     all.extend(super::deploys::CHANGES);

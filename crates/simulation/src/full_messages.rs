@@ -1,24 +1,23 @@
-//! Gives some simulated runs full-featured ("whole") messages: several recipients, large attachments, the
+//! Gives some simulated runs full-featured messages: several recipients, large attachments, the
 //! Resend-compatible API, an allow list, and requests to erase a person's data.
 //!
 //! A *fact* is a business event that must lead to at most one mail. All mails here go to the same few people, so each
 //! fact capitalises their addresses differently. That lets the oracle, the invariant checker, match a sent mail to its
-//! fact. The invariants checked here are I1 (nothing is lost) and I8 (no stray personal data).
+//! fact.
 
 use std::rc::Rc;
 
-use sealpost::config::Config;
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
 use super::endpoints::{SimRequest, send_request};
-use super::oracle::{ExpectedMail, Recipient, Role};
+use super::oracle::Role;
 use super::people::post_operation;
 use super::report::Invariant;
 use super::run::run_until;
 use super::schedule::{self, TICK_MS};
-use super::setting::{Fact, MARKER, Program, Setting, hash_of};
+use super::setting::{Fact, MARKER, Program, Setting};
 use super::sim::Sim;
 
 /// The family (mail type) with the option `requested`, whose mails are sent despite a complaint about another family.
@@ -27,9 +26,15 @@ pub const REQUESTED_FAMILY: &str = "notice";
 pub const ALLOWED: &str = "@example.org";
 /// The domain of each person.
 const PEOPLE: [&str; 4] = [ALLOWED, ALLOWED, "@example.net", ALLOWED];
+/// By the number of a fact, how it spells a word in its addresses, and which of `PEOPLE` is its first recipient. Two
+/// facts share that person, so that a complaint about one concerns the other.
+const SPELLINGS: [&str; 6] = ["Person", "pErson", "peRson", "perSon", "persOn", "persoN"];
+const FIRST_RECIPIENTS: [usize; 6] = [0, 0, 1, 1, 2, 2];
+/// How often in 1,000 a report's first and second attachment are large.
+const LARGE_FILE_PERMILLE: [u32; 2] = [600, 150];
 
 const SUBJECT: Subject = Subject::Whole;
-/// How many of a thousand runs have whole messages.
+/// How many of a thousand runs have these features.
 const RUNS_PERMILLE: u32 = 200;
 /// The number of the first of their facts.
 const FACTS_FROM: u32 = 500;
@@ -50,30 +55,40 @@ pub struct Whole {
     pub store_permille: u32,
     /// The mails of one request to Resend's API.
     pub emails: Vec<Fact>,
-    /// Whether `ALLOWED_RECIPIENTS` is set in the first Worker version, and whether in the others.
-    pub is_restricted: [bool; 2],
+    pub allow_list: AllowList,
+}
+
+/// Which versions of the Worker have `ALLOWED_RECIPIENTS`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AllowList {
+    #[default]
+    Never,
+    AfterFirstVersion,
+    Always,
 }
 
 impl Whole {
     pub fn restricts(&self, program: Program) -> bool {
-        let [in_first, in_others] = self.is_restricted;
-        if program == Program::First { in_first } else { in_others }
+        match self.allow_list {
+            AllowList::Never => false,
+            AllowList::AfterFirstVersion => program != Program::First,
+            AllowList::Always => true,
+        }
     }
 }
 
 impl Setting {
     /// Randomly enables these features, and replaces all facts but the first with ones that use them.
     pub fn perhaps_whole(mut self, choices: &Choices) -> Self {
-        // Runs with a large backlog (`crowd`) are left as they are.
         if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
         }
         self.facts.truncate(1);
         for number in 0..2 + choices.below(SUBJECT, 2) {
-            let family = ["report", REQUESTED_FAMILY][number as usize % 2];
+            let family = if number == 1 { REQUESTED_FAMILY } else { "report" };
             let waits = family == REQUESTED_FAMILY && choices.chance(SUBJECT, 700);
             let not_before = waits.then_some(self.start_ms + LATER_MS);
-            self.facts.push(fact(choices, number, family, not_before));
+            self.facts.push(draw_fact(choices, number, family, not_before));
         }
         // The facts above use the numbers 0 to 2. Up to three more go through Resend's API.
         let emails = 3..3 + choices.below(SUBJECT, 4);
@@ -82,58 +97,71 @@ impl Setting {
             is_on: true,
             has_store: choices.chance(SUBJECT, 800),
             store_permille: choices.one(SUBJECT, &[0, 100, 400]),
-            emails: emails.map(|number| email(choices, number)).collect(),
-            is_restricted: [is_restricted && choices.chance(SUBJECT, 500), is_restricted],
+            emails: emails.map(|number| draw_email(choices, number)).collect(),
+            allow_list: if !is_restricted {
+                AllowList::Never
+            } else if choices.chance(SUBJECT, 500) {
+                AllowList::Always
+            } else {
+                AllowList::AfterFirstVersion
+            },
         };
         self
     }
 }
 
-/// A person's address, capitalised for this fact: `Person` for fact 0, `pErson` for fact 1, and so on.
-fn address(person: usize, fact: u32) -> String {
-    let mut word = "person".to_owned();
-    word[fact as usize..=fact as usize].make_ascii_uppercase();
-    format!("{MARKER}.{word}.{person}{}", PEOPLE[person])
+fn address(person: usize, fact_number: u32) -> String {
+    format!(
+        "{MARKER}.{}.{person}{}",
+        SPELLINGS[fact_number as usize], PEOPLE[person]
+    )
 }
 
 /// Draws a fact that may have further recipients and, if it is a `report`, large attachments.
-fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
+fn draw_fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
     let mut fact = Fact::with_window(FACTS_FROM + number, family, not_before, None);
-    // Facts 0 and 1 share their first recipient, so that a complaint about one concerns the other.
-    let (first, intent) = (number as usize / 2, &mut fact.intent);
-    fact.to = address(first, number);
-    intent["to"] = json!([fact.to]);
+    fact.to = address(FIRST_RECIPIENTS[number as usize], number);
+    fact.intent["to"] = json!([fact.to]);
     if choices.chance(SUBJECT, 600) {
-        for person in (0..PEOPLE.len()).filter(|person| *person != first) {
-            if let Some(field) = choices.one(SUBJECT, &[None, Some("to"), Some("cc"), Some("bcc")]) {
-                let mut list = intent[field].as_array().cloned().unwrap_or_default();
-                list.push(json!(address(person, number)));
-                intent[field] = list.into();
-            }
-        }
+        add_recipients(choices, &mut fact.intent, number);
     }
-    // Randomly make each of a report's two attachments just too large to count as a small file.
-    for position in 0..intent["attachments"].as_array().map_or(0, Vec::len) {
-        if choices.chance(SUBJECT, [600, 150][position]) {
-            let bytes = [number as u8, position as u8].repeat(SMALL_FILE_BYTES_MAX / 2 + 1);
-            intent["attachments"][position]["content"] =
-                Bytes::from(&bytes[..]).base64_pieces().collect::<String>().into();
-        }
-    }
-    // The conflicting variant: the same key with different content.
+    enlarge_attachments(choices, &mut fact.intent, number);
     fact.other = fact.intent.clone();
     fact.other["content"]["text"] = json!("Other news.");
     fact
 }
 
+/// Randomly adds each of the other people to `to`, `cc` or `bcc`.
+fn add_recipients(choices: &Choices, intent: &mut Json, number: u32) {
+    let first = FIRST_RECIPIENTS[number as usize];
+    for person in (0..PEOPLE.len()).filter(|person| *person != first) {
+        if let Some(field) = choices.one(SUBJECT, &[None, Some("to"), Some("cc"), Some("bcc")]) {
+            let mut list = intent[field].as_array().cloned().unwrap_or_default();
+            list.push(json!(address(person, number)));
+            intent[field] = list.into();
+        }
+    }
+}
+
+/// Randomly makes each attachment just too large to count as a small file, with bytes that no other file has.
+fn enlarge_attachments(choices: &Choices, intent: &mut Json, number: u32) {
+    let attachments = intent.get_mut("attachments").and_then(Json::as_array_mut);
+    for (position, attachment) in attachments.into_iter().flatten().enumerate() {
+        if choices.chance(SUBJECT, LARGE_FILE_PERMILLE[position]) {
+            let bytes = [number as u8, position as u8].repeat(SMALL_FILE_BYTES_MAX / 2 + 1);
+            attachment["content"] = Bytes::from(&bytes[..]).base64_pieces().collect::<String>().into();
+        }
+    }
+}
+
 /// Draws a fact whose request has Resend's format. Those based on a `report` have attachments.
-fn email(choices: &Choices, number: u32) -> Fact {
+fn draw_email(choices: &Choices, number: u32) -> Fact {
     let base_family = if choices.chance(SUBJECT, 250) {
         "report"
     } else {
         "notice"
     };
-    let mut fact = fact(choices, number, base_family, None);
+    let mut fact = draw_fact(choices, number, base_family, None);
     let field = |name: &str| &fact.intent[name];
     fact.intent = json!({ "from": "App <app@example.com>", "to": field("to"), "cc": field("cc"), "bcc": field("bcc"),
         "subject": field("content")["subject"], "text": "Good news.", "attachments": field("attachments") });
@@ -149,41 +177,33 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     super::ports::start_memory_pressure(sim);
-    let fault_period_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
-    // A random time within either the first 20 s or the whole phase in which faults are injected.
-    let some_time = || {
-        i64::from(
-            sim.choices
-                .below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, fault_period_ms])),
-        )
-    };
-    // Send the request once or twice, or not at all if it has no mails.
-    for _ in 0..=sim.choices.below(SUBJECT, 2) {
-        if whole.emails.is_empty() {
-            break;
+    let repetitions = sim.choices.below(SUBJECT, 2);
+    if !whole.emails.is_empty() {
+        for _ in 0..=repetitions {
+            sim.spawn_after(random_delay_ms(sim), async |sim| send_emails(&sim).await);
         }
-        let (world, at) = (Rc::clone(sim), some_time());
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
-            send_emails(&world).await;
-        });
     }
-    for forgets in [false, true] {
-        if !sim.choices.chance(SUBJECT, 400) {
-            continue;
-        }
-        let (world, at, to) = (Rc::clone(sim), some_time(), random_address(sim));
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(at).await;
-            if !forgets {
-                world.suppress(&to);
-            } else if world.letterbox_rows.borrow().is_empty() {
-                // Skipped if apps write requests directly into the database (the letterbox): forgetting would delete
-                // the records of refused ones, which are checked later.
-                forget(&world, &to).await;
+    if sim.choices.chance(SUBJECT, 400) {
+        let (delay_ms, to) = (random_delay_ms(sim), random_address(sim));
+        sim.spawn_after(delay_ms, async move |sim| sim.suppress(&to));
+    }
+    if sim.choices.chance(SUBJECT, 400) {
+        let (delay_ms, to) = (random_delay_ms(sim), random_address(sim));
+        sim.spawn_after(delay_ms, async move |sim| {
+            // Skipped if apps write requests directly into the database (the letterbox): forgetting would delete the
+            // records of refused ones, which are checked later.
+            if sim.letterbox_rows.borrow().is_empty() {
+                forget(&sim, &to).await;
             }
         });
     }
+}
+
+/// A time within either the first 20 s or the whole phase in which faults are injected.
+fn random_delay_ms(sim: &Sim) -> i64 {
+    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let within_ms = sim.choices.one(SUBJECT, &[20_000, fault_phase_ms]);
+    i64::from(sim.choices.below(SUBJECT, within_ms))
 }
 
 fn random_address(sim: &Sim) -> String {
@@ -282,32 +302,6 @@ pub fn end(sim: &Rc<Sim>) {
         if sim.store.one_number(NEEDED, key) == 0 {
             let what = format!("the file {key} is left, and no mail needs it");
             sim.oracle.report_violation(Invariant::I8, what);
-        }
-    }
-}
-
-impl Fact {
-    /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
-    pub fn expected_mail(&self, config: &Config) -> ExpectedMail {
-        let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
-        let text = |value: &Json| value.as_str().expect("a text").to_owned();
-        // Skip the first address, which is `self.to` and is added below.
-        let others = ["to", "cc", "bcc"]
-            .into_iter()
-            .flat_map(|field| list(field).map(move |one| (field, text(one))))
-            .skip(1);
-        let recipients = [("to", self.to.clone())].into_iter().chain(others);
-        let recipients = recipients.map(|(field, address)| Recipient {
-            field,
-            hash: hash_of(config, &address),
-            address,
-        });
-        ExpectedMail {
-            recipients: recipients.collect(),
-            family: self.family,
-            times: self.times.clone(),
-            name: self.intent["id"].as_str().map(|id| format!("{} {id}", self.family)),
-            files: list("attachments").map(|file| text(&file["content"])).collect(),
         }
     }
 }

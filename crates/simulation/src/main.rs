@@ -14,6 +14,7 @@
 )]
 #![allow(unreachable_pub, reason = "a test binary exports nothing")]
 
+mod after_response;
 mod apps;
 mod bystander;
 mod callers;
@@ -38,6 +39,7 @@ mod letterbox;
 mod limits;
 mod oracle;
 mod outage;
+mod overdue;
 mod pausing;
 mod people;
 mod planted;

@@ -23,7 +23,6 @@ use super::deploys::has_two_reply_addresses;
 use super::faults::PROVIDER;
 use super::oracle::Call;
 use super::ports::ms;
-use super::rate_limited::Buckets;
 use super::report::Invariant::{A1, A3, F2, F3};
 use super::scenes::{submit, wait};
 use super::schedule::{self, TICK_MS};
@@ -52,6 +51,11 @@ const GREYLISTED_TICKS: i64 = 62;
 const NO_PROBE_TICKS: i64 = 30;
 /// That wait grows with the age of the pause, up to this many ticks.
 const NO_PROBE_TICKS_MAX: i64 = 240;
+/// With SMTP or SES, this fault kind simulates a sandbox account, which refuses every recipient.
+const SANDBOX: Kind = Kind::Conflict;
+// What two other kinds simulate with SMTP.
+const GREYLISTING: Kind = Kind::NoContent;
+const LATE_LAST_REPLY: Kind = Kind::Slow;
 /// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
 const API_FAULTS: [Kind; 8] = [
     Kind::InvalidKey,
@@ -81,41 +85,44 @@ struct Scene<'a> {
 pub fn play(sim: &Rc<Sim>) -> bool {
     let providers = &sim.config(Program::Last).providers;
     let (primary, fallback) = (providers.usual, providers.fallback);
-    let is_smtp_or_ses = |provider| ["smtp", "ses"].contains(&provider);
     let is_wanted = fallback.is_some() || (is_smtp_or_ses(primary) && sim.choices.chance(SUBJECT, 500));
-    // Deadlines cannot be checked under a rate limit per domain or family, or with other delays such as a pause.
-    let is_slow = [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&sim.setting.rate_limit);
-    let is_untimed = is_slow || recovery::has_other_delays(sim);
+    let can_check_deadlines = !sim.setting.has_slow_rate_limit() && !recovery::has_other_delays(sim);
     if !is_wanted {
         return false;
     }
-    let faults = PROVIDER
-        .iter()
-        .map(|(kind, _)| *kind)
-        .filter(|kind| *kind != Kind::Refuse);
-    let faults = Vec::from_iter(faults.filter(|kind| is_smtp_or_ses(primary) || API_FAULTS.contains(kind)));
-    // For SMTP and SES, the fault `Conflict` simulates a sandbox account, which refuses every recipient.
     let sandboxed_fallback = fallback.filter(|fallback| is_smtp_or_ses(fallback) && sim.choices.chance(SUBJECT, 300));
     let mut scene = Scene {
         sim,
         primary,
-        fault: sim.choices.one(SUBJECT, &faults),
+        fault: draw_fault(sim, primary),
         has_working_fallback: fallback.is_some() && sandboxed_fallback.is_none(),
         family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
-    // Turn off the randomly slow round trips for the whole scenario, whether or not it checks deadlines.
     sim.recovery.is_timed.set(true);
-    if is_untimed {
-        scene.play_without_deadlines(fallback);
-    } else {
+    if can_check_deadlines {
         scene.play_with_deadlines(sandboxed_fallback);
+    } else {
+        scene.play_without_deadlines(fallback);
     }
     sim.setting.fallback.scenario_faults.take();
     run::run_until_finished(sim);
     scene.check_return_to_primary();
     sim.recovery.is_timed.set(false);
     true
+}
+
+fn is_smtp_or_ses(provider: &str) -> bool {
+    ["smtp", "ses"].contains(&provider)
+}
+
+fn draw_fault(sim: &Sim, primary: &str) -> Kind {
+    let faults = PROVIDER
+        .iter()
+        .map(|(kind, _)| *kind)
+        .filter(|kind| *kind != Kind::Refuse);
+    let faults = Vec::from_iter(faults.filter(|kind| is_smtp_or_ses(primary) || API_FAULTS.contains(kind)));
+    sim.choices.one(SUBJECT, &faults)
 }
 
 impl Scene<'_> {
@@ -145,10 +152,10 @@ impl Scene<'_> {
         sim.note(|| format!("an outage of {primary} begins"));
         self.fail_every_call(primary, self.fault);
         if let Some(fallback) = sandboxed_fallback {
-            self.fail_every_call(fallback, Kind::Conflict);
+            self.fail_every_call(fallback, SANDBOX);
         }
         let began = sim.now();
-        // The outage lasts 3, 12 or 39 minutes. The longest exceeds F2's half hour.
+        // The outage lasts 3, 12 or 39 minutes. The longest exceeds `NO_PROBE_TICKS`.
         for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
             self.send_during_outage(began);
         }
@@ -172,8 +179,7 @@ impl Scene<'_> {
     /// Lets `count` ticks pass, or fewer if `is_done` becomes true.
     fn ticks(&self, count: i64, is_done: impl Fn() -> bool) {
         for _ in (0..count).take_while(|_| !is_done()) {
-            schedule::start_tick(self.sim);
-            wait(self.sim, TICK_MS);
+            run::run_one_tick(self.sim);
         }
     }
 
@@ -204,68 +210,71 @@ impl Scene<'_> {
         }
     }
 
-    /// Sends one mail during the outage that began at `since`, checks A3 and F2, and waits until the next is due.
-    fn send_during_outage(&mut self, since: i64) {
+    /// Sends one mail, checks what becomes of it, and waits until the next is due.
+    fn send_during_outage(&mut self, outage_began_at: i64) {
         let (sim, was_paused) = (self.sim, self.is_paused());
-        let (fact, began) = (self.new_mail(), sim.now());
+        let (fact, submitted_at) = (self.new_mail(), sim.now());
         self.wait_for_failover(&fact);
-        let is_in_doubt = self.is_in_doubt(&fact);
-        // This fault only delays the last reply, so a client that waits long enough is never in doubt.
-        if is_in_doubt && (self.primary, self.fault) == ("smtp", Kind::Slow) {
-            sim.oracle
-                .report_violation(A3, format!("nobody has waited for the last reply to {fact}"));
-        }
+        self.check_late_reply_awaited(&fact);
         if self.has_working_fallback {
-            if !is_in_doubt
-                || sim
-                    .setting
-                    .fallback
-                    .routes
-                    .at_least_once_families()
-                    .contains(&self.family)
-            {
-                sim.oracle.check_sent(&fact, A3, "although the fallback works");
-            }
-            sim.oracle.report().checked(F2);
-            // One mail may end up in doubt at the start of the outage, and one more every half hour.
-            let allowed = 1 + (began - since) / (NO_PROBE_TICKS * TICK_MS);
-            if is_in_doubt && self.facts.iter().filter(|fact| self.is_in_doubt(fact)).count() as i64 > allowed {
-                let how = if was_paused {
-                    "as a probe"
-                } else {
-                    "for want of a pause"
-                };
-                sim.oracle.report_violation(
-                    F2,
-                    format!("{fact} is one more mail in doubt, {how}, and the fallback works"),
-                );
-            }
+            self.check_sent_by_fallback(&fact);
+            self.check_few_in_doubt(&fact, submitted_at - outage_began_at, was_paused);
         }
-        wait(sim, began + TICK_MS - sim.now());
+        run::run_until(sim, submitted_at + TICK_MS);
         self.ticks(APART_TICKS - 1, || false);
         schedule::start_tick(sim);
     }
 
+    /// An SMTP client that waits long enough for a late reply is never in doubt.
+    fn check_late_reply_awaited(&self, fact: &str) {
+        if (self.primary, self.fault) == ("smtp", LATE_LAST_REPLY) && self.is_in_doubt(fact) {
+            let what = format!("nobody has waited for the last reply to {fact}");
+            self.sim.oracle.report_violation(A3, what);
+        }
+    }
+
+    fn check_sent_by_fallback(&self, fact: &str) {
+        let resent_in_doubt = self.sim.setting.fallback.routes.at_least_once_families();
+        if !self.is_in_doubt(fact) || resent_in_doubt.contains(&self.family) {
+            self.sim.oracle.check_sent(fact, A3, "although the fallback works");
+        }
+    }
+
+    /// One mail may end up in doubt at the start of the outage, and one more every half hour.
+    fn check_few_in_doubt(&self, fact: &str, outage_age_ms: i64, was_paused: bool) {
+        self.sim.oracle.report().checked(F2);
+        let allowed = 1 + outage_age_ms / (NO_PROBE_TICKS * TICK_MS);
+        let in_doubt = self.facts.iter().filter(|fact| self.is_in_doubt(fact));
+        if self.is_in_doubt(fact) && in_doubt.count() as i64 > allowed {
+            let how = if was_paused {
+                "as a probe"
+            } else {
+                "for want of a pause"
+            };
+            let what = format!("{fact} is one more mail in doubt, {how}, and the fallback works");
+            self.sim.oracle.report_violation(F2, what);
+        }
+    }
+
     /// Waits as long as a newly submitted mail may need to reach the fallback.
     fn wait_for_failover(&self, fact: &str) {
-        let (sim, began) = (self.sim, self.sim.now());
-        // Check for a hanging call halfway, because the shortest provider timeout ends before `FAILOVER_MS`.
-        wait(sim, FAILOVER_MS / 2);
-        let is_running = || sim.oracle.calls_for(fact).first().is_some_and(|call| !call.has_ended);
-        let hangs = is_running();
-        let rate_limits = if self.fault == Kind::RateLimit {
+        let sim = self.sim;
+        let throttled_ms = if self.fault == Kind::RateLimit {
             RATE_LIMITS_MS
         } else {
             0
         };
-        wait(sim, began + FAILOVER_MS + rate_limits - sim.now());
-        if hangs || is_running() {
+        let deadline = sim.now() + FAILOVER_MS + throttled_ms;
+        let first_call_hangs = || sim.oracle.calls_for(fact).first().is_some_and(|call| !call.has_ended);
+        // Look halfway too, because the shortest provider timeout ends before `FAILOVER_MS`.
+        wait(sim, FAILOVER_MS / 2);
+        let hung_halfway = first_call_hangs();
+        run::run_until(sim, deadline);
+        if hung_halfway || first_call_hangs() {
+            let timeout_ms = ms(sim.config(Program::Last).timing.provider_timeout);
             // After the final dot of a message, the SMTP client waits longer for the reply.
             let is_after_final_dot = self.primary == "smtp" && self.is_in_doubt(fact);
-            wait(
-                sim,
-                ms(sim.config(Program::Last).timing.provider_timeout) * if is_after_final_dot { 3 } else { 1 },
-            );
+            wait(sim, if is_after_final_dot { 3 * timeout_ms } else { timeout_ms });
         }
     }
 
@@ -278,8 +287,8 @@ impl Scene<'_> {
                 .iter()
                 .any(|call| call.accepted || call.is_unclear())
         };
-        // For SMTP, `NoContent` simulates greylisting. That concerns the recipient, so it uses up the mail's attempts.
-        let is_greylisting = (self.primary, self.fault) == ("smtp", Kind::NoContent);
+        // Greylisting concerns the recipient, so it uses up the mail's attempts.
+        let is_greylisting = (self.primary, self.fault) == ("smtp", GREYLISTING);
         let ticks = if is_greylisting {
             GREYLISTED_TICKS
         } else {
@@ -317,7 +326,7 @@ impl Scene<'_> {
             .max()
         {
             wait(sim, (at - sim.now()).clamp(0, NO_PROBE_TICKS_MAX * TICK_MS) + TICK_MS);
-            self.ticks(1, || false);
+            run::run_one_tick(sim);
         }
         let fact = self.new_mail();
         wait(sim, FAILOVER_MS);

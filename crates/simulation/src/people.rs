@@ -17,6 +17,7 @@ use super::choices::{Choices, Subject};
 use super::endpoints::{SimRequest, send_request};
 use super::oracle::Role;
 use super::report::Invariant;
+use super::setting::Fact;
 use super::setting::Program;
 use super::sim::Sim;
 use super::store::OutboxRow;
@@ -322,5 +323,28 @@ pub async fn unsubscribe_recipient(sim: &Rc<Sim>, row: &OutboxRow) {
             return;
         }
         sim.kernel.sleep(RETRY_MS).await;
+    }
+}
+
+/// How somebody stops a mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    Cancel,
+    Suppress,
+    Unsubscribe,
+}
+
+pub const STOPS: [Stop; 3] = [Stop::Cancel, Stop::Suppress, Stop::Unsubscribe];
+
+impl Stop {
+    pub async fn apply_to(self, sim: &Rc<Sim>, fact: &Fact) {
+        let Some(row) = sim.oracle.row_of(&fact.name) else {
+            return;
+        };
+        match self {
+            Self::Cancel => cancel(sim, &row).await,
+            Self::Suppress => sim.suppress(&fact.to),
+            Self::Unsubscribe => unsubscribe_recipient(sim, &row).await,
+        }
     }
 }

@@ -13,12 +13,13 @@ use std::rc::Rc;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 
 use super::faults::provider_name;
+use super::people::{STOPS, Stop};
 use super::rate_limited::Buckets;
 use super::report::Invariant;
 use super::run::{run_until, run_until_finished};
 use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
 use super::sim::Sim;
-use super::urgent::{STOPS, SUBJECT, Urgency, facts};
+use super::urgent::{SUBJECT, Urgency};
 use super::{callers, people, recovery};
 
 /// The time allowed until an urgent mail is accepted, in ms: four round trips of up to 60 ms, doubled in case a queue
@@ -65,30 +66,40 @@ impl Scenes {
 
 /// Runs one random scenario among those whose invariant applies under the run's settings.
 pub fn play(sim: &Rc<Sim>) {
-    let setting = &sim.setting;
-    if setting.urgency == Urgency::None || recovery::has_other_delays(sim) {
+    if sim.setting.urgency == Urgency::None || recovery::has_other_delays(sim) {
         return;
     }
+    // Disable slow round trips, because the scenarios check deadlines.
+    sim.recovery.is_timed.set(true);
+    play_timed_scenario(sim);
+    sim.recovery.is_timed.set(false);
+    run_until_finished(sim);
+    if sim.choices.chance(SUBJECT, 300) {
+        race_for_dead_letter(sim);
+    }
+}
+
+/// Plays the backlog or the flood one time in four each, if the settings allow it, and otherwise the batch.
+fn play_timed_scenario(sim: &Rc<Sim>) {
+    let setting = &sim.setting;
     // These profiles allow too few subrequests to send a mail right after the response.
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
     // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
     let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
     // Even a pause that has run out makes all mails wait for one trial call.
     let has_no_pause = sim.store.pauses().is_empty();
-    // Disable slow round trips, because the scenarios check deadlines.
-    sim.recovery.is_timed.set(true);
-    match sim.choices.below(SUBJECT, 4) {
-        0 if has_no_pause && sends_at_once && has_a_slot => check_urgent_passes_backlog(sim),
-        1 if has_no_pause && setting.rate_limit == Buckets::Tight => check_flood_starves_nobody(sim),
-        // Skip the batch scenario if there is a pause and the final Worker version has a fallback provider. A paused
-        // provider's mails would not share a call, and the arranged fault could hit a call that is never retried.
-        _ if !has_no_pause && setting.fallback.is_set_in(Program::Last) => {}
-        _ => check_batch_survives_one_mail(sim),
-    }
-    sim.recovery.is_timed.set(false);
-    run_until_finished(sim);
-    if sim.choices.chance(SUBJECT, 300) {
-        race_for_dead_letter(sim);
+    let allows_backlog = has_no_pause && sends_at_once && has_a_slot;
+    let allows_flood = has_no_pause && setting.rate_limit == Buckets::Tight;
+    // With a fallback, a paused provider's mails would not share a call, and the arranged fault could hit a call that
+    // is never retried.
+    let allows_batch = has_no_pause || !setting.fallback.is_set_in(Program::Last);
+    let drawn = sim.choices.below(SUBJECT, 4);
+    if drawn == 0 && allows_backlog {
+        check_urgent_passes_backlog(sim);
+    } else if drawn == 1 && allows_flood {
+        check_flood_starves_nobody(sim);
+    } else if allows_batch {
+        check_batch_survives_one_mail(sim);
     }
 }
 
@@ -107,24 +118,18 @@ fn race_for_dead_letter(sim: &Rc<Sim>) {
     let fake_crashes = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
     sim.operator(fake_crashes, vec![row.id.clone().into()]);
     run_until_finished(sim);
-    for retries in [false, true, false] {
-        let (world, id) = (Rc::clone(sim), row.id.clone());
-        let after = sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
-        sim.kernel.spawn(async move {
-            world.kernel.sleep(after).await;
-            match retries {
-                true => people::retry_dead(&world).await,
-                false => people::send_again(&world, &id).await,
-            }
-        });
-    }
+    let draw_delay = || sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
+    let request_copy = |id: String| sim.spawn_after(draw_delay(), async move |sim| people::send_again(&sim, &id).await);
+    request_copy(row.id.clone());
+    sim.spawn_after(draw_delay(), async |sim| people::retry_dead(&sim).await);
+    request_copy(row.id.clone());
     wait(sim, 2 * OPERATORS_AFTER_MS_MAX);
     run_until_finished(sim);
 }
 
 /// Submits one new mail for each number, in one request, and returns their facts. The numbers only identify the mails.
 pub fn submit(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
-    let facts = facts(numbers, family);
+    let facts = Fact::numbered(numbers, family);
     callers::submit_new(sim, &facts);
     facts
 }
@@ -138,19 +143,22 @@ fn check_urgent_passes_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
     // Enough requests to keep every consumer busy.
     submit(sim, 1_000..1_015, PLAIN_FAMILY);
-    for (number, others) in [(1_100, 1_015..1_030), (1_101, 0..0)] {
-        // The first urgent mail shares its request with ordinary ones, so that one consumer may get them together.
-        let mut urgent = facts(number..number + 1, sim.setting.urgency.urgent()[0]);
-        urgent.extend(facts(others, PLAIN_FAMILY));
-        callers::submit_new(sim, &urgent);
-        wait(sim, AT_ONCE_MS);
-        sim.oracle.check_sent(&urgent[0].name, Invariant::P5, "and is urgent");
-        // For the coverage report: some mail is still unfinished (has a `relay_at`), so there was a backlog.
-        if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
-            sim.oracle.report().event("urgent: went past a backlog");
-        }
-        wait(sim, URGENT_APART_MS);
+    // The first urgent mail shares its request with ordinary ones, so that one consumer may get them together.
+    check_sent_at_once(sim, 1_100, Fact::numbered(1_015..1_030, PLAIN_FAMILY));
+    check_sent_at_once(sim, 1_101, Vec::new());
+}
+
+/// Submits the urgent mail `number` in one request with the `ordinary` mails.
+fn check_sent_at_once(sim: &Rc<Sim>, number: u32, ordinary: Vec<Fact>) {
+    let urgent = Fact::new(number, sim.setting.urgency.main_urgent_family());
+    callers::submit_new(sim, &[vec![urgent.clone()], ordinary].concat());
+    wait(sim, AT_ONCE_MS);
+    sim.oracle.check_sent(&urgent.name, Invariant::P5, "and is urgent");
+    // For the coverage report: some mail is still unfinished (has a `relay_at`), so there was a backlog.
+    if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
+        sim.oracle.report().event("urgent: went past a backlog");
     }
+    wait(sim, URGENT_APART_MS);
 }
 
 /// Checks that two ordinary mails get through while urgent mails arrive faster than the rate limit allows.
@@ -163,7 +171,11 @@ fn check_flood_starves_nobody(sim: &Rc<Sim>) {
     let mut others = Vec::new();
     for second in 0..arrival_second + THROUGH_A_FLOOD_MS as u32 / 1_000 {
         let from = 1_200 + second * FLOOD_MAILS_A_SECOND;
-        submit(sim, from..from + FLOOD_MAILS_A_SECOND, sim.setting.urgency.urgent()[0]);
+        submit(
+            sim,
+            from..from + FLOOD_MAILS_A_SECOND,
+            sim.setting.urgency.main_urgent_family(),
+        );
         if second == arrival_second {
             others = submit(sim, 1_000..1_002, PLAIN_FAMILY);
         }
@@ -178,63 +190,85 @@ fn check_flood_starves_nobody(sim: &Rc<Sim>) {
 }
 
 /// Submits four mails for one batched call, and checks that three are sent whatever happens to the fourth.
-///
-/// With a `stop`, the first call fails, and the fourth mail is canceled, suppressed or unsubscribed before the retry.
-/// Without one, the provider refuses that mail.
 fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
-    let scene = &sim.scenes;
     let stop = sim
         .choices
         .chance(SUBJECT, 750)
         .then(|| sim.choices.one(SUBJECT, &STOPS));
+    let first_fault = draw_first_fault(sim);
+    let mut others = submit(sim, 1_000..1_004, sim.setting.urgency.main_batched_family());
+    let target = others.remove(sim.choices.below(SUBJECT, 4) as usize);
+    match stop {
+        Some(stop) => check_stopped_member(sim, &target, &others, first_fault, stop),
+        None => check_refused_member(sim, &target, &others, first_fault),
+    }
+}
+
+/// Draws a fault for a batch's first call, after which the batch is retried.
+fn draw_first_fault(sim: &Sim) -> FaultKind {
     // A call that may have been accepted is retried only while the provider remembers its idempotency key. In the other
     // profiles it has no keys, or may forget one while the rate limit delays the retry.
     let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
-    let first_fault = [
-        FaultKind::RateLimit,
-        FaultKind::AcceptThenDrop,
-        FaultKind::InternalError,
-    ];
-    let first_fault = sim.choices.one(SUBJECT, &first_fault[..if keeps_keys { 3 } else { 1 }]);
-    let mut others = submit(sim, 1_000..1_004, sim.setting.urgency.shared()[0]);
-    let target = others.remove(sim.choices.below(SUBJECT, 4) as usize);
-    match stop {
-        Some(_) => scene.next.set(Some(first_fault)),
-        None => {
-            // In some cases the first call fails with 500, so that only the retry is refused.
-            scene
-                .next
-                .set((first_fault != FaultKind::RateLimit).then_some(FaultKind::InternalError));
-            *scene.refused.borrow_mut() = Some(target.to.clone());
-        }
+    let mut faults = vec![FaultKind::RateLimit];
+    if keeps_keys {
+        faults.extend([FaultKind::AcceptThenDrop, FaultKind::InternalError]);
     }
+    sim.choices.one(SUBJECT, &faults)
+}
+
+/// The first call fails, and `target` is canceled, suppressed or unsubscribed before the retry.
+fn check_stopped_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fault: FaultKind, stop: Stop) {
+    sim.scenes.next.set(Some(first_fault));
     wait(sim, STOPPED_AFTER_MS);
-    let batch_retry_row = sim.oracle.row_of(&target.name);
-    let batch_retry_row = batch_retry_row.filter(|row| row.batch.is_some() && row.status == "retry");
-    if let Some(stop) = stop {
-        let (world, target) = (Rc::clone(sim), target.clone());
-        sim.kernel.spawn(async move { stop.apply_to(&world, &target).await });
+    let is_retried = awaits_batch_retry(sim, target);
+    let (world, stopped) = (Rc::clone(sim), target.clone());
+    sim.kernel.spawn(async move { stop.apply_to(&world, &stopped).await });
+    finish_and_check_sent(sim, others);
+    if !is_retried {
+        // Either outcome is valid.
+        return;
     }
+    if first_fault == FaultKind::RateLimit {
+        // A throttled call was certainly not accepted, so the mail can still be removed.
+        sim.oracle.report().event("shared: one was stopped");
+        sim.oracle.check_final_state(&target.name, &["canceled", "suppressed"]);
+    } else {
+        // The batch may have been accepted, and must be repeated unchanged.
+        sim.oracle.report().event("shared: too late to stop one");
+        sim.oracle.check_final_state(&target.name, &["sent"]);
+    }
+}
+
+/// The provider refuses `target`: at once if `first_fault` is throttling, and otherwise in the retry after a 500.
+fn check_refused_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fault: FaultKind) {
+    let fails_first = first_fault != FaultKind::RateLimit;
+    sim.scenes.next.set(fails_first.then_some(FaultKind::InternalError));
+    sim.scenes.refused.replace(Some(target.to.clone()));
+    wait(sim, STOPPED_AFTER_MS);
+    let is_retried = awaits_batch_retry(sim, target);
+    finish_and_check_sent(sim, others);
+    let (expected_state, situation) = if sim.oracle.has_a_first_copy(&target.name) {
+        // A family with `at_least_once` sends a second copy after an unclear response. That copy was refused, but the
+        // first may have been accepted.
+        ("unknown", "shared: a second copy was refused")
+    } else if is_retried {
+        ("failed", "shared: one was refused in a repetition")
+    } else {
+        ("failed", "shared: one mail was refused")
+    };
+    sim.oracle.report().event(situation);
+    sim.oracle.check_final_state(&target.name, &[expected_state]);
+}
+
+fn awaits_batch_retry(sim: &Sim, fact: &Fact) -> bool {
+    let row = sim.oracle.row_of(&fact.name);
+    row.is_some_and(|row| row.batch.is_some() && row.status == "retry")
+}
+
+fn finish_and_check_sent(sim: &Rc<Sim>, facts: &[Fact]) {
     run_until_finished(sim);
-    for fact in others {
+    for fact in facts {
         sim.oracle.check_final_state(&fact.name, &["sent"]);
     }
-    let (expected_states, event): (&[&str], _) = match (stop, batch_retry_row) {
-        // A family with `at_least_once` sends a second copy after an unclear response. That copy was refused, but the
-        // first may have been accepted, so the mail's outcome is `unknown`.
-        (None, _) if sim.oracle.has_a_first_copy(&target.name) => (&["unknown"], "shared: a second copy was refused"),
-        (None, None) => (&["failed"], "shared: one mail was refused"),
-        (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),
-        // The mail was not waiting for a batch's retry, so either outcome is valid.
-        (Some(_), None) => return,
-        // A throttled call was certainly not accepted, so the mail can still be removed. After the other faults, the
-        // batch may have been accepted and must be repeated unchanged.
-        (Some(_), Some(_)) if first_fault == FaultKind::RateLimit => {
-            (&["canceled", "suppressed"], "shared: one was stopped")
-        }
-        (Some(_), Some(_)) => (&["sent"], "shared: too late to stop one"),
-    };
-    sim.oracle.report().event(event);
-    sim.oracle.check_final_state(&target.name, expected_states);
 }

@@ -14,9 +14,11 @@ use super::apps::Apps;
 use super::choices::{Choices, Subject};
 use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
 use super::faults::{Mix, POISON_MAIL, QueueFault};
+use super::full_messages::AllowList;
 use super::group_commit::Sharing;
 use super::kernel::Kernel;
 use super::oracle::{self, Oracle, Role, Who};
+use super::overdue::Excuses;
 use super::people::People;
 use super::planted::Planted;
 use super::ports::ms;
@@ -60,8 +62,7 @@ pub struct Sim {
     pub script: Script,
     /// One provider for each account.
     pub providers: RefCell<BTreeMap<String, Model>>,
-    /// The counter from which provider message ids are made.
-    pub mails: Cell<u64>,
+    pub message_ids_issued: Cell<u64>,
     /// The contents of the file store.
     pub objects: RefCell<Objects>,
     /// The memory budgets. Unlike in production, all instances share them.
@@ -74,15 +75,14 @@ pub struct Sim {
     pub people: People,
     /// The apps that receive events about their mails.
     pub apps: Apps,
-    /// The queue of mails to send, and its dead-letter queue.
     pub main: Queue,
     pub dead: Queue,
     pub instances: RefCell<Vec<Instance>>,
-    /// By mail id, the last time at which the mail had a valid reason to wait, such as a pause.
-    pub last_excused_at: RefCell<std::collections::BTreeMap<String, i64>>,
+    /// When each mail last had a valid reason to wait.
+    pub excuses: Excuses,
     /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
     /// the business event that the mail is for.
-    pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
+    pub letterbox_rows: RefCell<BTreeMap<String, String>>,
     pub faults_are_over: Cell<bool>,
     /// The state of the scenario in `recovery.rs`.
     pub recovery: Recovery,
@@ -114,33 +114,7 @@ impl Sim {
             (setting.perhaps_limited(&choices), apps)
         };
         let kernel = Kernel::starting_at(setting.start_ms);
-        let config = setting.version(Program::First);
-        let timing = config.timing_of(config.providers.usual);
-        let oracle = Oracle::new(oracle::Settings {
-            // How long each provider's idempotency keys can be relied on.
-            windows_ms: config
-                .providers
-                .accounts
-                .iter()
-                .map(|one| (one.provider, ms(one.window.usable())))
-                .collect(),
-            at_least_once_families: setting.fallback.routes.at_least_once_families(),
-            skew_ms: ms(timing.skew),
-            call_ms: ms(timing.provider_timeout),
-            // Whether any version has an allow list of recipients, and which families a deployment removes.
-            is_restricted: setting.whole.is_restricted.contains(&true) || setting.deploys.any(|one| one.is_restricted),
-            removed_families: if setting.deploys.any(Deployment::removes_families) {
-                &CHANGED_FAMILIES
-            } else {
-                &[]
-            },
-        });
-        oracle.record_rate_limits(super::rate_limited::Intervals::of(&setting));
-        // Register every planned mail with the oracle, including the backlog of held mails (`crowd`).
-        let crowd = super::setting::crowd(setting.crowd);
-        for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
-            oracle.record_fact(&fact.name, fact.expected_mail(config));
-        }
+        let oracle = oracle_for(&setting);
         let instances = (0..setting.instances)
             .map(|number| Instance {
                 group: 1_000_000 + number as u64,
@@ -154,8 +128,7 @@ impl Sim {
             // 100 is the queue's retry limit.
             dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
-            // A run has `stages` if it limits the mails per day or per recipient.
-            sharing: Sharing::draw(&choices, !setting.stages.is_empty()),
+            sharing: Sharing::draw(&choices, setting.has_sending_limits()),
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
             apps,
@@ -166,11 +139,11 @@ impl Sim {
             planted,
             script: Script::default(),
             providers: RefCell::default(),
-            mails: Cell::new(0),
+            message_ids_issued: Cell::new(0),
             objects: RefCell::default(),
             memory: Default::default(),
             instances: RefCell::new(instances),
-            last_excused_at: Default::default(),
+            excuses: Excuses::default(),
             letterbox_rows: Default::default(),
             faults_are_over: Cell::new(false),
             recovery: Recovery::default(),
@@ -238,7 +211,7 @@ impl Sim {
         count.get()
     }
 
-    /// Returns a seed for an invocation's randomness. The free function `mix` is a hash, unrelated to the fault `Mix`.
+    /// Returns a seed for an invocation's randomness.
     pub fn fresh_randomness(&self, who: Who) -> u64 {
         if who.role.is_for_apps() {
             return mix(who.invocation);
@@ -343,4 +316,34 @@ impl Sim {
             vec![scope.into(), (self.now() + ms).into(), self.now().into()],
         );
     }
+}
+
+/// Creates the oracle, and tells it the settings and the planned mails of the run.
+fn oracle_for(setting: &Setting) -> Oracle {
+    let config = setting.version(Program::First);
+    let timing = config.timing_of(config.providers.usual);
+    let oracle = Oracle::new(oracle::Settings {
+        // How long each provider's idempotency keys can be relied on.
+        windows_ms: config
+            .providers
+            .accounts
+            .iter()
+            .map(|one| (one.provider, ms(one.window.usable())))
+            .collect(),
+        at_least_once_families: setting.fallback.routes.at_least_once_families(),
+        skew_ms: ms(timing.skew),
+        call_ms: ms(timing.provider_timeout),
+        is_restricted: setting.whole.allow_list != AllowList::Never || setting.deploys.any(|one| one.is_restricted),
+        removed_families: if setting.deploys.any(Deployment::removes_families) {
+            &CHANGED_FAMILIES
+        } else {
+            &[]
+        },
+    });
+    oracle.record_rate_limits(super::rate_limited::Intervals::of(setting));
+    let crowd = super::setting::crowd(setting.crowd);
+    for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
+        oracle.record_fact(&fact.name, fact.expected_mail(config));
+    }
+    oracle
 }

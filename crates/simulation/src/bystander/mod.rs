@@ -67,18 +67,10 @@ pub struct Bystander {
 
 /// Randomly decides whether this is a bystander run, and returns its parameters if so.
 pub fn setting(choices: &Choices) -> Option<Setting> {
-    // `mix` is a hash function. Nine runs in ten are not bystander runs.
-    if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 10 < 9 {
+    if !draws_bystander_run(choices) {
         return None;
     }
-    let trouble = match choices.below(SUBJECT, 12) {
-        0..6 => Trouble::Junk,
-        6 => Trouble::PartlyJunk,
-        7 => Trouble::Loop,
-        8 | 9 => Trouble::Mailing,
-        _ => Trouble::HourlyLimit,
-    };
-    // The primary provider: `Binding` is Cloudflare, and `Usual` is Resend.
+    let trouble = draw_trouble(choices);
     let profile = match trouble == Trouble::PartlyJunk {
         true => Profile::Smtp,
         false => choices.one(
@@ -91,9 +83,8 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     // The fallback may refuse junk too. Not for `PartlyJunk`: an HTTP provider cannot refuse only some recipients.
     let refusing_fallback = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
     let per_day = (trouble == Trouble::Mailing && choices.chance(SUBJECT, 800)).then_some(PER_DAY);
-    // A `Stage` holds one deployment's limits. These runs have only one, number 0.
-    let mut stage = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
-    stage.expires_after_s = Some(EXPIRES_AFTER_S);
+    let mut limits = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
+    limits.expires_after_s = Some(EXPIRES_AFTER_S);
     Some(Setting {
         start_ms: START_MS - EVENING_TICKS * TICK_MS,
         programs: vec![Program::Last],
@@ -105,7 +96,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         // This makes `CODES` urgent.
         urgency: Urgency::NoticesAndReports,
         fallback: fallback.map(Fallback::steady).unwrap_or_default(),
-        stages: vec![stage],
+        stages: vec![limits],
         bystander: Some(Bystander {
             trouble,
             has_faults: choices.chance(SUBJECT, 250),
@@ -113,4 +104,20 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         }),
         ..Setting::calm(profile, Vec::new())
     })
+}
+
+/// True for one run in ten.
+fn draws_bystander_run(choices: &Choices) -> bool {
+    let drawn = u64::from(choices.below(SUBJECT, 1_000_000));
+    mix(drawn * SALT) % 10 == 9
+}
+
+fn draw_trouble(choices: &Choices) -> Trouble {
+    match choices.below(SUBJECT, 12) {
+        0..6 => Trouble::Junk,
+        6 => Trouble::PartlyJunk,
+        7 => Trouble::Loop,
+        8 | 9 => Trouble::Mailing,
+        _ => Trouble::HourlyLimit,
+    }
 }

@@ -54,9 +54,9 @@ const QUOTA_REPLIES: [ErrorReply; 4] = [
 #[derive(Clone, Debug, Default)]
 pub struct Refusals {
     /// How the primary provider and the fallback refuse junk. With `None`, that provider accepts it.
-    pub(super) of_junk: Cell<[Option<ErrorReply>; 2]>,
+    of_junk: Cell<[Option<ErrorReply>; 2]>,
     /// The provider whose account is at its limit.
-    pub(super) full: Cell<Option<&'static str>>,
+    full: Cell<Option<&'static str>>,
 }
 
 /// One refusal.
@@ -69,17 +69,29 @@ pub struct Refusal {
 impl Refusals {
     /// Picks one reply to junk addresses for the primary provider and one for the fallback, where they are given.
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
-        let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|reply| reply.0 == provider));
+        let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|(of, ..)| *of == provider));
         Self {
             of_junk: Cell::new(providers.map(|provider| Some(choices.one(SUBJECT, &replies_of(provider?))))),
             full: Cell::new(None),
         }
     }
 
+    pub(super) fn exhaust_quota(&self, provider: &'static str) {
+        self.full.set(Some(provider));
+    }
+
+    pub(super) fn restore_quota(&self) {
+        self.full.set(None);
+    }
+
+    pub(super) fn accept_junk(&self) {
+        self.of_junk.take();
+    }
+
     /// Returns the provider's refusal, if any, of this request body or SMTP recipient.
-    pub fn of(&self, provider: &str, text: &str) -> Option<Refusal> {
+    pub fn refusal_for(&self, provider: &str, text: &str) -> Option<Refusal> {
         if self.full.get() == Some(provider) {
-            let reply = QUOTA_REPLIES.into_iter().find(|reply| reply.0 == provider)?;
+            let reply = QUOTA_REPLIES.into_iter().find(|(of, ..)| *of == provider)?;
             return Some(Refusal { reply, junk: None });
         }
         let reply = self
@@ -87,18 +99,24 @@ impl Refusals {
             .get()
             .into_iter()
             .flatten()
-            .find(|reply| reply.0 == provider)?;
-        // Extract the junk address. Every simulated address begins with `MARKER`.
-        let before = &text[..text.find(JUNK_DOMAIN)?];
-        let junk = Some(format!("{}{JUNK_DOMAIN}", &before[before.rfind(MARKER)?..]));
+            .find(|(of, ..)| *of == provider)?;
+        let junk = Some(junk_address_in(text)?);
         Some(Refusal { reply, junk })
     }
+}
+
+/// Finds the first junk address. Every simulated address begins with `MARKER`.
+fn junk_address_in(text: &str) -> Option<String> {
+    let (before_domain, _) = text.split_once(JUNK_DOMAIN)?;
+    let (_, name) = before_domain.rsplit_once(MARKER)?;
+    Some(format!("{MARKER}{name}{JUNK_DOMAIN}"))
 }
 
 impl Refusal {
     /// The error message or SMTP reply.
     pub const fn words(&self) -> &'static str {
-        self.reply.3
+        let (.., message) = self.reply;
+        message
     }
 
     /// Formats the refusal as the response of the provider's API.

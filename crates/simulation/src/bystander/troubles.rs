@@ -4,6 +4,7 @@
 //! legitimate sign-in code still goes out within seconds (invariant B1), and that no legitimate mail is lost (B2). A
 //! *fact* stands for one submitted mail, and the oracle is the invariant checker, which records all provider calls.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::app::{App, To};
@@ -21,7 +22,7 @@ const GOOD: &[(&str, To)] = &[("to", To::Good)];
 /// once, during that pause, around its end, and well after it.
 const AFTER_MS: [i64; 5] = [300, 5_000, 58_000, 61_000, 200_000];
 /// The size of a mailing in the `hourly_limit` scenario.
-const MAILING: usize = 12;
+const MAILING_SIZE: usize = 12;
 /// The most calls a minute that mailings may make once the provider has reported its quota exhausted.
 const PROBES_PER_TICK: i64 = 1;
 /// The minutes (cron ticks) allowed for sending all mails once the quota is back: the longest wait of five minutes, a
@@ -49,7 +50,7 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     // and the run can end. Half of the other runs clear them too.
     let never_expires = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
     if app.facts.iter().any(never_expires) || sim.choices.chance(SUBJECT, 500) {
-        run.refusals.of_junk.take();
+        run.refusals.accept_junk();
     }
     run_until_finished(sim);
     app.check_nothing_lost();
@@ -81,7 +82,7 @@ fn junk(app: &mut App) {
 /// once.
 fn partly_junk(app: &mut App, refusals: &Refusals) {
     // Look up this run's SMTP reply to junk. 5.1.1 is an unknown user, and 5.2.2 a full mailbox.
-    let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
+    let refusal = refusals.refusal_for("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
     let reply_contains = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
         let recipients = [
@@ -115,11 +116,11 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
     }
     app.expect_prompt_code(&[("to", To::Good), archive], "beside a loop");
     // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal. An
-    // exhausted quota (`full`) for one second provokes the refusal.
-    refusals.full.set(Some(app.sim.setting.profile.provider()));
+    // exhausted quota for one second provokes the refusal.
+    refusals.exhaust_quota(app.sim.setting.profile.provider());
     app.submit(1, CODES, &[("to", To::Good), ("to", To::SameGood)]);
     app.advance(1_000);
-    refusals.full.take();
+    refusals.restore_quota();
 }
 
 /// Submits more than twice the app's daily limit (`per_day`), minutes before midnight. A code must still go out that
@@ -138,52 +139,43 @@ fn mailing(app: &mut App) {
         app.submit(mails / families.len(), family, GOOD);
     }
     // The short delays make the code race the mails that the first tick queues.
-    let after = || {
+    let draw_delay = || {
         sim.choices
             .one(SUBJECT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS])
     };
-    app.advance(TICK_MS - sim.now() % TICK_MS + after());
+    let until_next_tick = TICK_MS - sim.now() % TICK_MS;
+    app.advance(until_next_tick + draw_delay());
     app.expect_prompt_code(GOOD, "behind a mailing");
-    // Wait until it is past midnight on both Worker instances' clocks. `skews[1]` is the second clock's offset.
-    app.advance(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
+    // Wait until it is past midnight on both Worker instances' clocks.
+    let until_midnight = DAY_MS - sim.now() % DAY_MS;
+    let second_clock_offset = sim.setting.skews[1].abs();
+    app.advance(until_midnight + draw_delay().max(2 * second_clock_offset));
     app.expect_prompt_code(GOOD, "behind yesterday's mailing");
 }
 
 /// The provider refuses all mail for a while. A first mailing runs into that, and a second arrives once the Worker has
 /// noticed.
 fn hourly_limit(app: &mut App, refusals: &Refusals) {
-    const ALARMS: &str = "SELECT count(*) FROM alarms WHERE code IN ('sending_paused', ?1)";
     let (sim, oracle) = (app.sim, &app.sim.oracle);
     let providers = &sim.config(Program::Last).providers;
-    refusals.full.set(Some(providers.usual));
-    let mut mails = app.submit(MAILING, MAILINGS, GOOD);
+    refusals.exhaust_quota(providers.usual);
+    let mut mails = app.submit(MAILING_SIZE, MAILINGS, GOOD);
     app.advance(3 * TICK_MS);
     let (known_at, ticks) = (sim.now(), sim.choices.one(SUBJECT, &[8, 8, 14, 57]));
-    mails.extend(app.submit(MAILING, MAILINGS, GOOD));
+    mails.extend(app.submit(MAILING_SIZE, MAILINGS, GOOD));
     let ordinary = app.submit(1, PLAIN_FAMILY, GOOD);
     match providers.fallback {
         Some(_) => app.expect_prompt_code(GOOD, "although the fallback works"),
         None => drop(app.submit(1, CODES, GOOD)),
     }
     app.advance(ticks * TICK_MS);
-    // Count the calls to the exhausted provider since the Worker noticed. The set counts a batched call only once.
-    let calls = mails.iter().flat_map(|fact| oracle.calls_for(&fact.name));
-    let is_a_probe = |call: &Call| call.provider == providers.usual && call.at >= known_at;
-    let probes = std::collections::BTreeSet::from_iter(calls.filter(is_a_probe).map(|call| (call.at, call.key))).len();
     if app.is_calm {
         oracle.report().event("bystander: an account was at its limit");
-        if probes as i64 > PROBES_PER_TICK * (ticks + 1) {
-            oracle.report_violation(
-                B2,
-                format!("mailings make {probes} calls in {ticks} minutes at the limit"),
-            );
-        }
-        if sim.store.one_number(ALARMS, "provider_down") == 0 {
-            oracle.report_violation(B2, format!("no alarm stands after {ticks} minutes at the limit"));
-        }
+        check_few_probes(sim, &mails, known_at, ticks);
+        check_alarm_raised(sim, ticks);
     }
     sim.note(|| "the account has room again".to_owned());
-    refusals.full.take();
+    refusals.restore_quota();
     if sim.choices.chance(SUBJECT, 600) {
         app.expect_prompt_code(GOOD, "although the account has room again");
     }
@@ -193,5 +185,30 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     }
     for fact in mails.iter().chain(&ordinary) {
         oracle.check_sent(&fact.name, B2, "long after the limit");
+    }
+}
+
+/// Checks that `mails` caused few calls to the exhausted provider in the `ticks` minutes after `since`.
+fn check_few_probes(sim: &Sim, mails: &[Fact], since: i64, ticks: i64) {
+    let exhausted = sim.config(Program::Last).providers.usual;
+    let calls = mails.iter().flat_map(|fact| sim.oracle.calls_for(&fact.name));
+    let is_probe = |call: &Call| call.provider == exhausted && call.at >= since;
+    // The set counts a batched call only once.
+    let probes = BTreeSet::from_iter(calls.filter(is_probe).map(|call| (call.at, call.key))).len();
+    if probes as i64 > PROBES_PER_TICK * (ticks + 1) {
+        let what = format!("mailings make {probes} calls in {ticks} minutes at the limit");
+        sim.oracle.report_violation(B2, what);
+    }
+}
+
+fn check_alarm_raised(sim: &Sim, ticks: i64) {
+    let is_raised = |code| {
+        sim.store
+            .one_number("SELECT count(*) FROM alarms WHERE code = ?1", code)
+            > 0
+    };
+    if !is_raised("sending_paused") && !is_raised("provider_down") {
+        let what = format!("no alarm stands after {ticks} minutes at the limit");
+        sim.oracle.report_violation(B2, what);
     }
 }

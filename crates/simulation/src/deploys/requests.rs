@@ -13,7 +13,7 @@ use super::SUBJECT;
 use super::settings::team;
 use crate::choices::Choices;
 use crate::ledger::{LINK, SECRET_FAMILY};
-use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY};
+use crate::setting::{Fact, MARKER, PLAIN_FAMILY};
 
 /// The probability in 1,000 that a run uses a given way, and that the blog then uses it too.
 const WAY_PERMILLE: u32 = 300;
@@ -22,6 +22,9 @@ const BLOG_PERMILLE: u32 = 300;
 const FACTS_FROM: u32 = 700;
 /// The window of a renewal notice opens this long before the charge, in ms.
 const NOTICE_MS: i64 = 72 * 3_600_000;
+/// A word in each address, by revision.
+const SHOP_SPELLINGS: [&str; 2] = ["person", "pErson"];
+const BLOG_SPELLINGS: [&str; 2] = ["Person", "peRson"];
 /// The id of the application form in the `Decision` flow.
 pub const APPLICATION: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
@@ -79,8 +82,9 @@ struct MailOptions {
     from: &'static str,
     /// Whether the recipient is on the allow list.
     is_allowed: bool,
-    /// Whether the mail has a large file or two reply addresses, which not every deployment supports.
-    is_special: bool,
+    /// Whether the mail has something that not every deployment supports: a large file if it is a report, and
+    /// otherwise two reply addresses.
+    has_extra: bool,
 }
 
 /// The random parameters from which requests are built. The blog reuses the shop's.
@@ -104,7 +108,7 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
             MailOptions {
                 from,
                 is_allowed: !choices.chance(SUBJECT, 200),
-                is_special: choices.chance(SUBJECT, 300),
+                has_extra: choices.chance(SUBJECT, 300),
             }
         };
         let builder = RequestBuilder {
@@ -134,55 +138,94 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
 impl RequestBuilder {
     fn requests(self) -> Vec<Request> {
         match self.way {
-            Way::Intents => {
-                let all =
-                    [(0, "invitation"), (1, "report"), (2, PLAIN_FAMILY)].map(|(at, family)| self.intent(at, family));
-                let list = |mails: &[Fact]| self.request(json!({ "intents": intents(mails) }), mails.to_vec());
-                // Two requests that overlap in the invitation, so that one request can mix a new and a recorded mail.
-                vec![list(&all[..2]), list(&[all[2].clone(), all[0].clone()])]
-            }
-            Way::Letterbox => {
-                // A mail that was drawn to have two reply addresses is a notice.
-                let family = if self.mails[0].is_special {
-                    "notice"
-                } else {
-                    "invitation"
-                };
-                let mail = self.intent(0, family);
-                vec![self.request(json!({ "intents": [mail.intent] }), vec![mail])]
-            }
-            Way::Email => vec![self.request(self.email(0).intent, vec![self.email(0)])],
+            Way::Intents => self.overlapping_intents(),
+            Way::Letterbox => vec![self.letterbox_row()],
+            Way::Email => vec![self.request(self.resend_fact(0).intent, vec![self.resend_fact(0)])],
             Way::StrictBatch | Way::PermissiveBatch => {
-                let mails = [0, 1, 2].map(|at| self.email(at));
+                let mails = [0, 1, 2].map(|at| self.resend_fact(at));
                 vec![self.request(intents(&mails), mails.to_vec())]
             }
-            Way::Pledge => {
-                let mail = self.mail(0, 0, "pledge_receipt");
-                let form = json!({ "id": "0f8fad5b-d9cb-469f-a165-70867728950e", "name": "Ada", "email": mail.to,
-                    "amount": "49.90", "currency": "EUR", "beneficiary": "The library" });
-                vec![self.request(form, vec![mail])]
-            }
-            Way::Demo => {
-                // A demo request causes one mail to the visitor (`SHADOW_FAMILY`) and one to the team (`HELD_FAMILY`).
-                // The team's mail also contains the visitor's address, so it matches both facts. The oracle uses the
-                // first match, so the team's fact gets index 0.
-                let (visitor, mut to_team) = (self.mail(1, 0, SHADOW_FAMILY), self.mail(0, 0, HELD_FAMILY));
-                to_team.to = team();
-                let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
-                vec![self.request(form, vec![visitor, to_team])]
-            }
-            Way::Invitations => {
-                let mails = [0, 1].map(|at| self.mail(at, 0, "invitation"));
-                let body = json!({ "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
-                    "acceptUrl": "https://example.org/{invitation}", "colleagues": [mails[0].to, mails[1].to] });
-                vec![self.request(body, mails.to_vec())]
-            }
-            Way::Decision => {
-                let mail = self.mail(0, 0, "application_decision");
-                let form = json!({ "id": APPLICATION, "name": "Ada", "email": mail.to, "programme": "Mentoring" });
-                vec![self.request(form, vec![mail])]
-            }
-            Way::Revisions | Way::Renewals => (0..2).map(|revision| self.notice(revision)).collect(),
+            Way::Pledge => vec![self.pledge_form()],
+            Way::Demo => vec![self.demo_form()],
+            Way::Invitations => vec![self.invitations()],
+            Way::Decision => vec![self.application_form()],
+            Way::Revisions => vec![self.revision_intent(0), self.revision_intent(1)],
+            Way::Renewals => vec![self.renewal_notice(0), self.renewal_notice(1)],
+        }
+    }
+
+    /// Two requests that overlap in the invitation, so that one request can mix a new and a recorded mail.
+    fn overlapping_intents(self) -> Vec<Request> {
+        let invitation = self.intent_fact(0, "invitation");
+        let report = self.intent_fact(1, "report");
+        let plain = self.intent_fact(2, PLAIN_FAMILY);
+        let request = |mails: Vec<Fact>| self.request(json!({ "intents": intents(&mails) }), mails);
+        vec![
+            request(vec![invitation.clone(), report]),
+            request(vec![plain, invitation]),
+        ]
+    }
+
+    fn letterbox_row(self) -> Request {
+        // A mail that was drawn to have two reply addresses is a notice.
+        let family = if self.mails[0].has_extra {
+            "notice"
+        } else {
+            "invitation"
+        };
+        let mail = self.intent_fact(0, family);
+        self.request(json!({ "intents": [mail.intent] }), vec![mail])
+    }
+
+    fn pledge_form(self) -> Request {
+        let mail = self.base_fact(0, "pledge_receipt");
+        let form = json!({ "id": "0f8fad5b-d9cb-469f-a165-70867728950e", "name": "Ada", "email": mail.to,
+            "amount": "49.90", "currency": "EUR", "beneficiary": "The library" });
+        self.request(form, vec![mail])
+    }
+
+    fn demo_form(self) -> Request {
+        // The team's mail also contains the visitor's address, so it matches both facts. The oracle uses the
+        // first match, so the team's fact gets index 0.
+        let mut to_team = self.base_fact(0, "demo_request_team");
+        let visitor = self.base_fact(1, "demo_request_visitor");
+        to_team.to = team();
+        let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
+        self.request(form, vec![visitor, to_team])
+    }
+
+    fn invitations(self) -> Request {
+        let mails = [0, 1].map(|at| self.base_fact(at, "invitation"));
+        let body = json!({ "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
+            "acceptUrl": "https://example.org/{invitation}", "colleagues": [mails[0].to, mails[1].to] });
+        self.request(body, mails.to_vec())
+    }
+
+    fn application_form(self) -> Request {
+        let mail = self.base_fact(0, "application_decision");
+        let form = json!({ "id": APPLICATION, "name": "Ada", "email": mail.to, "programme": "Mentoring" });
+        self.request(form, vec![mail])
+    }
+
+    fn revision_intent(self, revision: usize) -> Request {
+        let mail = self.revision_fact(revision);
+        let intent = json!({ "family": SECRET_FAMILY, "to": mail.to, "revision": revision,
+            "businessAt": self.charge_at.to_string(),
+            "key": { "subscriptionId": "s2", "periodStart": "p1", "kind": "t72" },
+            "secret": { "cancelUrl": self.secret_link(revision) },
+            "data": { "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1",
+                "manageUrl": "https://example.org/manage" } });
+        self.request(json!({ "intents": [intent] }), vec![mail])
+    }
+
+    fn renewal_notice(self, revision: usize) -> Request {
+        let mail = self.revision_fact(revision);
+        let notice = json!({ "subscriptionId": "s3", "periodStart": "p1", "revision": revision, "email": mail.to,
+            "name": "Ada", "chargeAt": self.charge_at.to_string(), "plan": "Tea", "amount": "EUR 1",
+            "manageUrl": "https://example.org/manage", "cancelUrl": self.secret_link(revision) });
+        Request {
+            replaces: (0..revision).map(|earlier| self.revision_fact(earlier).name).collect(),
+            ..self.request(json!({ "notices": [notice] }), vec![mail])
         }
     }
 
@@ -201,69 +244,79 @@ impl RequestBuilder {
     }
 
     /// Builds the fact for this way's mail at index `at` (0 to 2). Its intent has the same key, whichever app sends it.
-    fn mail(self, at: usize, revision: usize, family: &'static str) -> Fact {
-        let number = FACTS_FROM + 3 * self.way as u32 + at as u32;
-        // Revision 0 is `person` for the shop and `Person` for the blog; revision 1 is `pErson` and `peRson`.
-        let mut word = "person".to_owned();
-        if let Some(capital) = (2 * revision + usize::from(self.is_from_blog)).checked_sub(1) {
-            word[capital..=capital].make_ascii_uppercase();
-        }
-        // Only `example.org` is on the allow list.
-        let domain = if self.mails[at].is_allowed { "org" } else { "net" };
-        let mut fact = Fact::new(number, family);
-        fact.name = format!("{:?} {at} of the {}", self.way, self.app());
-        fact.to = format!("{MARKER}.{word}.{number}@example.{domain}");
+    fn base_fact(self, at: usize, family: &'static str) -> Fact {
+        let mut fact = Fact::new(self.fact_number(at), family);
+        fact.name = self.fact_name(at);
+        fact.to = self.address(at, 0);
         fact.intent["to"] = json!([fact.to]);
         fact
     }
 
+    const fn fact_number(self, at: usize) -> u32 {
+        FACTS_FROM + 3 * self.way as u32 + at as u32
+    }
+
+    fn fact_name(self, at: usize) -> String {
+        format!("{:?} {at} of the {}", self.way, self.app())
+    }
+
+    fn address(self, at: usize, revision: usize) -> String {
+        let spellings = if self.is_from_blog {
+            BLOG_SPELLINGS
+        } else {
+            SHOP_SPELLINGS
+        };
+        // Only `example.org` is on the allow list.
+        let domain = if self.mails[at].is_allowed {
+            "example.org"
+        } else {
+            "example.net"
+        };
+        format!("{MARKER}.{}.{}@{domain}", spellings[revision], self.fact_number(at))
+    }
+
     /// Builds a fact with its drawn sender, and possibly a large file or two reply addresses.
-    fn intent(self, at: usize, family: &'static str) -> Fact {
-        let mut fact = self.mail(at, 0, family);
-        let MailOptions { from, is_special, .. } = self.mails[at];
+    fn intent_fact(self, at: usize, family: &'static str) -> Fact {
+        let mut fact = self.base_fact(at, family);
+        let MailOptions { from, has_extra, .. } = self.mails[at];
         fact.intent["from"] = json!(from);
-        if is_special && family == "report" {
+        if has_extra && family == "report" {
             let large = Bytes::from(&[7; SMALL_FILE_BYTES_MAX + 1][..]);
             fact.intent["attachments"][0]["content"] = large.base64_pieces().collect::<String>().into();
-        } else if is_special {
+        } else if has_extra {
             fact.intent["replyTo"] = two_addresses();
         }
         fact
     }
 
     /// Builds a fact whose request has Resend's format.
-    fn email(self, at: usize) -> Fact {
+    fn resend_fact(self, at: usize) -> Fact {
         // Only the notice's name and recipient matter here. Its family (mail type) and intent are replaced.
-        let mut fact = self.mail(at, 0, "notice");
-        let MailOptions { from, is_special, .. } = self.mails[at];
+        let mut fact = self.base_fact(at, "notice");
+        let MailOptions { from, has_extra, .. } = self.mails[at];
         fact.family = "emails";
         fact.intent = json!({ "from": from, "to": [fact.to], "subject": "News", "text": "Good news." });
-        if is_special {
+        if has_extra {
             fact.intent["reply_to"] = two_addresses();
         }
         fact
     }
 
-    /// One revision of a renewal notice with a link of its own, as an intent or for the flow.
-    fn notice(self, revision: usize) -> Request {
-        let mut mail = self.mail(0, revision, "notice");
-        let name = mail.name.clone();
-        let named = |revision| format!("{name} revision {revision}");
-        (mail.name, mail.family) = (named(revision), SECRET_FAMILY);
-        let link = format!("{LINK}{MARKER}.{}.{revision}.", self.app());
-        let (at, manage) = (self.charge_at.to_string(), "https://example.org/manage");
-        if self.way == Way::Revisions {
-            let intent = json!({ "family": SECRET_FAMILY, "to": mail.to, "revision": revision, "businessAt": at,
-                "key": { "subscriptionId": "s2", "periodStart": "p1", "kind": "t72" }, "secret": { "cancelUrl": link },
-                "data": { "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1", "manageUrl": manage } });
-            return self.request(json!({ "intents": [intent] }), vec![mail]);
+    /// Builds the fact for one revision of a renewal notice.
+    fn revision_fact(self, revision: usize) -> Fact {
+        let to = self.address(0, revision);
+        let mut fact = self.base_fact(0, "notice");
+        fact.intent["to"] = json!([to]);
+        Fact {
+            name: format!("{} revision {revision}", self.fact_name(0)),
+            family: SECRET_FAMILY,
+            to,
+            ..fact
         }
-        let notice = json!({ "subscriptionId": "s3", "periodStart": "p1", "revision": revision, "email": mail.to,
-            "name": "Ada", "chargeAt": at, "plan": "Tea", "amount": "EUR 1", "manageUrl": manage, "cancelUrl": link });
-        Request {
-            replaces: (0..revision).map(named).collect(),
-            ..self.request(json!({ "notices": [notice] }), vec![mail])
-        }
+    }
+
+    fn secret_link(self, revision: usize) -> String {
+        format!("{LINK}{MARKER}.{}.{revision}.", self.app())
     }
 }
 

@@ -23,6 +23,7 @@ use crate::oracle::Role;
 use crate::report::Invariant::{D1, D2, I1, I5};
 use crate::setting::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::sim::Sim;
+use crate::store::OutboxRow;
 
 /// The most attempts that a caller makes for one request.
 const ATTEMPTS_MAX: u32 = 4;
@@ -46,6 +47,21 @@ impl Seen {
     }
 }
 
+/// How a request reaches the Worker.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Route {
+    /// The app posts it to its usual endpoint.
+    Api,
+    /// The app posts it to `/v1/replays`.
+    Replay,
+    /// A visitor's browser posts the form.
+    WebPage,
+    /// The app writes it into the database.
+    Letterbox,
+}
+
+struct TryAgain;
+
 /// One attempt at a request.
 struct Attempt<'a> {
     sim: &'a Sim,
@@ -58,62 +74,93 @@ struct Attempt<'a> {
 
 /// Sends a request, retries it after a 5xx or a lost response, and checks the response.
 pub async fn call(sim: &Rc<Sim>, request: &Request) {
-    let is_recorded = |mail: &Fact| sim.oracle.row_of(&mail.name).is_some();
-    // Count a repeated request for the coverage report.
-    if request.mails.iter().all(is_recorded) {
+    if request.mails.iter().all(|mail| is_recorded(sim, mail)) {
         sim.oracle.report().event(WAYS[request.way as usize].1);
     }
-    // Sometimes use an alternative route to the same mail: a replay, a web page's form, or HTTP instead of the
-    // letterbox.
-    let is_other_way = sim.choices.chance(SUBJECT, 300);
-    let first = &request.mails[0];
-    if request.way == Way::Letterbox && !(is_other_way && is_recorded(first)) {
-        let id = format!("letter-at-{}", sim.now());
-        if !is_recorded(first) {
-            sim.seen.new_letterbox_rows.borrow_mut().insert(id.clone());
-        }
-        return letterbox::put(sim, first, &id, false).await;
+    let route = draw_route(sim, request);
+    if route == Route::Letterbox {
+        return write_letterbox_row(sim, &request.mails[0]).await;
     }
     // `Way::Decision` accepts a person's application to a programme, so that person's form must be submitted first.
-    let mut has_applied = request.way != Way::Decision;
+    let mut needs_application = request.way == Way::Decision;
     for attempt in 0..ATTEMPTS_MAX {
-        if !has_applied {
-            let form = build_post(sim, request, is_other_way, "/v1/flows/applications", &request.body);
-            has_applied = matches!(send_request(sim, Role::Intake, &form).await, Some((202, _)));
+        if needs_application && submit_application(sim, request, route).await.is_ok() {
+            needs_application = false;
         }
-        let this = Attempt {
-            sim,
-            request,
-            deployment: sim.setting.deployed_at(sim.now()).expect("the run deploys"),
-            asked_at: sim.now(),
-            recorded: request.mails.iter().map(is_recorded).collect(),
-        };
-        if has_applied {
-            match send_request(sim, Role::Intake, &build_request(sim, request, is_other_way)).await {
-                Some((..300, response)) => return this.check_acceptance(&response),
-                Some((status @ ..500, response)) => {
-                    return this.check_refusal(status, &response["code"], 0..request.mails.len());
-                }
-                _ => {}
-            }
+        if !needs_application && send_and_check(sim, request, route).await.is_ok() {
+            return;
         }
         sim.kernel.sleep(1_000 << attempt).await;
     }
 }
 
+fn is_recorded(sim: &Sim, mail: &Fact) -> bool {
+    sim.oracle.row_of(&mail.name).is_some()
+}
+
+/// Three times in ten, picks the alternative route to the same mail, if there is one.
+fn draw_route(sim: &Sim, request: &Request) -> Route {
+    let (usual, alternative) = match request.way {
+        Way::Intents | Way::Revisions => (Route::Api, Route::Replay),
+        Way::Pledge | Way::Demo | Way::Decision => (Route::Api, Route::WebPage),
+        Way::Letterbox if is_recorded(sim, &request.mails[0]) => (Route::Letterbox, Route::Api),
+        Way::Letterbox => (Route::Letterbox, Route::Letterbox),
+        Way::Email | Way::StrictBatch | Way::PermissiveBatch | Way::Invitations | Way::Renewals => {
+            (Route::Api, Route::Api)
+        }
+    };
+    if sim.choices.chance(SUBJECT, 300) {
+        alternative
+    } else {
+        usual
+    }
+}
+
+async fn write_letterbox_row(sim: &Rc<Sim>, mail: &Fact) {
+    let id = format!("letter-at-{}", sim.now());
+    if !is_recorded(sim, mail) {
+        sim.seen.new_letterbox_rows.borrow_mut().insert(id.clone());
+    }
+    letterbox::put(sim, mail, &id, false).await;
+}
+
+async fn submit_application(sim: &Rc<Sim>, request: &Request, route: Route) -> Result<(), TryAgain> {
+    let form = build_post(sim, request, route, "/v1/flows/applications", &request.body);
+    match send_request(sim, Role::Intake, &form).await {
+        Some((202, _)) => Ok(()),
+        _ => Err(TryAgain),
+    }
+}
+
+async fn send_and_check(sim: &Rc<Sim>, request: &Request, route: Route) -> Result<(), TryAgain> {
+    let attempt = Attempt {
+        sim,
+        request,
+        deployment: sim.setting.deployed_at(sim.now()).expect("the run deploys"),
+        asked_at: sim.now(),
+        recorded: request.mails.iter().map(|mail| is_recorded(sim, mail)).collect(),
+    };
+    match send_request(sim, Role::Intake, &build_request(sim, request, route)).await {
+        Some((..300, response)) => attempt.check_acceptance(&response),
+        Some((status @ ..500, response)) => attempt.check_refusal(status, &response["code"], 0..request.mails.len()),
+        _ => return Err(TryAgain),
+    }
+    Ok(())
+}
+
 /// Builds the HTTP request for the endpoint that `request.way` names.
-fn build_request(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
-    let to = |path: &str| build_post(sim, request, false, path, &request.body);
-    let form = |path| build_post(sim, request, is_other_way, path, &request.body);
+fn build_request(sim: &Sim, request: &Request, route: Route) -> SimRequest {
+    let to = |path: &str| build_post(sim, request, Route::Api, path, &request.body);
+    let form = |path| build_post(sim, request, route, path, &request.body);
     let keyed = |path, key| SimRequest {
         idempotency_key: Some(key),
         is_permissive: request.way == Way::PermissiveBatch,
         ..to(path)
     };
     match request.way {
-        Way::Intents | Way::Revisions if is_other_way => {
+        Way::Intents | Way::Revisions if route == Route::Replay => {
             let replay = json!({ "batch": "again", "intents": request.body["intents"] });
-            build_post(sim, request, false, "/v1/replays", &replay)
+            build_post(sim, request, route, "/v1/replays", &replay)
         }
         Way::Intents | Way::Revisions | Way::Letterbox => to("/v1/intents"),
         Way::Email => keyed("/emails", "one"),
@@ -130,8 +177,9 @@ fn build_request(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest
     }
 }
 
-/// Builds a POST with the app's current token or, if `by_page`, with a web page's origin and no token.
-fn build_post(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> SimRequest {
+/// Builds a POST with the app's current token, or with a web page's origin and no token.
+fn build_post(sim: &Sim, request: &Request, route: Route, path: &str, body: &Json) -> SimRequest {
+    let by_page = route == Route::WebPage;
     let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
     let token = if request.is_from_blog {
         Some("Bearer blog")
@@ -149,12 +197,11 @@ fn build_post(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Js
 }
 
 impl Attempt<'_> {
-    /// Checks a successful response. The field that holds the mails' ids depends on the endpoint.
+    /// Checks a successful response.
     fn check_acceptance(&self, response: &Json) {
         let (sim, request) = (self.sim, self.request);
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
-        let lists = ["intents", "data", "mails", "colleagues", "notices"];
-        let list = lists.iter().find_map(|name| response[name].as_array());
+        let list = listed_mails(response);
         let mut items = match list {
             Some(list) => list.as_slice(),
             None if is_form => &[],
@@ -221,8 +268,8 @@ impl Attempt<'_> {
         let has_reason = repeats_first_errors
             || self.deployment.may_refuse(!request.is_from_blog)
             || request.mails[mails.clone()].iter().any(is_unsupported_by_cloudflare);
-        // All these mails were already recorded, so no setting justifies the refusal.
-        if !self.recorded[mails].contains(&false) {
+        let were_all_recorded = self.recorded[mails].iter().all(|was_recorded| *was_recorded);
+        if were_all_recorded {
             oracle.report_violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
         } else if status == 409 || !has_reason {
             oracle.report_violation(I1, format!("{name} is right, and was refused with {status} {code}"));
@@ -232,48 +279,67 @@ impl Attempt<'_> {
     }
 }
 
-/// The final checks: no notice was sent after its correction, no mail was dropped without a reason, and none has the
-/// other app's link.
+/// The list of mails in a response, for which each endpoint has its own name.
+fn listed_mails(response: &Json) -> Option<&Vec<Json>> {
+    let names = ["intents", "data", "mails", "colleagues", "notices"];
+    names.iter().find_map(|name| response[name].as_array())
+}
+
+/// Checks every recorded mail at the end of the run.
 pub fn end(sim: &Sim) {
-    let (oracle, requests) = (&sim.oracle, &sim.setting.deploys.requests);
-    // Whether an app or an operator tried to cancel mails in this run, which excuses any canceled mail.
-    let manual_cancels =
-        ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
-    for (request, mail) in requests
-        .iter()
-        .flat_map(|one| one.mails.iter().map(move |mail| (one, mail)))
-    {
-        let Some(row) = oracle.row_of(&mail.name) else { continue };
-        if let Some(at) = sim.seen.corrected.borrow().get(&mail.name) {
-            oracle.report().checked(D2);
-            if oracle.last_call(&row) > *at {
-                oracle.report_violation(D2, format!("{} goes out after its correction", mail.name));
+    for request in &sim.setting.deploys.requests {
+        for mail in &request.mails {
+            if let Some(row) = sim.oracle.row_of(&mail.name) {
+                check_not_sent_after_correction(sim, mail, &row);
+                check_not_dropped(sim, mail, &row);
+                check_has_own_link(sim, request, mail, &row);
             }
         }
-        let corrects =
-            |other: &Request| other.replaces.contains(&mail.name) && oracle.row_of(&other.mails[0].name).is_some();
+    }
+}
+
+fn check_not_sent_after_correction(sim: &Sim, mail: &Fact, row: &OutboxRow) {
+    let oracle = &sim.oracle;
+    if let Some(corrected_at) = sim.seen.corrected.borrow().get(&mail.name) {
+        oracle.report().checked(D2);
+        if oracle.last_call(row) > *corrected_at {
+            oracle.report_violation(D2, format!("{} goes out after its correction", mail.name));
+        }
+    }
+}
+
+fn check_not_dropped(sim: &Sim, mail: &Fact, row: &OutboxRow) {
+    let is_lost = match row.status.as_str() {
+        "canceled" => !may_be_canceled(sim, mail, row),
+        // Recorded but deliberately not sent, which is configured for only these two mail types.
+        "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
         // The other states wait for an operator, or are covered by other invariants.
-        let is_lost = match row.status.as_str() {
-            "canceled" => {
-                let is_replaced = row.cause == "replaced_by_copy"
-                    && oracle
-                        .rows()
-                        .values()
-                        .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
-                !manual_cancels.contains(&true) && !requests.iter().any(corrects) && !is_replaced
-            }
-            // Recorded but deliberately not sent, which is configured for only these two mail types.
-            "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
-            _ => false,
-        };
-        if is_lost {
-            oracle.report_violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
-        }
-        if oracle
-            .link_of(&row.id)
-            .is_some_and(|link| link.contains(".blog.") != request.is_from_blog)
-        {
-            oracle.report_violation(I5, format!("{} has the other app's link", mail.name));
-        }
+        _ => false,
+    };
+    if is_lost {
+        sim.oracle
+            .report_violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
+    }
+}
+
+fn may_be_canceled(sim: &Sim, mail: &Fact, row: &OutboxRow) -> bool {
+    let has_occurred = |situation| sim.oracle.report().events.contains_key(situation);
+    let corrects_it = |request: &Request| request.replaces.contains(&mail.name) && is_recorded(sim, &request.mails[0]);
+    let has_copy = sim
+        .oracle
+        .rows()
+        .values()
+        .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
+    has_occurred("producer: cancels")
+        || has_occurred("operator: purges")
+        || sim.setting.deploys.requests.iter().any(corrects_it)
+        || (row.cause == "replaced_by_copy" && has_copy)
+}
+
+fn check_has_own_link(sim: &Sim, request: &Request, mail: &Fact, row: &OutboxRow) {
+    let link = sim.oracle.link_of(&row.id);
+    if link.is_some_and(|link| link.contains(".blog.") != request.is_from_blog) {
+        sim.oracle
+            .report_violation(I5, format!("{} has the other app's link", mail.name));
     }
 }

@@ -9,13 +9,12 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use super::SUBJECT;
-use crate::rate_limited::Buckets;
 use crate::report::Invariant::L5;
 use crate::run::run_until_finished;
 use crate::schedule::{self, TICK_MS};
 use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
-use crate::{callers, group_commit, pausing, recovery, scenes, urgent};
+use crate::{callers, group_commit, pausing, recovery, scenes};
 
 /// The family that has `pause_on_bounces`. Only this scenario submits mails of it.
 pub(super) const FAMILY: &str = "announcement";
@@ -26,29 +25,38 @@ const RUNS_PERMILLE: u32 = 400;
 const MAILS_MIN: u32 = 50;
 const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
 
+// The numbers that identify the scenario's mails.
+const THRESHOLD_MAIL: Range<u32> = 5_000..5_001;
+const MAILS_BELOW_THRESHOLD: Range<u32> = THRESHOLD_MAIL.end..THRESHOLD_MAIL.start + MAILS_MIN;
+const MAILS_OF_OTHER_FAMILY: Range<u32> = 5_100..5_102;
+const MAILS_DURING_PAUSE: Range<u32> = 5_200..5_202;
+
+/// What the family lacks for a pause at first.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shortfall {
+    OneMail,
+    OneEvent,
+}
+
 pub fn play(sim: &Rc<Sim>) {
     let (setting, choices) = (&sim.setting, &sim.choices);
-    // `pause_on_bounces` is set only in runs that test sending limits, whose successive values are in `stages`. The
-    // provider must send events, and the run must have none of the three slow rate limits.
-    let is_possible = !setting.stages.is_empty()
-        && ["resend", "cloudflare"].contains(&setting.profile.provider())
-        && ![Buckets::Domain, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
+    let provider_sends_events = ["resend", "cloudflare"].contains(&setting.profile.provider());
+    let is_possible = setting.has_sending_limits() && provider_sends_events && !setting.has_slow_rate_limit();
     if !is_possible || recovery::has_other_delays(sim) || !choices.chance(SUBJECT, RUNS_PERMILLE) {
         return;
     }
     sim.note(|| "mails that bounce".to_owned());
     sim.webhooks.stop_random_events();
     let (event_type, events_min) = choices.one(SUBJECT, &EVENTS_MIN);
-    // 49 mails of the family, and two of another. The numbers only identify mails; 5,000 is kept for the 50th.
-    let (family_mails, others) = (
-        submit(sim, 5_001..5_000 + MAILS_MIN),
-        urgent::facts(5_100..5_102, PLAIN_FAMILY),
-    );
-    callers::submit_new(sim, &others);
-    // Stay one mail or one event short. Another family's mails, and a duplicate event, must not count.
-    let lacks_a_mail = choices.chance(SUBJECT, 500);
-    if !lacks_a_mail {
-        submit(sim, 5_000..5_001);
+    let family_mails = submit(sim, MAILS_BELOW_THRESHOLD);
+    let unrelated_mails = scenes::submit(sim, MAILS_OF_OTHER_FAMILY, PLAIN_FAMILY);
+    let shortfall = if choices.chance(SUBJECT, 500) {
+        Shortfall::OneMail
+    } else {
+        Shortfall::OneEvent
+    };
+    if shortfall == Shortfall::OneEvent {
+        submit(sim, THRESHOLD_MAIL);
     }
     run_until_finished(sim);
     // Give up if a mail went to a provider that sends no events.
@@ -58,32 +66,50 @@ pub fn play(sim: &Rc<Sim>) {
     {
         return;
     }
-    // With 49 mails, send enough events; with 50, one too few. The first event is sent twice.
-    let (first, rest) = family_mails.split_at(events_min - usize::from(!lacks_a_mail));
-    send_events_and_tick(sim, &[first, &first[..1], &others].concat(), event_type);
+    let first_events = match shortfall {
+        Shortfall::OneMail => events_min,
+        Shortfall::OneEvent => events_min - 1,
+    };
+    let mut without_event = family_mails.into_iter();
+    let mut next_mails = |count| Vec::from_iter(without_event.by_ref().take(count));
+    stay_below_threshold(sim, &next_mails(first_events), &unrelated_mails, event_type);
+    reach_threshold(sim, &next_mails(1), event_type);
+    lift_pause(sim, &next_mails(events_min), event_type);
+}
+
+/// Sends an event about each of `mails`. A duplicate event, and those about another family's mails, must not count.
+fn stay_below_threshold(sim: &Rc<Sim>, mails: &[Fact], unrelated_mails: &[Fact], event_type: &'static str) {
+    let duplicate = &mails[..1];
+    send_events_and_tick(sim, &[mails, duplicate, unrelated_mails].concat(), event_type);
     check_family(sim, Expected::Sending, event_type);
-    // Add the 50th mail (a harmless repetition if it exists) and one more event.
-    submit(sim, 5_000..5_001);
+}
+
+/// Makes up either shortfall: submits the last mail, which is harmless if it exists, and sends events about `mails`.
+fn reach_threshold(sim: &Rc<Sim>, mails: &[Fact], event_type: &'static str) {
+    submit(sim, THRESHOLD_MAIL);
     run_until_finished(sim);
-    send_events_and_tick(sim, &rest[..1], event_type);
+    send_events_and_tick(sim, mails, event_type);
     check_family(sim, Expected::Paused, event_type);
     sim.oracle.report().event("bounces: a family was paused");
-    // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
-    submit(sim, 5_200..5_202);
+    // Other invariants check that these mails wait during the pause and are sent eventually.
+    submit(sim, MAILS_DURING_PAUSE);
     send_events_and_tick(sim, &[], event_type);
     check_family(sim, Expected::Paused, event_type);
-    // After the lift, even enough new events about the earlier mails must not pause the family again.
+}
+
+/// Lifts the pause. New events about `earlier_mails` must not pause the family again, however many they are.
+fn lift_pause(sim: &Rc<Sim>, earlier_mails: &[Fact], event_type: &'static str) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
-    send_events_and_tick(sim, &rest[1..=events_min], event_type);
+    send_events_and_tick(sim, earlier_mails, event_type);
     check_family(sim, Expected::Sending, event_type);
     run_until_finished(sim);
 }
 
 /// Submits one mail of `FAMILY` for each number. They are built as notices, whose requests have the same shape.
 fn submit(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
-    let mut facts = urgent::facts(numbers, "notice");
+    let mut facts = Fact::numbered(numbers, "notice");
     for fact in &mut facts {
         (fact.family, fact.intent["family"]) = (FAMILY, FAMILY.into());
     }

@@ -8,6 +8,7 @@ mod broker;
 mod database;
 mod file_store;
 mod mailer;
+mod model_call;
 pub mod ses;
 pub mod smtp;
 mod webhook;
@@ -17,6 +18,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use sealpost::config::Config;
+use sealpost::config::policy::Policy;
 use sealpost::db::hrana::Repeating;
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
@@ -53,9 +55,8 @@ pub struct Worker {
     isolate: u64,
     /// The settings when the invocation began, in runs that deploy changed settings.
     deployed: Option<Deployment>,
-    /// The values of `max_per_recipient` and `per_day` when the invocation began. Each deployment of these limits is
-    /// called a stage.
-    stage: Option<Stage>,
+    /// The values of `max_per_recipient` and `per_day` when the invocation began.
+    limits: Option<Stage>,
     /// The simulated connection, inside the Worker's real retry layer (`Repeating`) and the planted bug's hooks.
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
@@ -67,7 +68,7 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Starts an invocation, and records with the oracle which fallback, families (mail types) and limits it has.
+    /// Starts an invocation.
     pub fn new(sim: &Rc<Sim>, role: Role, instance: Instance) -> Self {
         let who = Who {
             role,
@@ -79,48 +80,26 @@ impl Worker {
             who,
         };
         let config = sim.config(instance.program);
-        if config.providers.fallback.is_some() {
-            sim.oracle.record_fallback(who);
-        }
         let deployed = sim.setting.deployed_at(sim.now());
-        let policy = deployed.map_or(config.policy, |deployment| deployment.policy(config.policy));
-        sim.oracle.record_missing_families(who, policy);
-        let stage = sim.setting.stage_at(sim.now());
-        if let Some(stage) = stage {
-            sim.oracle.record_limits(who, sim.now(), stage);
-        }
-        // `setting.whole` has the run's defaults for the file store and the allow list. A deployment overrides them.
-        let has_store = deployed.map_or(sim.setting.whole.has_store, |deployment| deployment.has_store);
-        let exchange = SimDatabase {
+        let limits = sim.setting.stage_at(sim.now());
+        let features = Features::of(sim, instance.program, deployed);
+        record_invocation(sim, who, config, features.policy, limits);
+        let connection = SimDatabase {
             sim: Rc::clone(sim),
             who,
             timeout: ms(config.timing.database_timeout),
         };
         Self {
             database: super::planted::Database::new(
-                Repeating::over(exchange, clock.clone()),
+                Repeating::over(connection, clock.clone()),
                 sim.planted,
                 SimBroker {
                     sim: Rc::clone(sim),
                     who,
                 },
             ),
-            mailer: SimMailer {
-                sim: Rc::clone(sim),
-                who,
-                scope: config.provider_scope.clone(),
-                sender: &config.sender.from,
-                primary_and_fallback: config
-                    .providers
-                    .fallback
-                    .map(|fallback| [config.providers.usual, fallback]),
-                policy,
-                is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |deployment| {
-                    deployment.is_restricted
-                }),
-                timeout: ms(config.timing.provider_timeout),
-            },
-            file_store: has_store.then(|| {
+            mailer: SimMailer::new(sim, who, config, &features),
+            file_store: features.has_store.then(|| {
                 Files(SimFileStore {
                     sim: Rc::clone(sim),
                     who,
@@ -137,9 +116,8 @@ impl Worker {
             },
             clock,
             program: instance.program,
-            // Deployments with different limits never share an isolate, so the stage's number goes into the high bits.
-            isolate: instance.group + stage.map_or(0, |stage| u64::from(stage.number) << 32),
-            stage: stage.cloned(),
+            isolate: isolate_id(instance, limits),
+            limits: limits.cloned(),
             deployed: deployed.cloned(),
             sim: Rc::clone(sim),
             who,
@@ -147,7 +125,7 @@ impl Worker {
     }
 
     pub fn config(&self) -> Config {
-        build_config(&self.sim, self.program, self.deployed.as_ref(), self.stage.as_ref())
+        build_config(&self.sim, self.program, self.deployed.as_ref(), self.limits.as_ref())
     }
 
     pub fn broker(&self) -> SimBroker {
@@ -158,11 +136,53 @@ impl Worker {
     }
 }
 
+/// The settings of an invocation that a deployment can override.
+struct Features {
+    /// The families (mail types).
+    policy: &'static Policy,
+    has_store: bool,
+    is_restricted: bool,
+}
+
+impl Features {
+    fn of(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Self {
+        let policy = sim.config(program).policy;
+        match deployed {
+            Some(deployment) => Self {
+                policy: deployment.policy(policy),
+                has_store: deployment.has_store,
+                is_restricted: deployment.is_restricted,
+            },
+            None => Self {
+                policy,
+                has_store: sim.setting.whole.has_store,
+                is_restricted: sim.setting.whole.restricts(program),
+            },
+        }
+    }
+}
+
+/// Tells the oracle which fallback provider, families and limits an invocation has.
+fn record_invocation(sim: &Sim, who: Who, config: &Config, policy: &'static Policy, limits: Option<&Stage>) {
+    if config.providers.fallback.is_some() {
+        sim.oracle.record_fallback(who);
+    }
+    sim.oracle.record_missing_families(who, policy);
+    if let Some(limits) = limits {
+        sim.oracle.record_limits(who, sim.now(), limits);
+    }
+}
+
+/// Combines the instance and the deployment of limits into one number, because a change of either starts a new isolate.
+fn isolate_id(instance: Instance, limits: Option<&Stage>) -> u64 {
+    let deployment_number = limits.map_or(0, |limits| u64::from(limits.number));
+    (deployment_number << 32) + instance.group
+}
+
 /// Builds an invocation's configuration from its version's settings, the run's features and the planted bug.
-fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
+fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, limits: Option<&Stage>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
-    // `restricts` is true if this version has an allow list of recipients.
     if sim.setting.whole.restricts(program) {
         config.allowed.clone_from(&RESTRICTED.allowed);
     }
@@ -170,8 +190,8 @@ fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, stag
     if let Some(deployed) = deployed {
         deployed.configure(&mut config);
     }
-    if let Some(stage) = stage {
-        stage.configure(&mut config);
+    if let Some(limits) = limits {
+        limits.configure(&mut config);
     }
     (sim.planted.config)(&mut config);
     config

@@ -8,11 +8,11 @@ use serde_json::{Value as Json, json};
 use super::mailer::SimMailer;
 use crate::oracle::CallId;
 use crate::script::Scripted;
-use Act::{Cut, Error, Hang};
+use Failure::{Cut, Error, Hang};
 
 /// A way in which SES fails. For a cut or hanging connection, the flag says whether SES accepted the mail first.
 #[derive(Clone, Copy)]
-pub enum Act {
+pub enum Failure {
     /// A status, a name, and a message in which `FROM` and `TO` stand for the addresses.
     Error(u16, &'static str, &'static str),
     Cut {
@@ -23,30 +23,60 @@ pub enum Act {
     },
 }
 
-/// Maps the simulation's generic fault kinds to a name for the report and a behaviour of SES. Kinds that SES lacks,
-/// such as `OkHtml`, are reused for unrelated faults that only SES has.
+impl Failure {
+    const fn accepts_mail(self) -> bool {
+        match self {
+            Error(..) => false,
+            Cut { accepts } | Hang { accepts } => accepts,
+        }
+    }
+}
+
+pub struct SesFault {
+    /// The name in the trace and the coverage report.
+    pub name: &'static str,
+    /// Runs draw the same fault kinds for every provider. Those that SES lacks select faults that only SES has.
+    drawn_as: &'static [Kind],
+    failure: Failure,
+}
+
 #[rustfmt::skip]
-pub const FAULTS: [(&[Kind], &str, Act); 14] = [
-    (&[Kind::InvalidKey], "ses: wrong key", Error(403, "UnrecognizedClientException", "The security token is invalid.")),
-    (&[Kind::UnverifiedDomain], "ses: sender not verified", Error(400, "MessageRejected",
-        "Email address is not verified. The following identities failed the check in region EU-WEST-1: FROM")),
-    (&[Kind::Conflict, Kind::ConflictHtml], "ses: sandbox", Error(400, "MessageRejected",
-        "Email address is not verified. The following identities failed the check in region EU-WEST-1: TO")),
-    (&[Kind::RateLimit], "ses: too fast", Error(429, "TooManyRequestsException", "Maximum sending rate exceeded.")),
-    (&[Kind::DailyQuota], "ses: the day's quota", Error(429, "TooManyRequestsException", "Daily message quota exceeded.")),
-    (&[Kind::MonthlyQuota, Kind::OkHtml], "ses: rejected in unknown words", Error(400, "MessageRejected", "Your tenant is under review.")),
-    (&[Kind::InProgress, Kind::OkNullId], "ses: an unknown error", Error(400, "AllowanceException", "None is left.")),
-    (&[Kind::OkWithoutId], "ses: sending paused", Error(400, "SendingPausedException", "Sending is paused.")),
-    (&[Kind::Refuse], "ses: a virus", Error(400, "MessageRejected", "Message contains a virus.")),
-    (&[Kind::ServiceUnavailable, Kind::InternalError, Kind::BadGatewayHtml], "ses: 503", Error(503, "ServiceUnavailable", "")),
-    (&[Kind::RefuseConnection, Kind::NoContent], "ses: connection refused", Cut { accepts: false }),
-    (&[Kind::AcceptThenDrop, Kind::TruncatedJson], "ses: accepted, connection cut", Cut { accepts: true }),
-    (&[Kind::Stall, Kind::StallAfterHeaders], "ses: never answered", Hang { accepts: false }),
-    (&[Kind::AcceptThenStall, Kind::StallBodyAccepted, Kind::HoldAccepted, Kind::Slow], "ses: accepted, never answered", Hang { accepts: true }),
+pub const FAULTS: [SesFault; 14] = [
+    SesFault { name: "ses: wrong key", drawn_as: &[Kind::InvalidKey],
+        failure: Error(403, "UnrecognizedClientException", "The security token is invalid.") },
+    SesFault { name: "ses: sender not verified", drawn_as: &[Kind::UnverifiedDomain],
+        failure: Error(400, "MessageRejected",
+            "Email address is not verified. The following identities failed the check in region EU-WEST-1: FROM") },
+    SesFault { name: "ses: sandbox", drawn_as: &[Kind::Conflict, Kind::ConflictHtml],
+        failure: Error(400, "MessageRejected",
+            "Email address is not verified. The following identities failed the check in region EU-WEST-1: TO") },
+    SesFault { name: "ses: too fast", drawn_as: &[Kind::RateLimit],
+        failure: Error(429, "TooManyRequestsException", "Maximum sending rate exceeded.") },
+    SesFault { name: "ses: the day's quota", drawn_as: &[Kind::DailyQuota],
+        failure: Error(429, "TooManyRequestsException", "Daily message quota exceeded.") },
+    SesFault { name: "ses: rejected in unknown words", drawn_as: &[Kind::MonthlyQuota, Kind::OkHtml],
+        failure: Error(400, "MessageRejected", "Your tenant is under review.") },
+    SesFault { name: "ses: an unknown error", drawn_as: &[Kind::InProgress, Kind::OkNullId],
+        failure: Error(400, "AllowanceException", "None is left.") },
+    SesFault { name: "ses: sending paused", drawn_as: &[Kind::OkWithoutId],
+        failure: Error(400, "SendingPausedException", "Sending is paused.") },
+    SesFault { name: "ses: a virus", drawn_as: &[Kind::Refuse],
+        failure: Error(400, "MessageRejected", "Message contains a virus.") },
+    SesFault { name: "ses: 503", drawn_as: &[Kind::ServiceUnavailable, Kind::InternalError, Kind::BadGatewayHtml],
+        failure: Error(503, "ServiceUnavailable", "") },
+    SesFault { name: "ses: connection refused", drawn_as: &[Kind::RefuseConnection, Kind::NoContent],
+        failure: Cut { accepts: false } },
+    SesFault { name: "ses: accepted, connection cut", drawn_as: &[Kind::AcceptThenDrop, Kind::TruncatedJson],
+        failure: Cut { accepts: true } },
+    SesFault { name: "ses: never answered", drawn_as: &[Kind::Stall, Kind::StallAfterHeaders],
+        failure: Hang { accepts: false } },
+    SesFault { name: "ses: accepted, never answered",
+        drawn_as: &[Kind::AcceptThenStall, Kind::StallBodyAccepted, Kind::HoldAccepted, Kind::Slow],
+        failure: Hang { accepts: true } },
 ];
 
 /// The response to a health check, which is a request without a recipient.
-const NO_RECIPIENT: Act = Error(400, "BadRequestException", "Missing required header 'To'.");
+const NO_RECIPIENT: Failure = Error(400, "BadRequestException", "Missing required header 'To'.");
 
 /// Handles one request. `call` is the oracle's id for it, or `None` for a health check. `scripted` lets a test crash
 /// the Worker just before or after the request takes effect.
@@ -66,19 +96,25 @@ pub(super) async fn exchange(
     let to = Vec::from_iter(lists.flatten().map(text));
     sim.kernel.sleep(sim.latency()).await;
     scripted.before(sim).await;
-    let fault = fault.and_then(|kind| FAULTS.iter().find(|(kinds, ..)| kinds.contains(&kind)));
-    let act = fault
-        .inspect(|(_, name, _)| mailer.record_fault(name))
-        .map(|(.., act)| *act);
+    let fault = fault.and_then(|kind| FAULTS.iter().find(|fault| fault.drawn_as.contains(&kind)));
+    if let Some(fault) = fault {
+        mailer.record_fault(fault.name);
+    }
     let id = format!("0102-{}-000000", call.unwrap_or_default());
-    // A real mail is accepted if there is no fault, or if the fault strikes only after acceptance.
-    if let (Some(call), None | Some(Cut { accepts: true } | Hang { accepts: true })) = (call, act) {
+    if let Some(call) = call
+        && fault.is_none_or(|fault| fault.failure.accepts_mail())
+    {
         sim.note(|| format!("the provider accepts {id}"));
         sim.oracle.check_acceptance(call, &to, &id);
     }
     scripted.after(sim).await;
     sim.response_delay(sim.latency()).await;
-    let (status, body) = match act.or(to.is_empty().then_some(NO_RECIPIENT)) {
+    let failure = match fault {
+        Some(fault) => Some(fault.failure),
+        None if to.is_empty() => Some(NO_RECIPIENT),
+        None => None,
+    };
+    let (status, body) = match failure {
         None => (200, json!({ "MessageId": id })),
         Some(Error(status, name, message)) => {
             let message = message

@@ -35,7 +35,7 @@ pub enum Step {
     Refused(&'static str),
     Data,
     /// The final dot of a mail that the server does not accept.
-    Dot,
+    DotNotAccepted,
     /// The final dot of a mail that the server has accepted.
     DotAccepted,
     Other,
@@ -51,35 +51,67 @@ pub enum Act {
     Late,
 }
 
-/// Maps each generic fault kind to a report name, a step and a behaviour. HTTP-only kinds are reused for SMTP-only
-/// faults.
+pub struct SmtpFault {
+    /// The name in the trace and the coverage report.
+    pub name: &'static str,
+    /// Runs draw the same fault kinds for every provider. Those that only HTTP has select faults that only SMTP has.
+    drawn_as: Kind,
+    step: Step,
+    act: Act,
+}
+
 #[rustfmt::skip]
-pub const FAULTS: [(Kind, &str, Step, Act); 25] = [
-    (Kind::RefuseConnection, "smtp: connection refused", Step::Greeting, Cut),
-    (Kind::ServiceUnavailable, "smtp: 421 at once", Step::Greeting, Say("421 4.3.2 Service not available")),
-    (Kind::BadGatewayHtml, "smtp: 421 to a recipient", Step::Recipient, Say("421 4.4.2 Closing the channel")),
-    (Kind::InvalidKey, "smtp: wrong password", Step::Login, Say("535 5.7.8 Authentication failed")),
-    (Kind::UnverifiedDomain, "smtp: sender refused", Step::Sender, Say("553 5.7.1 Sender address rejected: not owned by user")),
-    (Kind::RateLimit, "smtp: too fast", Step::Sender, Say("454 Throttling failure: Maximum sending rate exceeded")),
-    (Kind::DailyQuota, "smtp: the day's quota", Step::Data, Say("550 5.4.5 Daily user sending quota exceeded")),
-    (Kind::MonthlyQuota, "smtp: the hour's limit", Step::Dot, Say("554 5.7.1 sender is over 300 mails this hour")),
-    (Kind::OkWithoutId, "smtp: account not active", Step::Sender, Say("502 5.7.0 account awaits activation")),
-    (Kind::InProgress, "smtp: unknown words to a recipient", Step::Recipient, Say("550 Kontingent aufgebraucht")),
-    (Kind::HoldAccepted, "smtp: unknown words after the dot", Step::Dot, Say("554 Plafond atteint")),
-    (Kind::OkNullId, "smtp: 552 about a quota", Step::Dot, Say("552 the quota of your plan is used up")),
-    (Kind::OkHtml, "smtp: 450 about a quota", Step::Dot, Say("450 mail send quota exceeded")),
-    (Kind::InternalError, "smtp: 451 after the dot", Step::Dot, Say("451 service failure")),
-    (Kind::NoContent, "smtp: greylisted", Step::Recipient, Say("450 4.2.0 Greylisted, try again later")),
-    (Kind::Conflict, "smtp: sandbox", Step::Recipient, Say("554 5.7.1 Relay access denied")),
-    (Kind::Refuse, "smtp: a virus", Step::Dot, Say("554 5.7.1 Message rejected: virus found")),
-    (Kind::Stall, "smtp: hangs at the sender", Step::Sender, Hang),
-    (Kind::StallAfterHeaders, "smtp: hangs at DATA", Step::Data, Hang),
-    (Kind::ConflictHtml, "smtp: hangs after the dot", Step::Dot, Hang),
-    (Kind::StallBodyAccepted, "smtp: cut after the dot", Step::Dot, Cut),
-    (Kind::AcceptThenStall, "smtp: accepted, never answered", Step::DotAccepted, Hang),
-    (Kind::AcceptThenDrop, "smtp: accepted, connection cut", Step::DotAccepted, Cut),
-    (Kind::TruncatedJson, "smtp: accepted, reply garbled", Step::DotAccepted, Say("25")),
-    (Kind::Slow, "smtp: accepted, late reply", Step::DotAccepted, Late),
+pub const FAULTS: [SmtpFault; 25] = [
+    SmtpFault { name: "smtp: connection refused", drawn_as: Kind::RefuseConnection,
+        step: Step::Greeting, act: Cut },
+    SmtpFault { name: "smtp: 421 at once", drawn_as: Kind::ServiceUnavailable,
+        step: Step::Greeting, act: Say("421 4.3.2 Service not available") },
+    SmtpFault { name: "smtp: 421 to a recipient", drawn_as: Kind::BadGatewayHtml,
+        step: Step::Recipient, act: Say("421 4.4.2 Closing the channel") },
+    SmtpFault { name: "smtp: wrong password", drawn_as: Kind::InvalidKey,
+        step: Step::Login, act: Say("535 5.7.8 Authentication failed") },
+    SmtpFault { name: "smtp: sender refused", drawn_as: Kind::UnverifiedDomain,
+        step: Step::Sender, act: Say("553 5.7.1 Sender address rejected: not owned by user") },
+    SmtpFault { name: "smtp: too fast", drawn_as: Kind::RateLimit,
+        step: Step::Sender, act: Say("454 Throttling failure: Maximum sending rate exceeded") },
+    SmtpFault { name: "smtp: the day's quota", drawn_as: Kind::DailyQuota,
+        step: Step::Data, act: Say("550 5.4.5 Daily user sending quota exceeded") },
+    SmtpFault { name: "smtp: the hour's limit", drawn_as: Kind::MonthlyQuota,
+        step: Step::DotNotAccepted, act: Say("554 5.7.1 sender is over 300 mails this hour") },
+    SmtpFault { name: "smtp: account not active", drawn_as: Kind::OkWithoutId,
+        step: Step::Sender, act: Say("502 5.7.0 account awaits activation") },
+    SmtpFault { name: "smtp: unknown words to a recipient", drawn_as: Kind::InProgress,
+        step: Step::Recipient, act: Say("550 Kontingent aufgebraucht") },
+    SmtpFault { name: "smtp: unknown words after the dot", drawn_as: Kind::HoldAccepted,
+        step: Step::DotNotAccepted, act: Say("554 Plafond atteint") },
+    SmtpFault { name: "smtp: 552 about a quota", drawn_as: Kind::OkNullId,
+        step: Step::DotNotAccepted, act: Say("552 the quota of your plan is used up") },
+    SmtpFault { name: "smtp: 450 about a quota", drawn_as: Kind::OkHtml,
+        step: Step::DotNotAccepted, act: Say("450 mail send quota exceeded") },
+    SmtpFault { name: "smtp: 451 after the dot", drawn_as: Kind::InternalError,
+        step: Step::DotNotAccepted, act: Say("451 service failure") },
+    SmtpFault { name: "smtp: greylisted", drawn_as: Kind::NoContent,
+        step: Step::Recipient, act: Say("450 4.2.0 Greylisted, try again later") },
+    SmtpFault { name: "smtp: sandbox", drawn_as: Kind::Conflict,
+        step: Step::Recipient, act: Say("554 5.7.1 Relay access denied") },
+    SmtpFault { name: "smtp: a virus", drawn_as: Kind::Refuse,
+        step: Step::DotNotAccepted, act: Say("554 5.7.1 Message rejected: virus found") },
+    SmtpFault { name: "smtp: hangs at the sender", drawn_as: Kind::Stall,
+        step: Step::Sender, act: Hang },
+    SmtpFault { name: "smtp: hangs at DATA", drawn_as: Kind::StallAfterHeaders,
+        step: Step::Data, act: Hang },
+    SmtpFault { name: "smtp: hangs after the dot", drawn_as: Kind::ConflictHtml,
+        step: Step::DotNotAccepted, act: Hang },
+    SmtpFault { name: "smtp: cut after the dot", drawn_as: Kind::StallBodyAccepted,
+        step: Step::DotNotAccepted, act: Cut },
+    SmtpFault { name: "smtp: accepted, never answered", drawn_as: Kind::AcceptThenStall,
+        step: Step::DotAccepted, act: Hang },
+    SmtpFault { name: "smtp: accepted, connection cut", drawn_as: Kind::AcceptThenDrop,
+        step: Step::DotAccepted, act: Cut },
+    SmtpFault { name: "smtp: accepted, reply garbled", drawn_as: Kind::TruncatedJson,
+        step: Step::DotAccepted, act: Say("25") },
+    SmtpFault { name: "smtp: accepted, late reply", drawn_as: Kind::Slow,
+        step: Step::DotAccepted, act: Late },
 ];
 
 /// The server's state for one connection.
@@ -160,22 +192,23 @@ impl Dialogue<'_> {
         }
     }
 
-    fn fault_at(&self, step: Step) -> Option<(&'static str, Act)> {
-        let found = FAULTS
+    fn fault_at(&self, step: Step) -> Option<&'static SmtpFault> {
+        FAULTS
             .iter()
-            .find(|(kind, _, faulty_step, _)| Some(*kind) == self.fault && *faulty_step == step);
-        found.map(|(_, name, _, act)| (*name, *act))
+            .find(|fault| Some(fault.drawn_as) == self.fault && fault.step == step)
     }
 
     /// Handles `RCPT TO`: accepts the address, unless the run has arranged its refusal.
     fn receive_recipient(&self, address: &str) -> Step {
-        let Some((call, refusal)) = self.call.zip(self.mailer.refusal("smtp", address)) else {
-            self.recipients.borrow_mut().push(address.to_owned());
-            return Step::Recipient;
-        };
-        self.mailer.record_refusal(call, &refusal);
-        self.has_refused.set(true);
-        Step::Refused(refusal.words())
+        if let Some(call) = self.call
+            && let Some(refusal) = self.mailer.refusal("smtp", address)
+        {
+            self.mailer.record_refusal(call, &refusal);
+            self.has_refused.set(true);
+            return Step::Refused(refusal.words());
+        }
+        self.recipients.borrow_mut().push(address.to_owned());
+        Step::Recipient
     }
 
     /// Handles the final dot: accepts the mail, unless the fault strikes at this step.
@@ -185,10 +218,12 @@ impl Dialogue<'_> {
         sim.note(|| format!("#{} writes the final dot", who.invocation));
         sim.oracle.check_final_dot(who, sim.now(), call);
         self.report_outcome(None);
-        let accepts = self.fault_at(Step::Dot).is_none();
-        self.steps
-            .borrow_mut()
-            .push_back(if accepts { Step::DotAccepted } else { Step::Dot });
+        let accepts = self.fault_at(Step::DotNotAccepted).is_none();
+        self.steps.borrow_mut().push_back(if accepts {
+            Step::DotAccepted
+        } else {
+            Step::DotNotAccepted
+        });
         if accepts && self.has_refused.get() {
             sim.oracle.report().event("bystander: a mail went to the others");
         }
@@ -210,7 +245,7 @@ impl Dialogue<'_> {
             Step::Login => "235 welcome",
             Step::Data if self.recipients.borrow().is_empty() => "554 5.5.1 no valid recipients",
             Step::Data => "354 go on",
-            Step::Dot | Step::DotAccepted => return format!("250 queued as {}", self.queue_id),
+            Step::DotNotAccepted | Step::DotAccepted => return format!("250 queued as {}", self.queue_id),
             Step::Sender | Step::Recipient | Step::Other => "250 ok",
         }
         .to_owned()
@@ -235,15 +270,15 @@ impl Socket for &Dialogue<'_> {
             .pop_front()
             .expect("the client reads no reply too many");
         let fault = self.fault_at(step);
-        if let Some((name, _)) = fault {
-            self.mailer.record_fault(name);
+        if let Some(fault) = fault {
+            self.mailer.record_fault(fault.name);
         }
-        let is_last = [Step::Dot, Step::DotAccepted].contains(&step);
+        let is_last = [Step::DotNotAccepted, Step::DotAccepted].contains(&step);
         if is_last {
             self.scripted.after(sim).await;
             sim.response_delay(sim.latency()).await;
         }
-        let reply = match fault.map(|(_, act)| act) {
+        let reply = match fault.map(|fault| fault.act) {
             Some(Say(reply)) => reply.to_owned(),
             Some(Cut) => return Err(Broken),
             Some(Hang) => std::future::pending().await,
@@ -255,7 +290,7 @@ impl Socket for &Dialogue<'_> {
         };
         // After 354, the client writes the message instead of commands.
         self.is_in_the_message.set(reply.starts_with("354"));
-        if step == Step::Dot {
+        if step == Step::DotNotAccepted {
             self.report_outcome(Some(Learned::NotAccepted));
         } else if is_last && reply.starts_with("250") {
             self.report_outcome(Some(Learned::Accepted));

@@ -11,6 +11,7 @@ use serde_json::{Value as Json, json};
 
 use super::{BATCH_FAMILY, HELD_FAMILY, MARKER, MINUTE, PLAIN_FAMILY, SHADOW_FAMILY};
 use crate::choices::{Choices, Subject};
+use crate::oracle::{ExpectedMail, Recipient};
 use crate::store::SOON_GONE;
 use crate::times::{self, Times};
 
@@ -37,6 +38,35 @@ impl Fact {
     /// A fact whose intent sets no send window.
     pub fn new(number: u32, family: &'static str) -> Self {
         Self::with_window(number, family, None, None)
+    }
+
+    /// Builds one fact for each number, without a send window and with complete data.
+    pub fn numbered(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Self> {
+        numbers.map(|number| Self::new(number, family)).collect()
+    }
+
+    /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
+    pub fn expected_mail(&self, config: &Config) -> ExpectedMail {
+        let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
+        let text = |value: &Json| value.as_str().expect("a text").to_owned();
+        // Skip the first address, which is `self.to` and is added below.
+        let others = ["to", "cc", "bcc"]
+            .into_iter()
+            .flat_map(|field| list(field).map(move |one| (field, text(one))))
+            .skip(1);
+        let recipients = [("to", self.to.clone())].into_iter().chain(others);
+        let recipients = recipients.map(|(field, address)| Recipient {
+            field,
+            hash: hash_of(config, &address),
+            address,
+        });
+        ExpectedMail {
+            recipients: recipients.collect(),
+            family: self.family,
+            times: self.times.clone(),
+            name: self.intent["id"].as_str().map(|id| format!("{} {id}", self.family)),
+            files: list("attachments").map(|file| text(&file["content"])).collect(),
+        }
     }
 
     pub fn with_window(number: u32, family: &'static str, not_before: Option<i64>, not_after: Option<i64>) -> Self {

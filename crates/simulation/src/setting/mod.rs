@@ -60,7 +60,6 @@ pub struct Setting {
     pub instances: usize,
     /// Each instance's clock offset, in ms.
     pub skews: Vec<i64>,
-    /// The enabled faults.
     pub mix: Mix,
     /// The queue's retry limit for one message.
     pub max_retries: u32,
@@ -109,13 +108,7 @@ impl Setting {
     /// Draws a plan. Each `chance` is out of 1,000.
     pub fn draw(choices: &Choices) -> Self {
         let subject = Subject::Setting;
-        let profile = choices.one(subject, &PROFILES);
-        // A number below 20: one value selects SES, and three select SMTP.
-        let profile = match choices.below(Subject::Routes, 20 * DRAW_SCALE) / DRAW_SCALE {
-            16 => Profile::Ses,
-            17.. => Profile::Smtp,
-            _ => profile,
-        };
+        let profile = draw_profile(choices);
         let count = 1 + choices.below(subject, 5);
         let start = Start::draw(choices);
         let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
@@ -177,6 +170,16 @@ impl Setting {
         .perhaps_urgent(choices)
     }
 
+    /// Whether the run tests `max_per_recipient`, `per_day` and `pause_on_bounces`.
+    pub fn has_sending_limits(&self) -> bool {
+        !self.stages.is_empty()
+    }
+
+    /// Whether a rate limit for each domain or family may delay mails beyond a scenario's deadlines.
+    pub fn has_slow_rate_limit(&self) -> bool {
+        [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&self.rate_limit)
+    }
+
     /// The configuration of one Worker version in this run.
     pub fn version(&self, program: Program) -> &'static Config {
         version(
@@ -187,5 +190,16 @@ impl Setting {
             self.fallback.is_set_in(program),
             self.fallback.routes,
         )
+    }
+}
+
+/// Draws SES for one run in 20, SMTP for three, and otherwise one of `PROFILES`.
+fn draw_profile(choices: &Choices) -> Profile {
+    let otherwise = choices.one(Subject::Setting, &PROFILES);
+    let twentieth = choices.below(Subject::Routes, 20 * DRAW_SCALE) / DRAW_SCALE;
+    match twentieth {
+        0..16 => otherwise,
+        16 => Profile::Ses,
+        17.. => Profile::Smtp,
     }
 }

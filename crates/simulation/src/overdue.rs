@@ -1,0 +1,123 @@
+//! Checks that, once a simulated run's faults have stopped, no due mail is left waiting without an excuse.
+//!
+//! The *relay* is the Worker's cron job, and a *tick* is one run of it. A mail's `relay_at` is when the relay must next
+//! look at it, and is unset once the mail is finished.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use sealpost::mail::family::Mode;
+use sealpost::mail::providers::pause_scope;
+
+use super::oracle::DAY_MS;
+use super::rate_limited;
+use super::report::Invariant;
+use super::schedule::TICK_MS;
+use super::sim::Sim;
+use super::store::OutboxRow;
+
+/// The relay must handle a due mail within this many ticks.
+pub const LATE_TICKS_MAX: i64 = 4;
+const LATE_MS_MAX: i64 = LATE_TICKS_MAX * TICK_MS;
+
+/// By mail id, the last time at which the mail had a valid reason to wait, such as a pause.
+#[derive(Default)]
+pub struct Excuses(RefCell<BTreeMap<String, i64>>);
+
+impl Excuses {
+    pub fn record(&self, row: &OutboxRow, now: i64) {
+        self.0.borrow_mut().insert(row.id.clone(), now);
+    }
+
+    fn has_recent(&self, row: &OutboxRow, now: i64) -> bool {
+        self.0.borrow().get(&row.id).is_some_and(|at| at + LATE_MS_MAX >= now)
+    }
+}
+
+/// Checks that each due mail is handled within a few ticks, whatever other mails do.
+pub fn check_none(sim: &Rc<Sim>) {
+    for row in sim.oracle.rows().values() {
+        sim.oracle.report().checked(Invariant::I12);
+        // Held and paused mails are expected to wait.
+        if ["held", "paused"].contains(&row.cause.as_str()) {
+            continue;
+        }
+        if has_reason_to_wait(sim, row) {
+            sim.excuses.record(row, sim.now());
+        }
+        if sim.excuses.has_recent(row, sim.now()) {
+            continue;
+        }
+        if sim.oracle.due_since(row).is_some_and(|at| at + LATE_MS_MAX < sim.now()) {
+            let what = format!("{} is {} ({}), and nobody looks at it", row.id, row.status, row.cause);
+            sim.oracle.report_violation(Invariant::I12, what);
+        }
+    }
+}
+
+/// Excuses the mails that wait when the faults stop, so that they are not overdue as soon as their pause ends.
+pub fn excuse_waiting_mails(sim: &Rc<Sim>) {
+    for row in sim.oracle.rows().values() {
+        // The queue may have refused any bulk mail, without a sign of that in its row.
+        if has_reason_to_wait(sim, row) || is_waiting_bulk(row) {
+            sim.excuses.record(row, sim.now());
+        }
+    }
+}
+
+fn has_reason_to_wait(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
+    waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row)
+}
+
+fn is_waiting_bulk(row: &OutboxRow) -> bool {
+    row.bulk && ["pending", "retry"].contains(&row.status.as_str())
+}
+
+/// Whether a bulk mail waits for a pause. The relay skips such a mail without writing a cause into its row.
+fn waits_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
+    is_waiting_bulk(row) && paused_until(sim, row) > 0
+}
+
+/// Whether a bulk mail waits because some running version has sending turned off for its family (mail type).
+fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
+    let holds = |program| {
+        sim.config(program)
+            .policy
+            .family(&row.family)
+            .is_some_and(|family| family.mode != Mode::Live)
+    };
+    sim.instances.borrow().iter().any(|one| holds(one.program)) && is_waiting_bulk(row)
+}
+
+/// The earliest time at which an unfinished mail can make progress. A mail over `per_day` waits for the next day.
+pub fn waits_until(sim: &Rc<Sim>, row: &OutboxRow) -> Option<i64> {
+    let relay_at = row.relay_at?;
+    Some(if waits_for_a_pause(sim, row) {
+        relay_at.max(paused_until(sim, row))
+    } else if row.is_over_limit() {
+        relay_at.min((sim.now() / DAY_MS + 1) * DAY_MS + TICK_MS)
+    } else {
+        relay_at
+    })
+}
+
+/// The end of the pauses that block a mail: global, of its family, or of all its providers. 0 if there is none.
+fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
+    const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
+    let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
+    let end_of = |provider| pauses.get(&pause_scope(provider)).map_or(0, |pause| pause.until);
+    let first_provider_free_at = |program| {
+        sim.config(program)
+            .providers
+            .candidates_for(&row.family)
+            .map(end_of)
+            .min()
+    };
+    let free_on_every_instance_at = instances
+        .iter()
+        .filter_map(|one| first_provider_free_at(one.program))
+        .max();
+    let family_free_at = sim.store.one_number(PAUSED_UNTIL, &row.family);
+    family_free_at.max(free_on_every_instance_at.unwrap_or(0))
+}
