@@ -11,8 +11,11 @@ const CHECKS: &[Check] = &[
     ("runner::threads_change_nothing", super::runner::check_threads),
     ("runner::a_stopped_run_has_a_beginning", super::runner::check_stop),
     ("same::a_seed_always_runs_the_same", super::determinism::check_same),
-    ("shrink::a_planted_bug_becomes_small", super::shrink::check_shrinks),
-    ("shrink::a_panic_is_a_find", super::shrink::check_panics),
+    (
+        "shrink::a_planted_bug_becomes_small",
+        super::shrink::self_check::check_shrinks,
+    ),
+    ("shrink::a_panic_is_a_find", super::shrink::self_check::check_panics),
     (
         "planted::every_piece_of_every_bug_is_found",
         super::planted::check_pieces,

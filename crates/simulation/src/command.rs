@@ -143,7 +143,7 @@ fn new_seed() -> u64 {
 fn planted_bug(name: &str) -> Result<&'static Planted, String> {
     let mut bugs = planted::all();
     // Add the two bugs that exist for the self-tests.
-    bugs.extend([&super::shrink::FORGETS, &super::shrink::PANICS]);
+    bugs.extend([&super::shrink::self_check::FORGETS, &super::shrink::self_check::PANICS]);
     let names: Vec<&str> = bugs.iter().map(|bug| bug.name).collect();
     let found = bugs.iter().copied().find(|bug| bug.name == name);
     found.ok_or_else(|| format!("there are:\n  {}", names.join("\n  ")))

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use sha2::{Digest, Sha256};
 
-use super::lane::{Lane, Ran};
+use super::lane::{Lane, Ran, TraceText};
 use super::planted::NOTHING;
 
 /// The number of seeds that the self-test compares.
@@ -20,7 +20,7 @@ pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
 }
 
 fn traced(seeds: Range<u64>, mut lane: Lane) -> impl Iterator<Item = Ran> {
-    seeds.map(move |seed| lane.seed(seed, true))
+    seeds.map(move |seed| lane.run_seed(seed, TraceText::Keep))
 }
 
 fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
@@ -49,7 +49,7 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
             seed,
             "in a new database",
             expected,
-            &Lane::new(&NOTHING).seed(seed, true),
+            &Lane::new(&NOTHING).run_seed(seed, TraceText::Keep),
         )?;
     }
     compare_digests(seeds, &digest_of(baseline))
@@ -61,7 +61,7 @@ fn compare_replays(baseline: &[(u64, &Ran)]) -> Result<(), String> {
     let others = baseline.iter().rev();
     for (&(seed, expected), &(other_seed, other_expected)) in baseline.iter().zip(others) {
         compare_untraced(&mut lane, other_seed, other_expected)?;
-        let replayed = lane.tapes(&expected.tapes, true);
+        let replayed = lane.replay(&expected.tapes, TraceText::Keep);
         require_equal(seed, "from its tapes, after another run", expected, &replayed)?;
     }
     Ok(())
@@ -69,7 +69,7 @@ fn compare_replays(baseline: &[(u64, &Ran)]) -> Result<(), String> {
 
 /// Runs a seed without keeping its trace, which must not change the number of trace lines.
 fn compare_untraced(lane: &mut Lane, seed: u64, expected: &Ran) -> Result<(), String> {
-    if lane.seed(seed, false).lines != expected.lines {
+    if lane.run_seed(seed, TraceText::Discard).lines != expected.lines {
         return Err(format!("seed {seed} runs otherwise where nobody keeps its trace"));
     }
     Ok(())
@@ -124,7 +124,7 @@ fn require_equal(seed: u64, how: &str, first: &Ran, second: &Ran) -> Result<(), 
 pub fn check_same() {
     compare(0..CHECK_SEEDS).expect("a run depends on its seed alone");
     let mut lane = Lane::new(&NOTHING);
-    let (one, other) = (lane.seed(0, true), lane.seed(1, true));
+    let (one, other) = (lane.run_seed(0, TraceText::Keep), lane.run_seed(1, TraceText::Keep));
     assert!(require_equal(0, "", &one, &one).is_ok());
     assert!(
         require_equal(0, "as another seed", &one, &other).is_err_and(|error| error.contains("otherwise as another"))

@@ -48,8 +48,26 @@ pub struct SimRequest {
     pub signature: Option<[String; 3]>,
 }
 
+impl SimRequest {
+    fn headers(&self) -> Vec<(&str, &str)> {
+        let signature = self.signature.iter().flatten().map(String::as_str);
+        ["svix-id", "svix-timestamp", "svix-signature"]
+            .into_iter()
+            .zip(signature)
+            .chain(self.idempotency_key.map(|key| ("idempotency-key", key)))
+            .chain(self.is_permissive.then_some(("x-batch-validation", "permissive")))
+            .collect()
+    }
+}
+
 /// A response's status and body, or `None` after a crash or timeout.
 pub type Responded = Option<(u16, Json)>;
+
+enum Handler {
+    Running,
+    Crashed,
+    Responded(u16, Json),
+}
 
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
@@ -69,70 +87,59 @@ pub async fn request_instance(
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("{} to #{invocation} ({})", sim_request.path, instance.program.name()));
-    // `None` while the handler runs, `Some(None)` after a crash, and `Some(Some(..))` once it has responded.
-    let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
-    let (slot_on_crash, world) = (Rc::clone(&responded), Rc::clone(sim));
+    let state = Rc::new(RefCell::new(Handler::Running));
+    let (state_on_crash, world) = (Rc::clone(&state), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);
         world.note(|| format!("#{invocation} dies"));
-        slot_on_crash.borrow_mut().get_or_insert(None);
+        if matches!(*state_on_crash.borrow(), Handler::Running) {
+            state_on_crash.replace(Handler::Crashed);
+        }
     });
-    let (sim_request, response_slot) = (sim_request.clone(), Rc::clone(&responded));
+    let (sim_request, handler_state) = (sim_request.clone(), Rc::clone(&state));
     let handler = async move {
         // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
-        handle(&worker, instance, &sim_request, &response_slot).await;
+        if sim_request.path == EVENTS_QUEUE {
+            let status = handle_queue_event(&worker, sim_request.body).await;
+            handler_state.replace(Handler::Responded(status, Json::Null));
+        } else {
+            handle_http(&worker, instance, &sim_request, &handler_state).await;
+        }
     };
     sim.kernel
         .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
     let until = sim.now() + WAIT_MS;
     loop {
         sim.kernel.sleep(POLL_MS).await;
-        if let Some(responded) = responded.borrow().clone() {
-            return responded;
-        }
-        if sim.now() >= until {
-            return None;
+        match &*state.borrow() {
+            Handler::Responded(status, body) => return Some((*status, body.clone())),
+            Handler::Running if sim.now() < until => {}
+            Handler::Running | Handler::Crashed => return None,
         }
     }
 }
 
-/// Imitates the Worker's handler: responds, and then does the background work, such as publishing mails.
-async fn handle(
-    worker: &Worker,
-    instance: Instance,
-    sim_request: &SimRequest,
-    response_slot: &RefCell<Option<Responded>>,
-) {
-    let config = worker.config();
-    if sim_request.path == EVENTS_QUEUE {
-        let event = ReceivedMessage {
-            body: Some(sim_request.body.clone()),
-            attempts: 1,
-        };
-        let decisions = consume_events(worker, &config, &Cloudflare, &[event]).await;
-        apps::start_webhook(&worker.sim);
-        // Express the queue decision as an HTTP status, so that callers treat both transports alike.
-        let status = match decisions[..] {
-            [AckOrRetry::Acknowledge] => 200,
-            // Too early: a provider call is still running whose response may identify the event's mail.
-            [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
-            _ => 503,
-        };
-        response_slot.replace(Some(Some((status, Json::Null))));
-        return;
+/// Expresses the consumer's decision as an HTTP status, so that callers treat both transports alike.
+async fn handle_queue_event(worker: &Worker, body: String) -> u16 {
+    let event = ReceivedMessage {
+        body: Some(body),
+        attempts: 1,
+    };
+    let decisions = consume_events(worker, &worker.config(), &Cloudflare, &[event]).await;
+    apps::start_webhook(&worker.sim);
+    match decisions[..] {
+        [AckOrRetry::Acknowledge] => 200,
+        // Too early: a provider call is still running whose response may identify the event's mail.
+        [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
+        _ => 503,
     }
-    let signature = sim_request.signature.iter().flatten().map(String::as_str);
-    let headers: Vec<(&str, &str)> = ["svix-id", "svix-timestamp", "svix-signature"]
-        .into_iter()
-        .zip(signature)
-        .chain(sim_request.idempotency_key.map(|key| ("idempotency-key", key)))
-        .chain(
-            sim_request
-                .is_permissive
-                .then_some(("x-batch-validation", "permissive")),
-        )
-        .collect();
+}
+
+/// Imitates the Worker's handler: responds, and then does the background work, such as publishing mails.
+async fn handle_http(worker: &Worker, instance: Instance, sim_request: &SimRequest, handler_state: &RefCell<Handler>) {
+    let config = worker.config();
+    let headers = sim_request.headers();
     let request = Request {
         method: sim_request.method,
         path: &sim_request.path,
@@ -157,7 +164,7 @@ async fn handle(
         .oracle
         .check_no_personal_data("an answer", &response.body.to_string());
     let starts_webhook = response.starts_webhook(sim_request.method);
-    response_slot.replace(Some(Some((response.status, response.body))));
+    handler_state.replace(Handler::Responded(response.status, response.body));
     send_or_queue(worker, &config, &response.to_publish).await;
     if starts_webhook {
         apps::start_webhook(&worker.sim);

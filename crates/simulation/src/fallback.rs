@@ -21,17 +21,17 @@ const CLOUDFLARE_RUNS_PERMILLE: u32 = 350;
 const OTHER_RUNS_PERMILLE: u32 = 600;
 pub const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
 /// The kinds of outage. During an outage, each call fails with a random fault from its list.
-const OUTAGES: [&[FaultKind]; 6] = [
+const OUTAGES: [&[FaultKind]; 4] = [
     &[FaultKind::InvalidKey, FaultKind::UnverifiedDomain],
     &[FaultKind::DailyQuota],
     &[FaultKind::InvalidKey, FaultKind::AcceptThenDrop],
     &[FaultKind::ServiceUnavailable, FaultKind::Stall],
-    &[FaultKind::Refuse, FaultKind::InternalError],
-    &[FaultKind::Refuse],
 ];
+/// Outages that refuse the mails themselves. Only the fallback gets them.
+const REFUSING_OUTAGES: [&[FaultKind]; 2] = [&[FaultKind::Refuse, FaultKind::InternalError], &[FaultKind::Refuse]];
 /// Further outages for SMTP and SES. Their simulated servers reuse these fault kinds for errors of their own, such as a
 /// quota error in unfamiliar words, or a sandbox account that may mail only certain recipients.
-const MORE_OUTAGES: [&[FaultKind]; 3] = [
+const SMTP_AND_SES_OUTAGES: [&[FaultKind]; 3] = [
     &[FaultKind::MonthlyQuota, FaultKind::InProgress],
     &[FaultKind::Conflict],
     &[FaultKind::InternalError, FaultKind::OkHtml],
@@ -40,8 +40,7 @@ const MORE_OUTAGES: [&[FaultKind]; 3] = [
 /// Routing options that all versions of a run share, whether or not they set `FALLBACK_PROVIDER`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Routes {
-    /// The fallback provider.
-    pub other: &'static str,
+    pub fallback_provider: &'static str,
     at_least_once: bool,
 }
 
@@ -56,11 +55,28 @@ impl Routes {
     }
 }
 
+/// Which versions of the Worker set `FALLBACK_PROVIDER`.
+#[derive(Clone, Debug, Default)]
+struct Versions {
+    first: bool,
+    intermediate: bool,
+    last: bool,
+}
+
+impl Versions {
+    fn each(is_set: impl Fn() -> bool) -> Self {
+        Self {
+            first: is_set(),
+            intermediate: is_set(),
+            last: is_set(),
+        }
+    }
+}
+
 /// One run's fallback configuration and per-provider outages.
 #[derive(Clone, Debug, Default)]
 pub struct Fallback {
-    /// Whether `FALLBACK_PROVIDER` is set in the first version, in the intermediate ones, and in the last.
-    versions: [bool; 3],
+    versions: Versions,
     /// How long the outage lasts. It begins with the run, when most mails make their first attempts.
     outage_ms: i64,
     /// The providers that the outage hits, and how.
@@ -88,26 +104,28 @@ impl Fallback {
             return Self::default();
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != primary));
-        let other = choices.one(Subject::Routes, &others);
-        // The last two kinds of outage refuse the mails themselves, so only the fallback gets them.
-        let mut down = BTreeMap::from([(primary, choices.one(SUBJECT, &OUTAGES[..4]))]);
+        let fallback_provider = choices.one(Subject::Routes, &others);
+        let mut down = BTreeMap::from([(primary, choices.one(SUBJECT, &OUTAGES))]);
         if choices.chance(SUBJECT, 600) {
-            down.insert(other, choices.one(SUBJECT, &OUTAGES));
+            down.insert(
+                fallback_provider,
+                choices.one(SUBJECT, &[OUTAGES.as_slice(), &REFUSING_OUTAGES].concat()),
+            );
         }
         for (provider, kinds) in &mut down {
             if ["ses", "smtp"].contains(provider) && choices.chance(Subject::Routes, 500) {
-                *kinds = choices.one(Subject::Routes, &MORE_OUTAGES);
+                *kinds = choices.one(Subject::Routes, &SMTP_AND_SES_OUTAGES);
             }
         }
         Self {
             outage_ms: choices.one(SUBJECT, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
             down,
-            versions: std::array::from_fn(|_| !choices.chance(SUBJECT, 200)),
+            versions: Versions::each(|| !choices.chance(SUBJECT, 200)),
             spared: choices
                 .chance(SUBJECT, 400)
-                .then(|| choices.one(SUBJECT, &[primary, other])),
+                .then(|| choices.one(SUBJECT, &[primary, fallback_provider])),
             routes: Routes {
-                other,
+                fallback_provider,
                 at_least_once: choices.chance(Subject::Routes, 400),
             },
             validates_first: choices.chance(Subject::Routes, 400),
@@ -117,24 +135,24 @@ impl Fallback {
 
     /// The configuration for a scripted run, which makes no random decisions. Only `SecondCopy`, the profile that tests
     /// `at_least_once`, has a fallback.
-    pub fn calm(profile: Profile) -> Self {
+    pub fn scripted(profile: Profile) -> Self {
         let has_fallback = profile == Profile::SecondCopy;
         Self {
-            versions: [has_fallback; 3],
+            versions: Versions::each(|| has_fallback),
             routes: Routes {
-                other: "resend",
+                fallback_provider: "resend",
                 at_least_once: has_fallback,
             },
             ..Self::default()
         }
     }
 
-    /// A configuration without outages in which every version falls back to `other`.
-    pub fn steady(other: &'static str) -> Self {
+    /// A configuration without outages in which every version falls back to `fallback_provider`.
+    pub fn in_every_version(fallback_provider: &'static str) -> Self {
         Self {
-            versions: [true; 3],
+            versions: Versions::each(|| true),
             routes: Routes {
-                other,
+                fallback_provider,
                 at_least_once: false,
             },
             ..Self::default()
@@ -143,11 +161,12 @@ impl Fallback {
 
     /// Whether this version of the Worker sets `FALLBACK_PROVIDER`.
     pub const fn is_set_in(&self, program: Program) -> bool {
-        let [first, intermediate, last] = self.versions;
         match program {
-            Program::First => first,
-            Program::Changed | Program::RolledBack | Program::OtherAccount | Program::OtherProvider => intermediate,
-            Program::Last | Program::LastOtherAccount => last,
+            Program::First => self.versions.first,
+            Program::Changed | Program::RolledBack | Program::OtherAccount | Program::OtherProvider => {
+                self.versions.intermediate
+            }
+            Program::Last | Program::LastOtherAccount => self.versions.last,
         }
     }
 

@@ -252,7 +252,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(super::ports::ses::FAULTS.iter().map(|fault| fault.name));
     all.extend(QUEUE.map(QueueFault::name));
     all.extend(OTHER_FAULTS);
-    all.extend(super::deploys::CHANGES);
+    all.extend(super::deploys::CHANGES.map(|(name, _)| name));
     all.extend(PROVIDER_EVENTS.map(EventFault::name));
     all.extend(FILE_STORE.map(FileStoreFault::name));
     all.extend(APP_ENDPOINT.map(EndpointFault::name));

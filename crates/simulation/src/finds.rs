@@ -7,7 +7,7 @@
 use std::path::{Path, PathBuf};
 
 use super::choices::{NAMES, Subject, Tapes};
-use super::lane::{Kind, Lane};
+use super::lane::{Kind, Lane, TraceText};
 use super::planted::Planted;
 
 /// The most decisions on one tape. A longer tape means that the file is damaged.
@@ -146,7 +146,7 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
             }
             Ok(find) => {
                 // `false`: the trace is not needed.
-                let ran = lane.tapes(&find.tapes, false);
+                let ran = lane.replay(&find.tapes, TraceText::Discard);
                 let broken = ran
                     .broken
                     .iter()
@@ -195,8 +195,11 @@ pub fn check_text() {
 pub fn check_replay() {
     let folder = tempfile::tempdir().expect("a folder");
     // With this bug, the consumer acknowledges messages that need a retry. Find the first seed that exposes it.
-    let (bug, kind) = (&super::shrink::FORGETS, Kind::Promise(super::shrink::FORGETS.breaks));
-    let (seed, ran) = super::shrink::first_broken(&mut Lane::new(bug), kind);
+    let (bug, kind) = (
+        &super::shrink::self_check::FORGETS,
+        Kind::Promise(super::shrink::self_check::FORGETS.breaks),
+    );
+    let (seed, ran) = super::shrink::self_check::first_broken(&mut Lane::new(bug), kind);
     let mut find = Find {
         broke: kind,
         why: String::new(),

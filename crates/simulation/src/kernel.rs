@@ -45,11 +45,18 @@ impl Wake for Ready {
     }
 }
 
-/// A scheduled wake-up. `fired` is shared with the `Sleep` future that waits for it.
+/// A task that waits for a time. `fired` is shared with the `Sleep` future that waits for it.
 struct Sleeper {
     waker: Waker,
     fired: Rc<Cell<bool>>,
     task: TaskId,
+}
+
+/// A sleeper's time and id. Equal times thus wake in the order of their creation.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct WakeUp {
+    at: i64,
+    sleeper: u64,
 }
 
 /// Receives the sleeping tasks, earliest first, and returns the index of the one to wake.
@@ -62,8 +69,8 @@ pub struct Kernel {
     /// The last id given to a task or sleeper.
     last_id: Cell<u64>,
     tasks: RefCell<BTreeMap<TaskId, Task>>,
-    /// The time and id of each sleeper, earliest first. Equal times wake in the order of their creation.
-    heap: RefCell<BinaryHeap<Reverse<(i64, u64)>>>,
+    /// The earliest wake-up comes first.
+    heap: RefCell<BinaryHeap<Reverse<WakeUp>>>,
     sleepers: RefCell<BTreeMap<u64, Sleeper>>,
     running: Cell<TaskId>,
     steps: Cell<u64>,
@@ -141,7 +148,7 @@ impl Kernel {
     fn add_sleeper(&self, at: i64, task: TaskId, waker: Waker, fired: Rc<Cell<bool>>) {
         let id = self.next_id();
         self.sleepers.borrow_mut().insert(id, Sleeper { waker, fired, task });
-        self.heap.borrow_mut().push(Reverse((at, id)));
+        self.heap.borrow_mut().push(Reverse(WakeUp { at, sleeper: id }));
     }
 
     /// Sleeps until the true time `at`; always suspends once, even where `at` is past.
@@ -191,21 +198,25 @@ impl Kernel {
 
     /// When the next sleeper wakes.
     pub fn next_at(&self) -> Option<i64> {
+        self.discard_stale_wake_ups();
+        self.heap.borrow().peek().map(|Reverse(wake_up)| wake_up.at)
+    }
+
+    /// Discards the earliest wake-ups until one has a task that still exists.
+    fn discard_stale_wake_ups(&self) {
         let mut heap = self.heap.borrow_mut();
-        let mut sleepers = self.sleepers.borrow_mut();
-        let tasks = self.tasks.borrow();
-        while let Some(Reverse((at, id))) = heap.peek() {
-            if sleepers
-                .get(id)
-                .is_some_and(|sleeper| tasks.contains_key(&sleeper.task))
-            {
-                return Some(*at);
-            }
-            // The sleeper's task is gone, so discard its wake-up.
-            sleepers.remove(id);
+        while let Some(&Reverse(wake_up)) = heap.peek()
+            && self.task_of(wake_up).is_none()
+        {
+            self.sleepers.borrow_mut().remove(&wake_up.sleeper);
             heap.pop();
         }
-        None
+    }
+
+    /// Returns `None` if the task is gone.
+    fn task_of(&self, wake_up: WakeUp) -> Option<TaskId> {
+        let task = self.sleepers.borrow().get(&wake_up.sleeper)?.task;
+        self.tasks.borrow().contains_key(&task).then_some(task)
     }
 
     /// Drops all remaining tasks. They and the simulation state form `Rc` cycles, so every run would otherwise leak.
@@ -256,40 +267,38 @@ impl Kernel {
 
     /// Removes the sleeper to wake next, and returns it with its time.
     fn pop(&self) -> Option<(i64, Sleeper)> {
-        let mut heap = self.heap.borrow_mut();
-        let mut sleepers = self.sleepers.borrow_mut();
-        // Sleepers whose task is gone are discarded.
-        let tasks = self.tasks.borrow();
-        if let Some(scheduler) = self.scheduler.borrow_mut().as_mut() {
-            let mut waiting: Vec<(i64, u64)> = heap.drain().map(|Reverse(entry)| entry).collect();
-            waiting.retain(|(_, id)| {
-                sleepers
-                    .get(id)
-                    .is_some_and(|sleeper| tasks.contains_key(&sleeper.task))
-            });
-            waiting.sort_unstable();
-            // The scheduler chooses among the earliest sleepers of each task.
-            let mut firsts: Vec<(i64, u64)> = Vec::new();
-            let mut seen: Vec<TaskId> = Vec::new();
-            for &(at, id) in &waiting {
-                let task = sleepers[&id].task;
-                if !seen.contains(&task) {
-                    seen.push(task);
-                    firsts.push((at, id));
-                }
-            }
-            let chosen = (!firsts.is_empty()).then(|| firsts[scheduler(&seen).min(firsts.len() - 1)]);
-            heap.extend(waiting.into_iter().filter(|entry| Some(*entry) != chosen).map(Reverse));
-            let (at, id) = chosen?;
-            return sleepers.remove(&id).map(|sleeper| (at, sleeper));
-        }
-        loop {
-            let Reverse((at, id)) = heap.pop()?;
-            let Some(sleeper) = sleepers.remove(&id) else { continue };
-            if tasks.contains_key(&sleeper.task) {
-                return Some((at, sleeper));
+        let wake_up = match self.scheduler.borrow_mut().as_mut() {
+            Some(scheduler) => self.pop_scheduled(scheduler),
+            None => self.pop_earliest(),
+        }?;
+        let sleeper = self.sleepers.borrow_mut().remove(&wake_up.sleeper)?;
+        Some((wake_up.at, sleeper))
+    }
+
+    fn pop_earliest(&self) -> Option<WakeUp> {
+        self.discard_stale_wake_ups();
+        self.heap.borrow_mut().pop().map(|Reverse(wake_up)| wake_up)
+    }
+
+    /// Lets the scheduler choose a task, and removes that task's earliest wake-up.
+    fn pop_scheduled(&self, scheduler: &mut Scheduler) -> Option<WakeUp> {
+        let mut wake_ups = Vec::from_iter(self.heap.take().into_iter().map(|Reverse(wake_up)| wake_up));
+        wake_ups.retain(|wake_up| self.task_of(*wake_up).is_some());
+        wake_ups.sort_unstable();
+        let mut tasks = Vec::new();
+        for task in wake_ups.iter().filter_map(|wake_up| self.task_of(*wake_up)) {
+            if !tasks.contains(&task) {
+                tasks.push(task);
             }
         }
+        let last_index = tasks.len().checked_sub(1)?;
+        let task = tasks[scheduler(&tasks).min(last_index)];
+        let earliest = wake_ups
+            .iter()
+            .position(|wake_up| self.task_of(*wake_up) == Some(task))?;
+        let chosen = wake_ups.remove(earliest);
+        self.heap.borrow_mut().extend(wake_ups.into_iter().map(Reverse));
+        Some(chosen)
     }
 
     /// Polls a task if it was woken. The future is taken out of `tasks` meanwhile, because it may spawn or kill tasks.
@@ -312,17 +321,12 @@ impl Kernel {
         self.running.set(before);
         let mut tasks = self.tasks.borrow_mut();
         let Some(task) = tasks.get_mut(&id) else { return };
-        let crashes = match (&outcome, &mut task.crashes_in) {
-            (Poll::Ready(()), _) => {
-                tasks.remove(&id);
-                return;
-            }
-            (Poll::Pending, Some(left)) => {
-                *left = left.saturating_sub(1);
-                *left == 0
-            }
-            (Poll::Pending, None) => false,
-        };
+        if outcome.is_ready() {
+            tasks.remove(&id);
+            return;
+        }
+        task.crashes_in = task.crashes_in.map(|suspensions| suspensions.saturating_sub(1));
+        let crashes = task.crashes_in == Some(0);
         task.work = Some(work);
         drop(tasks);
         if crashes {

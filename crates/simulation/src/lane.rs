@@ -72,7 +72,7 @@ pub struct Ran {
 
 impl Ran {
     /// The first failure of this kind.
-    pub fn first(&self, kind: Kind) -> Option<&Broken> {
+    pub fn first_failure(&self, kind: Kind) -> Option<&Broken> {
         self.broken.iter().find(|broken| broken.kind == kind)
     }
 }
@@ -95,6 +95,13 @@ fn install_panic_hook() {
             }
         }));
     });
+}
+
+/// Whether a run keeps the lines of its trace, or only counts them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TraceText {
+    Keep,
+    Discard,
 }
 
 /// One thread's executor of runs.
@@ -129,7 +136,8 @@ impl Lane {
     }
 
     /// Executes one run, which draws its random decisions from `choices`.
-    pub fn run(&mut self, choices: Choices, keep_trace: bool) -> Ran {
+    pub fn run(&mut self, choices: Choices, text: TraceText) -> Ran {
+        let keep_trace = text == TraceText::Keep;
         let planted = self.planted;
         let store = self.store.take().unwrap_or_else(|| Rc::new(self.open()));
         // Clones share their state, so this one still has the recorded decisions after a panic.
@@ -176,13 +184,12 @@ impl Lane {
         }
     }
 
-    /// Runs a seed.
-    pub fn seed(&mut self, seed: u64, keep_trace: bool) -> Ran {
-        self.run(Choices::from_seed(seed), keep_trace)
+    pub fn run_seed(&mut self, seed: u64, text: TraceText) -> Ran {
+        self.run(Choices::from_seed(seed), text)
     }
 
     /// Replays a run from its recorded decisions.
-    pub fn tapes(&mut self, tapes: &Tapes, keep_trace: bool) -> Ran {
-        self.run(Choices::from_tapes(tapes), keep_trace)
+    pub fn replay(&mut self, tapes: &Tapes, text: TraceText) -> Ran {
+        self.run(Choices::from_tapes(tapes), text)
     }
 }

@@ -31,13 +31,13 @@ pub const SECRET_FAMILY: &str = "renewal_notice";
 /// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
 
-/// How much one run uses each of the four features that test the ledger, Sealpost's record of the mails it already has.
+/// How much one run uses each of the four features.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
     /// The number of distinct `id`s that the intents share; 0 for no `id`.
-    names: u32,
+    shared_ids: u32,
     /// How many requests in 1,000 are sent as a replay.
-    replays: u32,
+    replay_permille: u32,
     /// The number of backfills, each for a random fact at a random time.
     backfills: u32,
     /// The number of revisions of the mail with the secret link.
@@ -57,22 +57,25 @@ impl Ledger {
     pub fn draw(choices: &Choices) -> Self {
         let subject = Subject::Ledger;
         Self {
-            names: choices.one(subject, &[0, 0, 0, 1, 2]),
-            replays: choices.one(subject, &[0, 300, 900]),
+            shared_ids: choices.one(subject, &[0, 0, 0, 1, 2]),
+            replay_permille: choices.one(subject, &[0, 300, 900]),
             backfills: choices.one(subject, &[0, 0, 1, 2]),
             revisions: choices.one(subject, &[0, 0, 2, 3]),
         }
     }
 
-    /// Appends the revisions to the facts of a run that begins at `start`, and sets each intent's `id`.
-    pub fn add(&self, facts: &mut Vec<Fact>, start: i64) {
+    /// Appends the revisions to the facts of a run that begins at `start`.
+    pub fn add_revisions(&self, facts: &mut Vec<Fact>, start: i64) {
         let number = facts.len();
         facts.extend((0..self.revisions).map(|revision| revision_fact(number, revision, start)));
-        if self.names == 0 {
+    }
+
+    pub fn assign_shared_ids(&self, facts: &mut [Fact]) {
+        if self.shared_ids == 0 {
             return;
         }
         for (number, fact) in facts.iter_mut().enumerate() {
-            let name = format!("send {}", number % self.names as usize);
+            let name = format!("send {}", number % self.shared_ids as usize);
             for intent in [&mut fact.intent, &mut fact.other] {
                 intent["id"] = json!(name);
             }
@@ -129,7 +132,7 @@ pub fn with_secret_link(intent: &Json, caller: u64) -> Json {
 
 /// Whether the next request comes as a replay.
 pub fn is_replayed(sim: &Sim) -> bool {
-    let permille = sim.setting.ledger.replays;
+    let permille = sim.setting.ledger.replay_permille;
     permille > 0 && sim.choices.chance(Subject::Ledger, permille)
 }
 

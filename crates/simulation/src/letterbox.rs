@@ -3,8 +3,7 @@
 //!
 //! They write some of the run's *facts* (business events that must each lead to at most one mail), which other callers
 //! also submit by HTTP. Some then call `/v1/wake` to have the row processed at once; most leave it to the cron job. At
-//! the end, a lost row is reported to the oracle, the invariant checker, as a violation of I1 (nothing accepted is
-//! lost).
+//! the end, a lost row is reported to the oracle, the invariant checker.
 
 use std::rc::Rc;
 
@@ -55,14 +54,8 @@ pub fn start(sim: &Rc<Sim>) {
 /// intent has the same deduplication key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     sim.oracle.record_submission(&fact.name, is_conflicting);
-    // Hash the row's id into a caller number, so that each row has its own secret link.
-    let number = id
-        .bytes()
-        .fold(CALLER_NUMBERS_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
-    let intent = ledger::with_secret_link(
-        if is_conflicting { &fact.other } else { &fact.intent },
-        CALLER_NUMBERS_FROM + number,
-    );
+    let intent = if is_conflicting { &fact.other } else { &fact.intent };
+    let intent = ledger::with_secret_link(intent, caller_number(id));
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
@@ -88,6 +81,14 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     }
 }
 
+/// Hashes a row's id into a caller number, so that each row has its own secret link.
+fn caller_number(id: &str) -> u64 {
+    let hash = id
+        .bytes()
+        .fold(1_000_000, |hash, byte| hash * 7 % 1_000_003 + u64::from(byte));
+    CALLER_NUMBERS_FROM + hash
+}
+
 /// Whether every letterbox row has either a mail id or a refusal code.
 pub fn all_rows_processed(sim: &Rc<Sim>) -> bool {
     sim.letterbox_rows
@@ -101,32 +102,35 @@ pub fn end(sim: &Rc<Sim>) {
     for (id, fact) in sim.letterbox_rows.borrow().iter() {
         sim.oracle.report().checked(Invariant::I1);
         match sim.store.letterbox_row(id) {
-            // The Worker has "adopted" the letterbox row: `row` is the id of its mail.
-            (Some(row), None) => {
+            (Some(mail_id), None) => {
                 sim.oracle.report().event("letter: adopted");
-                sim.oracle.check_letterbox_mail(fact, &row);
+                sim.oracle.check_letterbox_mail(fact, &mail_id);
             }
             (None, Some(code)) => {
                 sim.oracle.report().event("letter: refused");
-                // A refusal is valid for a real conflict, for a mail type that a rolled-back version lacks, or for a
-                // new mail in a run whose deployments change the settings.
-                let contradicted = code == "key_known_with_other_meaning"
-                    && sim.oracle.has_conflicting_submissions([fact.as_str()].into_iter());
-                let is_rolled_back = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
-                if !contradicted && !is_rolled_back && !sim.seen.is_new_letterbox_row(id) {
-                    let what = format!("{id} ({fact}) was refused as {code}");
-                    sim.oracle.report_violation(Invariant::I1, what);
-                }
-                if sim.store.one_number(QUARANTINED, id) == 0 {
-                    let what = format!("{id} ({fact}) was refused, and nobody is told");
-                    sim.oracle.report_violation(Invariant::I1, what);
-                }
+                check_refusal(sim, id, fact, &code);
             }
-            (row, code) => {
-                let what = format!("{id} ({fact}) still lies in the letterbox ({row:?}, {code:?})");
+            (mail_id, code) => {
+                let what = format!("{id} ({fact}) still lies in the letterbox ({mail_id:?}, {code:?})");
                 sim.oracle.report_violation(Invariant::I1, what);
             }
         }
+    }
+}
+
+fn check_refusal(sim: &Sim, id: &str, fact: &str, code: &str) {
+    // A refusal is valid for a real conflict, for a mail type that a rolled-back version lacks, or for a
+    // new mail in a run whose deployments change the settings.
+    let contradicted =
+        code == "key_known_with_other_meaning" && sim.oracle.has_conflicting_submissions([fact].into_iter());
+    let is_rolled_back = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
+    if !contradicted && !is_rolled_back && !sim.seen.is_new_letterbox_row(id) {
+        let what = format!("{id} ({fact}) was refused as {code}");
+        sim.oracle.report_violation(Invariant::I1, what);
+    }
+    if sim.store.one_number(QUARANTINED, id) == 0 {
+        let what = format!("{id} ({fact}) was refused, and nobody is told");
+        sim.oracle.report_violation(Invariant::I1, what);
     }
 }
 

@@ -3,7 +3,7 @@
 //!
 //! Every random decision of a run follows from one number, the seed, so a failure can be repeated exactly. The *oracle*
 //! observes the run and checks invariants such as "no second mail". Start reading at `run.rs` for the phases of a run
-//! and `report.rs` for the invariants. docs/testing.md describes the commands.
+//! and `invariant.rs` for the invariants. docs/testing.md describes the commands.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -52,6 +52,7 @@ mod recovery;
 mod report;
 mod run;
 mod runner;
+mod rush;
 mod scenes;
 mod schedule;
 mod script;

@@ -17,7 +17,7 @@ use super::endpoints::{EVENTS_QUEUE, SimRequest, send_request};
 use super::faults::{EventFault, PROVIDER_EVENTS};
 use super::oracle::{ReportedEvent, Role};
 use super::report::Invariant;
-use super::setting::{Program, hash_of};
+use super::setting::{Fact, Program, hash_of};
 use super::sim::Sim;
 
 /// The webhook signing secret in the test settings.
@@ -47,6 +47,23 @@ struct PlannedEvent {
     event_type: &'static str,
     extra: Json,
     suppresses: bool,
+}
+
+impl PlannedEvent {
+    fn is_soft_bounce(&self) -> bool {
+        self.event_type == "bounced" && self.extra["bounce"]["type"] != "Permanent"
+    }
+
+    fn resembles_out_of_office(&self) -> bool {
+        self.extra["bounce"]["type"] == "Transient" && self.extra["bounce"]["subType"] == "General"
+    }
+}
+
+/// Whether an event has the tags and headers that name Sealpost's id of its mail.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum MailId {
+    Included,
+    Omitted,
 }
 
 impl Webhooks {
@@ -155,14 +172,44 @@ pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[Strin
     }
 }
 
-/// Sends one event immediately. `tagged` includes the tags and headers that name the mail's id.
-pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
+/// Whether the mail went only to providers that send events in the simulation.
+pub fn gets_provider_events(sim: &Sim, fact: &Fact) -> bool {
+    let calls = sim.oracle.calls_for(&fact.name);
+    calls
+        .iter()
+        .all(|call| ["resend", "cloudflare"].contains(&call.provider))
+}
+
+/// Makes the provider send these events about the fact's mail, if it accepted the mail and sends events at all.
+pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, draw_types: impl Fn() -> [&'static str; N]) {
+    let Some(row) = sim.oracle.row_of(&fact.name) else {
+        return;
+    };
+    if !gets_provider_events(sim, fact) {
+        return;
+    }
+    // Look up each accepted message in all provider accounts.
+    let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
+    for id in sim.oracle.accepted_message_ids(&row.id) {
+        for scope in scopes
+            .iter()
+            .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
+        {
+            for event_type in draw_types() {
+                send_event(sim, scope, &id, &fact.to, event_type, MailId::Included);
+            }
+        }
+    }
+}
+
+/// Sends one event immediately.
+pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, mail_id: MailId) {
     let planned = if event_type == "bounced" {
         bounce("Permanent")
     } else {
         plain(event_type)
     };
-    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, tagged) else {
+    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, mail_id) else {
         panic!("the provider knows {message_id}");
     };
     let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
@@ -178,40 +225,27 @@ fn build_event(
     message_id: &str,
     planned: &PlannedEvent,
     to: &str,
-    tagged: bool,
+    mail_id: MailId,
 ) -> Option<(String, ReportedEvent)> {
     let mut extra: Map<String, Json> = planned.extra.as_object().cloned().unwrap_or_default();
-    if !tagged {
+    if mail_id == MailId::Omitted {
         extra.insert("tags".to_owned(), Json::Null);
         extra.insert("headers".to_owned(), Json::Null);
     }
     let at = sim.now();
     let kind = format!("email.{}", planned.event_type);
-    let (body, is_binding, names_recipient) = sim.with_provider(scope, |model| {
-        // "Binding" means that the mail went through Cloudflare, and not Resend.
-        let sent = model.ledger().find(message_id);
-        let is_binding = sent.is_some_and(|sent| sent.is_binding);
-        // Resend's event about a cc or bcc recipient lists the mail's To addresses instead. The Worker can therefore be
-        // sure who is meant only if that person is the mail's sole recipient, or one of several To addresses.
-        let names_recipient = sent.map(|sent| &sent.mail).is_some_and(|mail| {
-            mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
-        });
-        (
-            model.event_about(Millis::new(at), message_id, &kind, to, extra).ok(),
-            is_binding,
-            names_recipient,
-        )
+    let via_cloudflare = sim.with_provider(scope, |model| {
+        model.ledger().find(message_id).is_some_and(|sent| sent.is_binding)
     });
-    // Convert the event to Cloudflare's format, which never has tags.
-    let (body, tagged) = if is_binding {
-        (
-            to_cloudflare_event(&body?, &format!("{message_id}-{}-{at}", planned.event_type))?,
-            false,
-        )
-    } else {
-        (body?, tagged)
-    };
-    let suppresses = planned.suppresses && (is_binding || names_recipient);
+    let mut body = sim.with_provider(scope, |model| {
+        model.event_about(Millis::new(at), message_id, &kind, to, extra).ok()
+    })?;
+    if via_cloudflare {
+        body = to_cloudflare_event(&body, &format!("{message_id}-{}-{at}", planned.event_type))?;
+    }
+    // Cloudflare's events never have tags.
+    let tagged = mail_id == MailId::Included && !via_cloudflare;
+    let suppresses = planned.suppresses && (via_cloudflare || resend_names_recipient(sim, scope, message_id, to));
     let reported = ReportedEvent {
         message_id: message_id.to_owned(),
         event_type: planned.event_type,
@@ -219,19 +253,32 @@ fn build_event(
         tagged,
         suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         acknowledged_at: 0,
-        is_soft: planned.event_type == "bounced" && planned.extra["bounce"]["type"] != "Permanent",
-        may_be_out_of_office: !is_binding
-            && planned.extra["bounce"]["type"] == "Transient"
-            && planned.extra["bounce"]["subType"] == "General",
+        is_soft: planned.is_soft_bounce(),
+        may_be_out_of_office: !via_cloudflare && planned.resembles_out_of_office(),
     };
     sim.oracle.record_provider_event(&reported);
     Some((body, reported))
 }
 
+/// Resend's event about a cc or bcc recipient lists the mail's To addresses instead. The Worker can therefore be sure
+/// who is meant only if that person is the mail's sole recipient, or one of several To addresses.
+fn resend_names_recipient(sim: &Sim, scope: &str, message_id: &str, to: &str) -> bool {
+    sim.with_provider(scope, |model| {
+        let mail = model.ledger().find(message_id).map(|sent| &sent.mail);
+        mail.is_some_and(|mail| {
+            mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
+        })
+    })
+}
+
 /// Creates an event and delivers it. It may lose its tags, get lost or arrive twice.
 async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, planned: PlannedEvent, to: &str) {
-    let tagged = !draws_fault(sim, EventFault::Untagged, 200);
-    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, tagged) else {
+    let mail_id = if draws_fault(sim, EventFault::Untagged, 200) {
+        MailId::Omitted
+    } else {
+        MailId::Included
+    };
+    let Some((body, reported)) = build_event(sim, scope, message_id, &planned, to, mail_id) else {
         return;
     };
     // Count the event for the coverage report, which calls provider events "news".

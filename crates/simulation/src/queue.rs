@@ -144,7 +144,7 @@ impl Queue {
     }
 
     /// Suspends or resumes automatic delivery.
-    pub fn hold(&self, sim: &Rc<Sim>, held: bool) {
+    pub fn set_suspended(&self, sim: &Rc<Sim>, held: bool) {
         self.held.set(held);
         if !held && self.len() > 0 {
             self.schedule_delivery(sim, 1);

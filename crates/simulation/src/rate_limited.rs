@@ -21,7 +21,7 @@ use super::store::OutboxRow;
 const RATE_LIMITED_PERMILLE: u32 = 350;
 
 /// The rate limits of a run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Buckets {
     /// Only those of the base settings. Of these, only `Profile::RateLimited` has one.
     #[default]
@@ -65,11 +65,11 @@ impl Buckets {
     }
 
     /// Sets the families' `rate_per_minute`.
-    pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
-        for kind in &mut kinds {
+    pub fn apply_to(self, mut families: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
+        for kind in &mut families {
             kind.family.rate_per_minute = self.family_rate();
         }
-        kinds
+        families
     }
 }
 

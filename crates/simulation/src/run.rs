@@ -19,7 +19,6 @@ use super::campaign;
 use super::choices::{Choices, Tapes};
 use super::deploys;
 use super::full_messages;
-use super::group_commit;
 use super::ledger;
 use super::letterbox;
 use super::limits;
@@ -32,6 +31,7 @@ use super::planted::Planted;
 use super::rate_limited;
 use super::recovery;
 use super::report::{Invariant, Report};
+use super::rush;
 use super::scenes;
 use super::schedule;
 use super::setting::{HELD_FAMILY, Program, Setting};
@@ -92,7 +92,7 @@ fn play(sim: &Rc<Sim>) {
     urgent::start(sim);
     apps::start(sim);
     deploys::start(sim);
-    group_commit::start(sim);
+    rush::start(sim);
     limits::start(sim);
     let end = sim.now() + sim.setting.fault_phase_ms;
     run_until(sim, end);
@@ -107,7 +107,7 @@ fn play(sim: &Rc<Sim>) {
     }
     if !is_bug_caught(sim) {
         scenes::play(sim);
-        group_commit::play(sim);
+        rush::play(sim);
         limits::bounces::play(sim);
     }
     if sim.setting.after_retention {

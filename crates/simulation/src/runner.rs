@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::time::Duration;
 
-use super::lane::{Broken, Lane};
+use super::lane::{Broken, Lane, TraceText};
 use super::planted::{NOTHING, Planted};
 use super::report::Report;
 
@@ -91,7 +91,7 @@ pub fn run(
 fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
     let (mut report, mut found) = (Report::default(), Vec::new());
     for seed in seeds.clone() {
-        let ran = lane.seed(seed, false);
+        let ran = lane.run_seed(seed, TraceText::Discard);
         report.add(&ran.report);
         found.extend(ran.broken.into_iter().map(|broken| Found { seed, broken }));
     }
@@ -134,7 +134,7 @@ pub fn check_threads() {
         run(
             5..22,
             threads,
-            || Lane::new(&super::shrink::PANICS),
+            || Lane::new(&super::shrink::self_check::PANICS),
             &never,
             |update| {
                 if let Update::Done(chunk) = update {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
-use super::faults::DatabaseFault;
+use super::faults::{DatabaseFault, QueueFault};
 use super::oracle::{Role, Who};
 use super::sim::Sim;
 
@@ -99,7 +99,7 @@ pub struct Taken {
 pub struct Script {
     plan: RefCell<Vec<(Step, Injection)>>,
     taken: RefCell<Vec<Taken>>,
-    done: Cell<usize>,
+    injected_count: Cell<usize>,
     /// The invocation that `DatabaseOutage` has cut off from the database.
     cut_off: Cell<Option<u64>>,
     /// Skips the await for each response, for searches in which only the order of effects matters.
@@ -111,7 +111,7 @@ impl Script {
     pub fn arm(&self, plan: Vec<(Step, Injection)>) {
         self.plan.replace(plan);
         self.taken.borrow_mut().clear();
-        self.done.set(0);
+        self.injected_count.set(0);
         self.cut_off.set(None);
     }
 
@@ -121,8 +121,8 @@ impl Script {
     }
 
     /// The number of planned faults that have been injected.
-    pub fn done(&self) -> usize {
-        self.done.get()
+    pub fn injected_count(&self) -> usize {
+        self.injected_count.get()
     }
 
     /// Records the start of a step, and returns the fault that is planned for it.
@@ -143,7 +143,7 @@ impl Script {
             matches.then_some(*injection)
         });
         if planned.is_some() {
-            self.done.set(self.done.get() + 1);
+            self.injected_count.set(self.injected_count.get() + 1);
         }
         if planned == Some(Injection::DatabaseOutage) {
             self.cut_off.set(Some(who.invocation));
@@ -178,11 +178,10 @@ impl Scripted {
         }
     }
 
-    /// Returns two flags: the queue refuses the messages; the queue stores them but returns an error.
-    pub fn queue(self) -> Option<(bool, bool)> {
+    pub fn queue(self) -> Option<QueueFault> {
         match self.0 {
-            Some(Injection::QueueRefuses) => Some((true, false)),
-            Some(Injection::QueueStoresAndRefuses) => Some((false, true)),
+            Some(Injection::QueueRefuses) => Some(QueueFault::Refused),
+            Some(Injection::QueueStoresAndRefuses) => Some(QueueFault::ErrorAfterStoring),
             _ => None,
         }
     }

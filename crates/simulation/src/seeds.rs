@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::command::SeedArgs;
 use super::finds::{self, Find};
-use super::lane::{Kind, Ran};
+use super::lane::{Kind, Ran, TraceText};
 use super::progress::Progress;
 use super::report::Report;
 use super::runner::{self, Found, Update};
@@ -95,17 +95,7 @@ fn run_range(args: &SeedArgs) -> Total {
             if let Update::Done(chunk) = update {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
-                for failure in chunk.found {
-                    // Report each kind of failure once per seed. Seeds arrive in order, so this seed's are at the end.
-                    let mut of_seed = found
-                        .iter()
-                        .rev()
-                        .take_while(|other: &&Found| other.seed == failure.seed);
-                    if of_seed.all(|other| other.broken.kind != failure.broken.kind) {
-                        print_failure(&failure);
-                        found.push(failure);
-                    }
-                }
+                report_new_failures(chunk.found, &mut found);
             }
             progress.tick();
         },
@@ -115,8 +105,27 @@ fn run_range(args: &SeedArgs) -> Total {
         found,
         interrupted: stop::is_requested(),
     };
-    conclude(&total, args, &progress);
+    eprintln!("  {:.1} seeds a second", progress.per_second());
+    print_coverage(&total);
+    if args.shrink {
+        shrink_first_of_each_kind(&total, args);
+    } else if let Some(first) = total.found.first() {
+        how_to_repeat(first.seed, args);
+    }
     total
+}
+
+/// Prints and keeps each kind of failure once for each seed.
+fn report_new_failures(failures: Vec<Found>, reported: &mut Vec<Found>) {
+    for failure in failures {
+        // Seeds arrive in order, so this seed's failures are at the end.
+        let mut of_same_seed = reported.iter().rev().take_while(|earlier| earlier.seed == failure.seed);
+        let is_repeated = of_same_seed.any(|earlier| earlier.broken.kind == failure.broken.kind);
+        if !is_repeated {
+            print_failure(&failure);
+            reported.push(failure);
+        }
+    }
 }
 
 fn print_failure(found: &Found) {
@@ -130,9 +139,7 @@ fn print_failure(found: &Found) {
     );
 }
 
-/// Prints the coverage report and, with `--shrink`, the shortest trace for the first failure of each kind.
-fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
-    eprintln!("  {:.1} seeds a second", progress.per_second());
+fn print_coverage(total: &Total) {
     for line in total.report.lines() {
         println!("{line}");
     }
@@ -148,21 +155,16 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
             }
         );
     }
-    if !args.shrink {
-        total
-            .found
-            .iter()
-            .take(1)
-            .for_each(|found| how_to_repeat(found.seed, args));
-        return;
-    }
+}
+
+fn shrink_first_of_each_kind(total: &Total, args: &SeedArgs) {
     let mut shrunk: Vec<Kind> = Vec::new();
     for found in &total.found {
         if shrunk.len() < SHRUNK_MAX && !shrunk.contains(&found.broken.kind) && !total.interrupted {
             shrunk.push(found.broken.kind);
             let mut lane = args.lane();
             // Run the seed again, without keeping its trace, to get its tapes.
-            let ran = lane.seed(found.seed, false);
+            let ran = lane.run_seed(found.seed, TraceText::Discard);
             print_shrunk(
                 found.seed,
                 args,
@@ -176,7 +178,7 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
 /// Runs a single seed, and handles `--trace`, `--shrink` and `--keep`.
 fn run_one_seed(seed: u64, args: &SeedArgs) -> Result<Total, String> {
     let mut lane = args.lane();
-    let ran = lane.seed(seed, true);
+    let ran = lane.run_seed(seed, TraceText::Keep);
     if args.trace {
         for line in &ran.trace {
             println!("{line}");
@@ -221,7 +223,7 @@ fn print_shrunk(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) 
         println!(
             "seed {seed}, shrunk in {} runs from {} lines and {} decisions to {} and {}; it breaks {}: {}",
             shrunk.runs,
-            ran.first(shrunk.kind).map_or(ran.lines, |broken| broken.line),
+            ran.first_failure(shrunk.kind).map_or(ran.lines, |broken| broken.line),
             shrink::nonzero_decisions(&ran.tapes),
             shrunk.line(),
             shrink::nonzero_decisions(&shrunk.ran.tapes),

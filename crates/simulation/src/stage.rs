@@ -20,7 +20,7 @@ use super::faults::DatabaseFault;
 use super::kernel::TaskId;
 use super::people;
 use super::planted::Planted;
-use super::provider_events;
+use super::provider_events::{self, MailId};
 use super::run::{Outcome, finish, run_until, run_until_finished};
 use super::schedule;
 use super::script::{Injection, Io, Step, Taken};
@@ -55,7 +55,7 @@ impl Setting {
             programs: vec![Program::First],
             instances: 1,
             skews: vec![0],
-            fallback: Fallback::calm(profile),
+            fallback: Fallback::scripted(profile),
             // Without recorded decisions, every random choice takes its harmless default.
             ..Self::draw(&Choices::from_tapes(&Tapes::default()))
         }
@@ -82,8 +82,8 @@ impl Stage {
         let setting = Setting::calm(profile, facts);
         let choices = Choices::from_tapes(&Tapes::default());
         let sim = Sim::new(choices, setting, Rc::clone(store), planted, trace);
-        sim.main.hold(&sim, true);
-        sim.dead.hold(&sim, true);
+        sim.main.set_suspended(&sim, true);
+        sim.dead.set_suspended(&sim, true);
         Self { sim }
     }
 
@@ -121,18 +121,26 @@ impl Stage {
             .collect()
     }
 
+    pub fn start_consumer(&self, numbers: &[usize]) -> TaskId {
+        self.start_consumer_with(numbers, &[])
+    }
+
+    pub fn start_dead_letter_consumer(&self, numbers: &[usize]) -> TaskId {
+        self.start_dead_letter_consumer_with(numbers, &[])
+    }
+
     /// Starts a consumer with the queue messages of these mails, plus the raw message bodies `others`.
-    pub fn consumer(&self, numbers: &[usize], others: &[&str]) -> TaskId {
+    pub fn start_consumer_with(&self, numbers: &[usize], others: &[&str]) -> TaskId {
         self.sim.main.hand_over(&self.sim, self.messages(numbers, others))
     }
 
-    /// Like `consumer`, for the dead-letter queue.
-    pub fn dead_letter_consumer(&self, numbers: &[usize], others: &[&str]) -> TaskId {
+    /// Like `start_consumer_with`, for the dead-letter queue.
+    pub fn start_dead_letter_consumer_with(&self, numbers: &[usize], others: &[&str]) -> TaskId {
         self.sim.dead.hand_over(&self.sim, self.messages(numbers, others))
     }
 
-    /// Sends a provider event about an accepted mail. `tagged` includes the tags that name the mail's id.
-    pub fn send_event(&self, number: usize, event_type: &'static str, tagged: bool) {
+    /// Sends a provider event about an accepted mail.
+    pub fn send_event(&self, number: usize, event_type: &'static str, mail_id: MailId) {
         let to = self.fact(number).to;
         // "main" is the default provider account.
         let id = self.sim.with_provider("main", |model| {
@@ -141,13 +149,16 @@ impl Stage {
                 .map(|sent| sent.id.clone())
         });
         let id = id.unwrap_or_else(|| panic!("the mail of fact {number} was accepted"));
-        provider_events::send_event(&self.sim, "main", &id, &to, event_type, tagged);
+        provider_events::send_event(&self.sim, "main", &id, &to, event_type, mail_id);
     }
 
-    /// Submits an operator's verdict on an `unknown` mail, one that may or may not have gone out. `order` is the
-    /// request's JSON body.
-    pub fn judge(&self, number: usize, order: &'static str) {
-        people::start_operation(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
+    /// Submits an operator's verdict on an `unknown` mail, one that may or may not have gone out.
+    pub fn submit_verdict(&self, number: usize, json_body: &'static str) {
+        people::start_operation(
+            &self.sim,
+            format!("/v1/unknown/{}/resolve", self.row(number).id),
+            json_body,
+        );
     }
 
     /// Has an operator retry the dead letters, the mails that were given up.
@@ -165,27 +176,27 @@ impl Stage {
 
     /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys, because
     /// with them the Worker would simply retry.
-    pub fn unknown(&self, numbers: &[usize]) {
-        self.enqueued(numbers);
+    pub fn make_unknown(&self, numbers: &[usize]) {
+        self.make_enqueued(numbers);
         self.inject(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
-        self.consumed(numbers);
+        self.run_consumer(numbers);
         self.assert_status(numbers, "unknown");
     }
 
     /// Makes the first mail a dead letter. Its fact must be one that cannot be rendered.
-    pub fn dead_letter(&self) {
-        self.enqueued(&[0]);
-        self.consumed(&[0]);
+    pub fn make_dead_letter(&self) {
+        self.make_enqueued(&[0]);
+        self.run_consumer(&[0]);
         self.assert_status(&[0], "dead_letter");
     }
 
-    pub fn tick(&self) -> TaskId {
+    pub fn start_tick(&self) -> TaskId {
         schedule::start_tick(&self.sim)
     }
 
     /// Runs a consumer on these mails, and discards the messages that it leaves in the queue.
-    pub fn consumed(&self, numbers: &[usize]) {
-        self.consumer(numbers, &[]);
+    pub fn run_consumer(&self, numbers: &[usize]) {
+        self.start_consumer(numbers);
         self.wait(CALM_MS);
         self.sim.main.take();
     }
@@ -195,14 +206,14 @@ impl Stage {
     }
 
     /// Makes the mails `enqueued`, and discards their queue messages so that the test controls delivery.
-    pub fn enqueued(&self, numbers: &[usize]) {
+    pub fn make_enqueued(&self, numbers: &[usize]) {
         self.sim.script.arm(Vec::new());
         self.submit(numbers);
         self.wait(CALM_MS);
         let is_bulk = |number: &usize| self.sim.setting.facts[*number].family == BATCH_FAMILY;
         if numbers.iter().any(is_bulk) {
             // Only the relay publishes bulk mails.
-            self.tick();
+            self.start_tick();
             self.wait(CALM_MS);
         }
         self.sim.main.take();
@@ -210,7 +221,7 @@ impl Stage {
     }
 
     /// Records the mails, and crashes the submitting request before it publishes them to the queue.
-    pub fn pending(&self, numbers: &[usize]) {
+    pub fn make_pending(&self, numbers: &[usize]) {
         self.inject(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
         self.submit(numbers);
         self.wait(CALM_MS);
@@ -218,64 +229,64 @@ impl Stage {
     }
 
     /// Submits the mails, makes one provider call with this outcome, and waits until the retry is due.
-    pub fn called(&self, numbers: &[usize], outcome: Injection) {
-        self.enqueued(numbers);
-        self.called_again(numbers, outcome);
+    pub fn prepare_retry_after(&self, numbers: &[usize], outcome: Injection) {
+        self.make_enqueued(numbers);
+        self.prepare_another_retry_after(numbers, outcome);
     }
 
-    /// Like `called`, for mails that are already recorded and due.
-    pub fn called_again(&self, numbers: &[usize], outcome: Injection) {
+    /// Like `prepare_retry_after`, for mails that are already recorded and due.
+    pub fn prepare_another_retry_after(&self, numbers: &[usize], outcome: Injection) {
         self.inject(Step::NthOf(Io::Provider, 0), outcome);
-        self.consumed(numbers);
-        self.until_due(numbers);
+        self.run_consumer(numbers);
+        self.wait_until_due(numbers);
     }
 
     /// Leaves the mails claimed by a consumer that crashed after recording the attempt, before its call arrived.
-    pub fn claimed(&self, numbers: &[usize]) {
-        self.enqueued(numbers);
+    pub fn submit_and_crash_before_call(&self, numbers: &[usize]) {
+        self.make_enqueued(numbers);
         self.inject(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
-        self.consumed(numbers);
+        self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
 
     /// Leaves recorded mails claimed by a consumer that crashed after the provider accepted them.
-    pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
+    pub fn crash_after_acceptance(&self, numbers: &[usize]) {
         self.inject(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
-        self.consumed(numbers);
+        self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
 
     /// Leaves the mails claimed by a consumer that crashed right after claiming.
-    pub fn claimed_without_attempt(&self, numbers: &[usize]) {
-        self.enqueued(numbers);
+    pub fn submit_and_crash_before_attempt(&self, numbers: &[usize]) {
+        self.make_enqueued(numbers);
         self.inject(Step::NthOf(Io::Database, 0), Injection::DieAfter);
-        self.consumed(numbers);
+        self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
 
     /// Waits until the claims on these mails have expired.
-    pub fn until_claims_end(&self, numbers: &[usize]) {
+    pub fn wait_until_claims_end(&self, numbers: &[usize]) {
         let end = numbers.iter().filter_map(|number| self.row(*number).expires_at).max();
         // The extra 2 s put the clock safely past the expiry.
-        self.until(end.expect("a claim") + 2_000);
+        self.wait_until(end.expect("a claim") + 2_000);
     }
 
     /// Waits until these rows may be tried.
-    pub fn until_due(&self, numbers: &[usize]) {
+    pub fn wait_until_due(&self, numbers: &[usize]) {
         let due = numbers
             .iter()
             .filter_map(|number| self.row(*number).next_attempt_at)
             .max();
-        self.until(due.expect("a row that waits"));
+        self.wait_until(due.expect("a row that waits"));
     }
 
     /// Waits until the relay looks at these rows.
-    pub fn until_relay(&self, numbers: &[usize]) {
+    pub fn wait_until_due_for_relay(&self, numbers: &[usize]) {
         let due = numbers.iter().filter_map(|number| self.row(*number).relay_at).max();
-        self.until(due.expect("an open row"));
+        self.wait_until(due.expect("an open row"));
     }
 
-    fn until(&self, at: i64) {
+    fn wait_until(&self, at: i64) {
         let wait = (at - self.sim.now()).max(0);
         assert!(wait < PREPARATION_MS_MAX, "a preparation waits for {wait} ms");
         self.wait(wait);
@@ -301,8 +312,8 @@ impl Stage {
         // Undo a search's control over scheduling: wake tasks in time order again, and at every await.
         sim.kernel.schedule_by(None);
         sim.script.coarse.set(false);
-        sim.main.hold(&sim, false);
-        sim.dead.hold(&sim, false);
+        sim.main.set_suspended(&sim, false);
+        sim.dead.set_suspended(&sim, false);
         run_until(&sim, sim.now() + PATH_MS);
         run_until_finished(&sim);
         // Let a delayed request take effect after everything else has finished.
@@ -312,7 +323,7 @@ impl Stage {
         }
         ScriptedRun {
             taken: sim.script.taken(),
-            injected: sim.script.done(),
+            injected: sim.script.injected_count(),
             outcome: finish(&sim),
         }
     }

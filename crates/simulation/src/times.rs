@@ -17,16 +17,29 @@ use super::setting::{Fact, MARKER, START_MS};
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
-/// A sample family (mail type) that has quiet hours at night.
-const NIGHT_FAMILY: &str = "campaign";
+/// A family (mail type) with quiet hours.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct QuietFamily {
+    name: &'static str,
+    /// Their start and end, in minutes since midnight.
+    hours: (u16, u16),
+    /// The time zone for intents that name none.
+    default_zone: &'static str,
+}
+
 /// From nine in the evening to seven in the morning.
 pub const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
-/// A family that gets half an hour of quiet time here. That half hour occurs twice when clocks go back.
-const SHORT_FAMILY: &str = "application_decision";
-/// From a quarter past one to a quarter to two at night.
-const HALF_HOUR: (u16, u16) = (75, 105);
-/// That family's time zone for intents that name none.
-const SHORT_ZONE: &str = "America/New_York";
+const NIGHT_FAMILY: QuietFamily = QuietFamily {
+    name: "campaign",
+    hours: NIGHT,
+    default_zone: "UTC",
+};
+/// This family is quiet from 01:15 to 01:45, which occurs twice when clocks go back.
+const SHORT_FAMILY: QuietFamily = QuietFamily {
+    name: "application_decision",
+    hours: (75, 105),
+    default_zone: "America/New_York",
+};
 /// A family with a send window, and that window's offsets from `businessAt` in ms.
 const WINDOW_FAMILY: &str = "renewal_notice";
 const WINDOW_OPENS_MS: i64 = -72 * HOUR;
@@ -34,7 +47,7 @@ const WINDOW_CLOSES_MS: i64 = -24 * HOUR;
 
 /// Start times of runs, each with the zone and family whose quiet hours are about to begin or end. The first is the
 /// default.
-const STARTS: [(&str, &str, &str); 9] = [
+const STARTS: [(&str, &str, QuietFamily); 9] = [
     ("2026-01-01T00:00:00Z", "UTC", NIGHT_FAMILY),
     // Nine in the evening before the clock goes forward, and seven in the morning after it did.
     ("2026-03-08T01:55:00Z", "America/New_York", NIGHT_FAMILY),
@@ -67,7 +80,7 @@ pub struct Times {
 pub struct Start {
     pub at: i64,
     zone: &'static str,
-    family: &'static str,
+    family: QuietFamily,
 }
 
 impl Start {
@@ -98,11 +111,8 @@ impl Start {
     fn fact(self, choices: &Choices, number: u32) -> Fact {
         let subject = Subject::Times;
         match choices.below(subject, 8) {
-            0..=3 if self.family == NIGHT_FAMILY => {
-                self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY, NIGHT, "UTC")
-            }
-            0..=3 => self.fact_with_quiet_hours(choices, number, SHORT_FAMILY, HALF_HOUR, SHORT_ZONE),
-            4 => self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
+            0..=3 => self.fact_with_quiet_hours(choices, number, self.family),
+            4 => self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY),
             5 => {
                 let mut fact = Fact::new(number, "notice");
                 fact.set_field("delay", &json!(choices.below(subject, 300_000)));
@@ -113,15 +123,9 @@ impl Start {
     }
 
     /// A fact with quiet hours. The family's default zone applies if the intent names none.
-    fn fact_with_quiet_hours(
-        self,
-        choices: &Choices,
-        number: u32,
-        family: &'static str,
-        (from, until): (u16, u16),
-        default_zone: &'static str,
-    ) -> Fact {
-        let mut fact = Fact::new(number, family);
+    fn fact_with_quiet_hours(self, choices: &Choices, number: u32, family: QuietFamily) -> Fact {
+        let mut fact = Fact::new(number, family.name);
+        let (from, until) = family.hours;
         let zone = match choices.below(Subject::Times, 10) {
             0..=6 => Some(self.zone),
             7..=8 => Some(choices.one(Subject::Times, &ZONES)),
@@ -131,7 +135,7 @@ impl Start {
             Some(zone) => fact.set_field("timeZone", &json!(zone)),
             None => fact.remove_field("timeZone"),
         }
-        let zone = zone.unwrap_or(default_zone);
+        let zone = zone.unwrap_or(family.default_zone);
         fact.times.quiet = Some((from, until, zone));
         // If quiet hours begin within the first 20 minutes, note when, so that callers can submit just before.
         fact.last_moment = (self.at..self.at + 20 * MINUTE)
@@ -193,8 +197,8 @@ impl Fact {
 
 /// Gives `SHORT_FAMILY` its quiet hours, and leaves other families unchanged.
 pub fn set_quiet_hours(family: &mut Family) {
-    if family.name == SHORT_FAMILY {
-        (family.quiet_hours, family.time_zone) = (Some(HALF_HOUR), SHORT_ZONE);
+    if family.name == SHORT_FAMILY.name {
+        (family.quiet_hours, family.time_zone) = (Some(SHORT_FAMILY.hours), SHORT_FAMILY.default_zone);
     }
 }
 
@@ -203,7 +207,7 @@ pub fn set_quiet_hours(family: &mut Family) {
 /// Personal data includes `MARKER`, a text that the simulation searches for to detect leaks.
 pub fn content(family: &str, name: &str) -> Option<Json> {
     let intent = match family {
-        SHORT_FAMILY => json!({ "key": { "applicationId": name, "decision": "accepted" },
+        _ if family == SHORT_FAMILY.name => json!({ "key": { "applicationId": name, "decision": "accepted" },
             "data": { "company": "Example", "programme": "it", "applicantName": format!("{MARKER} Eve"),
                 "decision": "accepted" } }),
         WINDOW_FAMILY => json!({ "key": { "subscriptionId": name, "periodStart": "p", "kind": "first" },

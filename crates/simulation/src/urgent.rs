@@ -27,7 +27,7 @@ const BATCHED_FACTS: std::ops::Range<u32> = 610..614;
 const ALWAYS_URGENT: &str = "pledge_receipt";
 
 /// Which families are urgent, and which are sent in batched calls without being bulk mail.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Urgency {
     #[default]
     None,
@@ -71,15 +71,15 @@ impl Urgency {
     }
 
     /// Applies `urgent` and `batch` to the families, as `families.toml` would.
-    pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
-        for FamilyVersion { family, .. } in &mut kinds {
+    pub fn apply_to(self, mut families: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
+        for FamilyVersion { family, .. } in &mut families {
             family.batch |= self.batched_families().contains(&family.name);
             if self.urgent().contains(&family.name) {
                 // 0 is the highest priority.
                 (family.urgent, family.priority) = (true, 0);
             }
         }
-        kinds
+        families
     }
 }
 

@@ -5,7 +5,7 @@
 //! they grow during the run.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
@@ -156,104 +156,161 @@ async fn world_with_backlog(count: usize) -> TestWorld {
 
 /// Runs the scenario with `count` bulk mails. A quarter of them go to one domain, and the rest to thirty others. A
 /// tenth belong to a family with its own rate limit.
-#[allow(
-    clippy::disallowed_methods,
-    reason = "what it takes on this machine is measured by the machine's clock"
-)]
 pub async fn run_campaign(count: usize) -> Measurements {
     let world = world_with_backlog(count).await;
     let began = world.clock.now();
     // Discard the cost of the setup.
     world.transport.reset_round_trips();
     world.transport.take_largest_round_trip_bytes();
-    let mut urgent_recorded_at = BTreeMap::new();
-    let mut ticks = 0u64;
-    let mut batches = 0;
-    let mut most_queued = 0;
-    let mut tenths = Vec::new();
-    let mut tenth = TenthCost::default();
-    let mut tenth_began = std::time::Instant::now();
-    let rows_read = || world.transport.rows_read();
-    let mut last_call = began;
+    let mut run = Run {
+        world: &world,
+        began,
+        last_call: began,
+        urgent_recorded_at: BTreeMap::new(),
+        ticks: 0,
+        batches: 0,
+        most_queued: 0,
+        tenths: Vec::new(),
+        tenth: TenthCost::default(),
+        tenth_began: wall_clock(),
+    };
     loop {
-        if world.clock.now().since(began) >= Duration::from_secs(60 * ticks) {
-            let key = format!("u{ticks}");
-            let mut intent = notice_with_key(&key);
-            intent["to"] = json!(format!("{key}@urgent.example"));
-            world.intake(&[intent]).await.expect("recorded");
-            urgent_recorded_at.insert(format!("{key}@urgent.example"), world.clock.now());
-            world.transport.reset_round_trips();
-            world.broker.batches.set(0);
-            let before = rows_read();
-            let tick = world.tick().await;
-            tenth.rows_read += rows_read() - before;
-            let request_count = world.transport.take_round_trips() + world.broker.batches.get();
-            // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
-            assert!(
-                request_count <= 3 * tick.published.div_ceil(100) + 2,
-                "{request_count} requests for {tick:?}"
-            );
-            ticks += 1;
+        if world.clock.now().since(began) >= Duration::from_secs(60 * run.ticks) {
+            run.submit_urgent_mail().await;
+            run.tick().await;
         }
-        most_queued = most_queued.max(world.broker.len());
-        let calls = |world: &TestWorld| world.mailer.model.borrow().ledger().requests().len();
-        let before = calls(&world);
-        let rows_read_before = rows_read();
-        if world.deliver_due().await == 0 {
+        if run.consume_batch().await == 0 {
             world.clock.advance(Duration::from_secs(1));
             // The run is over when every bulk and urgent mail has had its call.
-            if before >= count + urgent_recorded_at.len() {
-                break;
+            if run.calls() >= count + run.urgent_recorded_at.len() {
+                return run.measurements(count).await;
             }
-        } else {
-            let request_count = world.transport.take_round_trips();
-            assert!(request_count <= 3, "{request_count} round trips for a batch");
-            tenth.round_trips += request_count;
-            tenth.rows_read += rows_read() - rows_read_before;
-            tenth.mails += calls(&world) - before;
-            batches += 1;
-            last_call = world.clock.now();
         }
-        if tenth.mails >= count.div_ceil(10) {
-            tenth.largest_round_trip_bytes = world.transport.take_largest_round_trip_bytes();
-            tenth.duration = tenth_began.elapsed();
-            tenth_began = std::time::Instant::now();
-            tenths.push(std::mem::take(&mut tenth));
+        if run.tenth.mails >= count.div_ceil(10) {
+            run.close_tenth();
         }
         // At 300 mails a minute, allow ten times the ideal duration, plus an hour.
-        assert!(ticks < 10 * count as u64 / 300 + 60, "it never ends");
+        assert!(run.ticks < 10 * count as u64 / 300 + 60, "it never ends");
     }
-    let unsent = world
-        .sql(
-            "SELECT count(*) FROM outbox WHERE bulk = 1 AND status <> 'sent'",
-            vec![],
-        )
-        .await;
-    let mut provider_calls = group_provider_calls(&world, &urgent_recorded_at);
-    Measurements {
-        mails: count,
-        calls: provider_calls.times.len(),
-        duplicated_recipients: provider_calls
-            .count_by_recipient
-            .values()
-            .filter(|mails| **mails > 1)
-            .count(),
-        unsent: integer(&unsent[0][0]),
-        duration: last_call.since(began),
-        peak_per_second: most_within(&mut provider_calls.times, 1_000),
-        peak_per_minute: most_within(&mut provider_calls.times, 60_000),
-        peak_family_per_minute: most_within(&mut provider_calls.announcement_times, 60_000),
-        peak_domain_per_minute: provider_calls
-            .times_by_domain
-            .values_mut()
-            .map(|times| most_within(times, 60_000))
-            .max()
-            .unwrap_or_default(),
-        most_queued,
-        ticks,
-        batches,
-        longest_urgent_wait: provider_calls.longest_urgent_wait,
-        tenths,
+}
+
+#[allow(
+    clippy::disallowed_methods,
+    reason = "what it takes on this machine is measured by the machine's clock"
+)]
+fn wall_clock() -> Instant {
+    Instant::now()
+}
+
+/// The scenario's measurements so far.
+struct Run<'a> {
+    world: &'a TestWorld,
+    began: Millis,
+    last_call: Millis,
+    urgent_recorded_at: BTreeMap<String, Millis>,
+    ticks: u64,
+    batches: usize,
+    most_queued: usize,
+    /// The finished tenths, and the current one.
+    tenths: Vec<TenthCost>,
+    tenth: TenthCost,
+    tenth_began: Instant,
+}
+
+impl Run<'_> {
+    fn calls(&self) -> usize {
+        self.world.mailer.model.borrow().ledger().requests().len()
+    }
+
+    fn rows_read(&self) -> u64 {
+        self.world.transport.rows_read()
+    }
+
+    async fn submit_urgent_mail(&mut self) {
+        let world = self.world;
+        let key = format!("u{}", self.ticks);
+        let mut intent = notice_with_key(&key);
+        intent["to"] = json!(format!("{key}@urgent.example"));
+        world.intake(&[intent]).await.expect("recorded");
+        self.urgent_recorded_at
+            .insert(format!("{key}@urgent.example"), world.clock.now());
+    }
+
+    async fn tick(&mut self) {
+        let world = self.world;
+        world.transport.reset_round_trips();
+        world.broker.batches.set(0);
+        let rows_read_before = self.rows_read();
+        let tick = world.tick().await;
+        self.tenth.rows_read += self.rows_read() - rows_read_before;
+        let request_count = world.transport.take_round_trips() + world.broker.batches.get();
+        // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
+        assert!(
+            request_count <= 3 * tick.published.div_ceil(100) + 2,
+            "{request_count} requests for {tick:?}"
+        );
+        self.ticks += 1;
+    }
+
+    /// Hands the queue's due messages to the consumer, and returns their number.
+    async fn consume_batch(&mut self) -> usize {
+        let world = self.world;
+        self.most_queued = self.most_queued.max(world.broker.len());
+        let (calls_before, rows_read_before) = (self.calls(), self.rows_read());
+        let messages = world.deliver_due().await;
+        if messages > 0 {
+            let request_count = world.transport.take_round_trips();
+            assert!(request_count <= 3, "{request_count} round trips for a batch");
+            self.tenth.round_trips += request_count;
+            self.tenth.rows_read += self.rows_read() - rows_read_before;
+            self.tenth.mails += self.calls() - calls_before;
+            self.batches += 1;
+            self.last_call = world.clock.now();
+        }
+        messages
+    }
+
+    fn close_tenth(&mut self) {
+        self.tenth.largest_round_trip_bytes = self.world.transport.take_largest_round_trip_bytes();
+        self.tenth.duration = self.tenth_began.elapsed();
+        self.tenth_began = wall_clock();
+        self.tenths.push(std::mem::take(&mut self.tenth));
+    }
+
+    async fn measurements(self, count: usize) -> Measurements {
+        let world = self.world;
+        let unsent = world
+            .sql(
+                "SELECT count(*) FROM outbox WHERE bulk = 1 AND status <> 'sent'",
+                vec![],
+            )
+            .await;
+        let mut provider_calls = group_provider_calls(world, &self.urgent_recorded_at);
+        Measurements {
+            mails: count,
+            calls: provider_calls.times.len(),
+            duplicated_recipients: provider_calls
+                .count_by_recipient
+                .values()
+                .filter(|mails| **mails > 1)
+                .count(),
+            unsent: integer(&unsent[0][0]),
+            duration: self.last_call.since(self.began),
+            peak_per_second: most_within(&mut provider_calls.times, 1_000),
+            peak_per_minute: most_within(&mut provider_calls.times, 60_000),
+            peak_family_per_minute: most_within(&mut provider_calls.announcement_times, 60_000),
+            peak_domain_per_minute: provider_calls
+                .times_by_domain
+                .values_mut()
+                .map(|times| most_within(times, 60_000))
+                .max()
+                .unwrap_or_default(),
+            most_queued: self.most_queued,
+            ticks: self.ticks,
+            batches: self.batches,
+            longest_urgent_wait: provider_calls.longest_urgent_wait,
+            tenths: self.tenths,
+        }
     }
 }
 

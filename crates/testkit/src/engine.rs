@@ -49,25 +49,25 @@ pub fn open() -> Connection {
 }
 
 /// Returns the parameter index for each of `count` arguments: by name, or by position if `names` is empty.
-pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize) -> Vec<usize> {
+pub fn parameter_indexes(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize) -> Vec<usize> {
     assert_eq!(count, statement.parameter_count(), "every parameter has a value: {sql}");
-    let mut places: Vec<usize> = (1..=count).collect();
-    for (place, name) in places.iter_mut().zip(names) {
+    let mut indexes: Vec<usize> = (1..=count).collect();
+    for (index, name) in indexes.iter_mut().zip(names) {
         let named = statement.parameter_index(&format!(":{name}")).ok().flatten();
-        *place = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
+        *index = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
     }
-    places
+    indexes
 }
 
-/// Binds each argument to the parameter index at the same position of `places`, runs the statement, and returns its
+/// Binds each argument to the parameter index at the same position of `indexes`, runs the statement, and returns its
 /// rows.
-pub fn rows(
+pub fn bind_and_run(
     statement: &mut Statement<'_>,
-    places: &[usize],
+    indexes: &[usize],
     args: &[SqlValue],
 ) -> rusqlite::Result<Vec<Vec<SqlValue>>> {
-    for (place, value) in places.iter().zip(args) {
-        statement.raw_bind_parameter(*place, ToSqlOutput::Borrowed(borrowed(value)))?;
+    for (index, value) in indexes.iter().zip(args) {
+        statement.raw_bind_parameter(*index, ToSqlOutput::Borrowed(borrowed(value)))?;
     }
     let (mut found, mut rows) = (statement.raw_query(), Vec::new());
     while let Some(row) = found.next()? {
@@ -176,22 +176,10 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
         "a step is one statement: {sql}"
     );
     let mut statement = connection.prepare_cached(sql)?;
-    let array_member = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
-    let names: Vec<&str> = array_member("named_args")
-        .iter()
-        .map(|item| text(&item["name"]))
-        .collect();
-    let values = array_member("named_args").iter().map(|item| &item["value"]);
-    let args: Vec<SqlValue> = array_member("args").iter().chain(values).map(decode_argument).collect();
-    for (name, value) in names.iter().zip(&args).filter(|(name, _)| **name != "long_text") {
-        let bytes = borrowed(value).as_bytes().map_or(0, <[u8]>::len);
-        assert!(
-            bytes <= ARGUMENT_BYTES_MAX,
-            "a Durable Object refuses so long a :{name}: {sql}"
-        );
-    }
-    let places = places(&statement, sql, &names, args.len());
-    let rows = rows(&mut statement, &places, &args)?.into_iter();
+    let (names, args) = decode_arguments(step);
+    assert_argument_sizes(sql, &names, &args);
+    let indexes = parameter_indexes(&statement, sql, &names, args.len());
+    let rows = bind_and_run(&mut statement, &indexes, &args)?.into_iter();
     let rows = json_array(rows.map(|row| json_array(row.into_iter().map(|item| encode_cell(item, cost)))));
     assert!(
         cost.bytes_returned <= RESPONSE_BYTES_MAX,
@@ -205,6 +193,28 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     Ok(format!(
         r#"{{"cols":{columns},"rows":{rows},"affected_row_count":{affected}}}"#
     ))
+}
+
+/// Returns the names and the values of a step's arguments. Positional arguments have no names.
+fn decode_arguments(step: &Value) -> (Vec<&str>, Vec<SqlValue>) {
+    let array_member = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
+    let names: Vec<&str> = array_member("named_args")
+        .iter()
+        .map(|item| text(&item["name"]))
+        .collect();
+    let values = array_member("named_args").iter().map(|item| &item["value"]);
+    let args: Vec<SqlValue> = array_member("args").iter().chain(values).map(decode_argument).collect();
+    (names, args)
+}
+
+fn assert_argument_sizes(sql: &str, names: &[&str], args: &[SqlValue]) {
+    for (name, value) in names.iter().zip(args).filter(|(name, _)| **name != "long_text") {
+        let bytes = borrowed(value).as_bytes().map_or(0, <[u8]>::len);
+        assert!(
+            bytes <= ARGUMENT_BYTES_MAX,
+            "a Durable Object refuses so long a :{name}: {sql}"
+        );
+    }
 }
 
 fn text(value: &Value) -> &str {

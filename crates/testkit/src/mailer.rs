@@ -175,21 +175,26 @@ impl ModelMailer {
         hashes
     }
 
-    async fn call(&self, request: MailRequest<'_>) -> CallResult {
-        // A crash at this `await` means that the request never reaches the provider.
-        tokio::task::yield_now().await;
-        let held = self.hold_next_response.take();
+    /// Passes the request to the model, with the fault of its provider's outage if there is one.
+    fn start_send(&self, request: &MailRequest<'_>) -> Next {
         if let Some(kind) = self.outages.borrow().get(request.provider) {
             self.fault_once(kind);
         }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
-        let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
+        let next = provider::start_send(&mut self.model.borrow_mut(), self.clock.now(), request, key, &body);
         // An outage's fault stays unused if the model refuses the request first, as it does a health check. Clear it,
         // so that it cannot hit the other provider's next call.
         if self.outages.borrow().contains_key(request.provider) {
             self.clear_faults();
         }
-        let outcome = match next {
+        next
+    }
+
+    async fn call(&self, request: MailRequest<'_>) -> CallResult {
+        // A crash at this `await` means that the request never reaches the provider.
+        tokio::task::yield_now().await;
+        let held = self.hold_next_response.take();
+        let outcome = match self.start_send(&request) {
             Next::Responded(outcome) => {
                 self.clock.sleep(self.latency.get()).await;
                 outcome
@@ -205,19 +210,17 @@ impl ModelMailer {
         };
         // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;
-        if held {
-            while !self.release_held_response.get() {
-                tokio::task::yield_now().await;
-            }
+        while held && !self.release_held_response.get() {
+            tokio::task::yield_now().await;
         }
         if let Some(response) = self.responses.borrow_mut().pop_front() {
             return response;
         }
-        let (response, stalls) = provider::respond(&request, outcome.reply, outcome.wire);
-        if stalls {
+        let end = provider::end_call(&request, outcome.reply, outcome.wire);
+        if end.stalls {
             self.clock.sleep(self.timeout.get()).await;
         }
-        response
+        end.result
     }
 }
 
@@ -283,6 +286,6 @@ impl Mailer for ModelMailer {
         if let Some(response) = self.look_up_results.borrow_mut().pop_front() {
             return response;
         }
-        provider::response(&reply, Some(reply.body.clone()))
+        provider::to_call_result(&reply, Some(reply.body.clone()))
     }
 }

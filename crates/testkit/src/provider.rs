@@ -31,7 +31,7 @@ pub fn is_binding(request: &MailRequest<'_>) -> bool {
 
 /// Starts a send in the model, with this idempotency key and body. A call to Cloudflare's binding is converted to
 /// Resend's format, and has no key.
-pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Option<&str>, body: &str) -> Next {
+pub fn start_send(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Option<&str>, body: &str) -> Next {
     let is_binding = is_binding(request);
     let converted_body = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
     let call = Call {
@@ -45,23 +45,40 @@ pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Op
     model.arrive(now, &call).next
 }
 
-/// Converts the model's reply to the result that the Worker sees. The flag is true if the call stalls until its
-/// timeout.
-pub fn respond(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (CallResult, bool) {
+pub struct CallEnd {
+    pub result: CallResult,
+    /// Whether the Worker gets the result only at its timeout.
+    pub stalls: bool,
+}
+
+/// Converts the model's reply to the result that the Worker sees.
+pub fn end_call(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> CallEnd {
     let mut reply = if is_binding(request) { result_of(&reply) } else { reply };
     let body = std::mem::take(&mut reply.body);
     // `wire` is the simulated network's behaviour. `AfterRelease` holds a response until a test releases it, which this
     // adapter never does. `StallBody` delivers only the status and headers.
     match wire {
-        Wire::Whole => (response(&reply, Some(body)), false),
-        Wire::Cut => (CallResult::Disconnected, false),
-        Wire::Stall | Wire::AfterRelease => (CallResult::TimedOut, true),
-        Wire::StallBody => (response(&reply, None), true),
+        Wire::Whole => CallEnd {
+            result: to_call_result(&reply, Some(body)),
+            stalls: false,
+        },
+        Wire::Cut => CallEnd {
+            result: CallResult::Disconnected,
+            stalls: false,
+        },
+        Wire::Stall | Wire::AfterRelease => CallEnd {
+            result: CallResult::TimedOut,
+            stalls: true,
+        },
+        Wire::StallBody => CallEnd {
+            result: to_call_result(&reply, None),
+            stalls: true,
+        },
     }
 }
 
 /// Builds a result from the reply's status and `Retry-After`, with this body.
-pub fn response(reply: &Reply, body: Option<String>) -> CallResult {
+pub fn to_call_result(reply: &Reply, body: Option<String>) -> CallResult {
     CallResult::Response {
         status: reply.status,
         headers: sealpost::provider::retry_after::as_headers(reply.header("retry-after")),

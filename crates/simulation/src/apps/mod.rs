@@ -33,6 +33,9 @@ use super::sim::{Instance, Sim};
 pub const SUBJECT: Subject = Subject::Apps;
 /// The second app's name and token.
 pub const SHOP: &str = "shop";
+/// Indexes into `ENDPOINTS`.
+const COMMON_ENDPOINT: usize = 0;
+const SHOP_ENDPOINT: usize = 1;
 /// The URL and signing secrets of the common endpoint and of the shop's. The first is rotating its secret.
 pub const ENDPOINTS: [(&str, &[&str]); 2] = [
     (
@@ -98,7 +101,10 @@ impl Apps {
         let outage = choices.chance(SUBJECT, 300).then(|| {
             let from = i64::from(choices.below(SUBJECT, 200_000));
             let until = from + choices.one(SUBJECT, &[60_000, 600_000, 7_200_000, 72_000_000]);
-            (choices.one(SUBJECT, &[0, 1]), Outage { from, until })
+            (
+                choices.one(SUBJECT, &[COMMON_ENDPOINT, SHOP_ENDPOINT]),
+                Outage { from, until },
+            )
         });
         let fault_permille = choices.one(SUBJECT, &[0, 100, 500]);
         let apps = Self {
@@ -112,7 +118,7 @@ impl Apps {
             readers: RefCell::default(),
         };
         if choices.chance(SUBJECT, HANGING_PERMILLE) {
-            apps.with_hanging_endpoint(choices.one(SUBJECT, &[0, 1]))
+            apps.with_hanging_endpoint(choices.one(SUBJECT, &[COMMON_ENDPOINT, SHOP_ENDPOINT]))
         } else {
             apps
         }
@@ -204,7 +210,8 @@ pub fn start(sim: &Rc<Sim>) {
     sim.kernel.spawn(async move {
         loop {
             world.kernel.sleep(SPARSE_TICK_MS).await;
-            if world.faults_are_over.get() && world.oracle.awaits_events(i64::MAX, world.now()) {
+            let made_at_any_time = i64::MAX;
+            if world.faults_are_over.get() && world.oracle.awaits_events(made_at_any_time, world.now()) {
                 start_webhook(&world);
             }
         }
@@ -217,13 +224,13 @@ pub fn start_webhook(sim: &Rc<Sim>) {
         return;
     }
     spawn_webhook_invocation(sim, RunState::default());
-    // Check the deadline, except with a large backlog of mails (`crowd`), whose events take longer.
+    // Check the deadline, except with a large backlog of mails, whose events take longer.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
         sim.kernel.spawn(check_posted_in_time(Rc::clone(sim), sim.now()));
     }
 }
 
-/// Checks E4 for the events that were waiting when the webhook `started`, except those for a hanging endpoint.
+/// Checks the deadline of the events that were waiting when the webhook `started`, except those for a hanging endpoint.
 ///
 /// For example, if 35 were waiting, `SOON_EVENTS` (30) must be posted by the deadline, and five may be left.
 async fn check_posted_in_time(sim: Rc<Sim>, started: i64) {
@@ -236,7 +243,9 @@ async fn check_posted_in_time(sim: Rc<Sim>, started: i64) {
     };
     sim.kernel.sleep(SOON_MS + detection_ms).await;
     sim.oracle.report().checked(E4);
-    if let Some(late) = unposted().get(may_be_left) {
+    let left = unposted();
+    if left.len() > may_be_left {
+        let late = &left[may_be_left];
         sim.oracle.report_violation(E4, format!("{late} is not posted in time"));
     }
 }

@@ -1,8 +1,7 @@
 //! The simulated app of the bystander runs, which check that problematic mail does not harm legitimate mail.
 //!
 //! The app submits sign-in codes and other mails, and advances the clock. Each mail is registered as a *fact* with the
-//! oracle, the invariant checker, which records its provider calls. The main invariants are B1 (a legitimate code goes
-//! out within seconds) and B2 (no legitimate mail is lost).
+//! oracle, the invariant checker, which records its provider calls.
 
 use std::rc::Rc;
 
@@ -38,7 +37,7 @@ pub(super) enum To {
 
 pub(super) struct App<'a> {
     pub(super) sim: &'a Rc<Sim>,
-    /// Whether the run has no random faults. B1 and B2 are checked only then.
+    /// Whether the run has no random faults. Sending is checked only then.
     pub(super) is_calm: bool,
     /// All mails submitted so far.
     pub(super) facts: Vec<Fact>,
@@ -62,43 +61,25 @@ impl App<'_> {
     /// Submits `count` mails in one request. `recipients` pairs a field, such as `cc`, with a recipient; the first must
     /// be `to`.
     pub(super) fn submit(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
-        let (sim, from) = (self.sim, self.facts.len());
-        for number in from as u32..(from + count) as u32 {
-            // `Fact::new` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
-            // code and then gets its own name.
-            let base_family = if family == PLAIN_FAMILY { family } else { CODES };
-            let mut fact = Fact::new(number, base_family);
-            (fact.family, fact.intent["family"]) = (family, family.into());
-            fact.to = recipients[0].1.address(number);
-            for (field, _) in recipients {
-                let in_field = recipients.iter().filter(|one| one.0 == *field);
-                fact.intent[field] = in_field.map(|one| one.1.address(number)).collect();
-            }
+        let (sim, first_number) = (self.sim, self.facts.len());
+        for number in first_number as u32..(first_number + count) as u32 {
+            let fact = build_fact(number, family, recipients);
             sim.oracle
                 .record_fact(&fact.name, fact.expected_mail(sim.config(Program::Last)));
-            // `true`: the mail comes from the app `metered`, which may have a daily limit.
-            sim.oracle.record_limited_fact(&fact.name, true);
+            // Every mail comes from the app `metered`, which may have a daily limit.
+            let is_metered = true;
+            sim.oracle.record_limited_fact(&fact.name, is_metered);
             self.facts.push(fact);
         }
-        let (world, facts) = (Rc::clone(sim), self.facts[from..].to_vec());
+        let facts = self.facts[first_number..].to_vec();
         sim.note(|| {
             format!(
-                "the app asks for {count} of {family}, from fact {from} to {}",
+                "the app asks for {count} of {family}, from fact {first_number} to {}",
                 facts[0].to
             )
         });
-        let intents: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
-        let what = SimRequest {
-            method: "POST",
-            path: "/v1/intents".to_owned(),
-            body: json!({ "intents": intents }).to_string(),
-            authorization: Some("Bearer metered"),
-            ..SimRequest::default()
-        };
-        // Send the request in the background, with retries.
-        sim.kernel
-            .spawn(async move { flood::call(&world, &what, &facts).await });
-        self.facts[from..].to_vec()
+        post_intents(sim, facts.clone());
+        facts
     }
 
     /// Lets time pass, and runs the Worker's cron job at each full minute.
@@ -129,8 +110,7 @@ impl App<'_> {
         }
     }
 
-    /// Checks that no code was sent after its `expires_after` (I6: no call outside the allowed times), and that none
-    /// expired earlier (I1: no mail is lost).
+    /// Checks that no code was sent after its `expires_after`, and that none expired earlier.
     pub(super) fn check_expiry(&self) {
         let oracle = &self.sim.oracle;
         for code in self.facts.iter().filter(|fact| fact.family == CODES) {
@@ -147,4 +127,35 @@ impl App<'_> {
             }
         }
     }
+}
+
+fn build_fact(number: u32, family: &'static str, recipients: &[(&str, To)]) -> Fact {
+    // `Fact::new` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
+    // code and then gets its own name.
+    let base_family = if family == PLAIN_FAMILY { family } else { CODES };
+    let mut fact = Fact::new(number, base_family);
+    fact.family = family;
+    fact.intent["family"] = family.into();
+    let (_, first_recipient) = recipients[0];
+    fact.to = first_recipient.address(number);
+    for (field, _) in recipients {
+        let in_field = recipients.iter().filter(|(its_field, _)| its_field == field);
+        fact.intent[field] = in_field.map(|(_, to)| to.address(number)).collect();
+    }
+    fact
+}
+
+/// Sends the request in the background, with retries.
+fn post_intents(sim: &Rc<Sim>, facts: Vec<Fact>) {
+    let intents: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
+    let request = SimRequest {
+        method: "POST",
+        path: "/v1/intents".to_owned(),
+        body: json!({ "intents": intents }).to_string(),
+        authorization: Some("Bearer metered"),
+        ..SimRequest::default()
+    };
+    let world = Rc::clone(sim);
+    sim.kernel
+        .spawn(async move { flood::call(&world, &request, &facts).await });
 }

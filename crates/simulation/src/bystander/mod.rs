@@ -95,7 +95,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         rate_limit: choices.one(SUBJECT, &[Buckets::AsTheProfile, Buckets::Defaults]),
         // This makes `CODES` urgent.
         urgency: Urgency::NoticesAndReports,
-        fallback: fallback.map(Fallback::steady).unwrap_or_default(),
+        fallback: fallback.map(Fallback::in_every_version).unwrap_or_default(),
         stages: vec![limits],
         bystander: Some(Bystander {
             trouble,

@@ -70,6 +70,10 @@ impl Setting {
 }
 
 impl Deploys {
+    pub fn is_on(&self) -> bool {
+        self.any(|_| true)
+    }
+
     pub fn any(&self, is: impl Fn(&Deployment) -> bool) -> bool {
         self.deployments.iter().any(is)
     }

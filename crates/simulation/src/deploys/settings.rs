@@ -33,22 +33,46 @@ pub const CHANGED_FAMILIES: [&str; 8] = [
     "report",
 ];
 
-/// The names of the changes in the coverage report, in the order of [`Deployment::changes_from`].
-pub const CHANGES: [&str; 14] = [
-    "deployed: mails=own given",
-    "deployed: mails=own taken away",
-    "deployed: another families=",
-    "deployed: another senders=",
-    "deployed: a token gets its name",
-    "deployed: a name together with mails=own",
-    "deployed: a token is rotated",
-    "deployed: a token gets another name, or none",
-    "deployed: another provider or sender",
-    "deployed: ALLOWED_RECIPIENTS",
-    "deployed: the file store",
-    "deployed: families removed",
-    "deployed: other options of families",
-    "deployed: other templates",
+type HasChanged = fn(old: &Deployment, new: &Deployment) -> bool;
+
+/// The changes that the coverage report counts, by name.
+pub const CHANGES: [(&str, HasChanged); 14] = [
+    ("deployed: mails=own given", |old, new| new.gets_isolated(old)),
+    ("deployed: mails=own taken away", |old, new| {
+        old.rules.is_isolated() && !new.rules.is_isolated()
+    }),
+    ("deployed: another families=", |old, new| {
+        new.rules.families != old.rules.families
+    }),
+    ("deployed: another senders=", |old, new| {
+        new.rules.senders != old.rules.senders
+    }),
+    ("deployed: a token gets its name", |old, new| new.gets_name(old)),
+    ("deployed: a name together with mails=own", |old, new| {
+        new.gets_name(old) && new.gets_isolated(old)
+    }),
+    ("deployed: a token is rotated", |old, new| {
+        new.token != old.token && new.is_rotated()
+    }),
+    ("deployed: a token gets another name, or none", |old, new| {
+        new.token != old.token && !new.gets_name(old) && !new.is_rotated()
+    }),
+    ("deployed: another provider or sender", |old, new| {
+        new.program != old.program
+    }),
+    ("deployed: ALLOWED_RECIPIENTS", |old, new| {
+        new.is_restricted != old.is_restricted
+    }),
+    ("deployed: the file store", |old, new| new.has_store != old.has_store),
+    ("deployed: families removed", |old, new| {
+        new.families == Families::Removed && old.families != new.families
+    }),
+    ("deployed: other options of families", |old, new| {
+        new.families == Families::OtherOptions && old.families != new.families
+    }),
+    ("deployed: other templates", |old, new| {
+        new.families == Families::OtherTemplates && old.families != new.families
+    }),
 ];
 
 /// How the shop's token is listed in `PRODUCER_TOKENS`.
@@ -119,32 +143,37 @@ impl Deployment {
         ];
         let (token_history, mut age) = (choices.one(SUBJECT, &token_histories), 0);
         let last = 2 + choices.below(SUBJECT, 3);
-        let draw = |number| {
+        let mut deployments = Vec::new();
+        for number in 0..=last {
             let token = token_history[age.min(token_history.len() - 1)];
-            // `SUBJECT` selects this scenario's random sequence. Chances are out of 1,000.
+            // Chances are out of 1,000.
             age += usize::from(choices.chance(SUBJECT, 500));
-            let now_and_then = || number < last && choices.chance(SUBJECT, 300);
-            let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
-            let rules = Rules {
-                mails: choices.one(SUBJECT, &["", "mails=own"]),
-                families: rule(&["families=report_test", "families=emails,notice,invitation"]),
-                senders: rule(&["senders=example.com", "senders=shop.example"]),
-            };
-            let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
-            // Two draws raise the chance from 30% to about half.
-            let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
-            let is_restricted = now_and_then() && choices.chance(SUBJECT, 500);
-            Self {
-                program: choices.one(SUBJECT, &PROGRAMS),
-                token,
-                rules,
-                families: families.unwrap_or(Families::Usual),
-                is_restricted,
-                has_store: !now_and_then(),
-                parsed: Rc::new(parsed(token, &rules.text(), is_restricted)),
-            }
+            deployments.push(Self::draw(choices, token, number == last));
+        }
+        deployments
+    }
+
+    fn draw(choices: &Choices, token: Token, is_last: bool) -> Self {
+        let now_and_then = || !is_last && choices.chance(SUBJECT, 300);
+        let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
+        let rules = Rules {
+            mails: choices.one(SUBJECT, &["", "mails=own"]),
+            families: rule(&["families=report_test", "families=emails,notice,invitation"]),
+            senders: rule(&["senders=example.com", "senders=shop.example"]),
         };
-        (0..=last).map(draw).collect()
+        let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
+        // Two draws raise the chance from 30% to about half.
+        let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
+        let is_restricted = now_and_then() && choices.chance(SUBJECT, 500);
+        Self {
+            program: choices.one(SUBJECT, &PROGRAMS),
+            token,
+            rules,
+            families: families.unwrap_or(Families::Usual),
+            is_restricted,
+            has_store: !now_and_then(),
+            parsed: Rc::new(parsed(token, &rules.text(), is_restricted)),
+        }
     }
 
     /// The shop's `Authorization` header.
@@ -173,29 +202,17 @@ impl Deployment {
 
     /// The names in `CHANGES` of everything that differs from the deployment `old`.
     pub(super) fn changes_from(&self, old: &Self) -> impl Iterator<Item = &'static str> {
-        let gets_isolated = self.rules.is_isolated() && !old.rules.is_isolated();
-        let gets_name = old.token == Token::Unnamed && self.token != old.token;
-        let gets = |families| self.families == families && old.families != families;
-        let changed = [
-            gets_isolated,
-            old.rules.is_isolated() && !self.rules.is_isolated(),
-            self.rules.families != old.rules.families,
-            self.rules.senders != old.rules.senders,
-            gets_name,
-            gets_name && gets_isolated,
-            self.token != old.token && self.is_rotated(),
-            self.token != old.token && !gets_name && !self.is_rotated(),
-            self.program != old.program,
-            self.is_restricted != old.is_restricted,
-            self.has_store != old.has_store,
-            gets(Families::Removed),
-            gets(Families::OtherOptions),
-            gets(Families::OtherTemplates),
-        ];
         CHANGES
             .into_iter()
-            .zip(changed)
-            .filter_map(|(name, has_changed)| has_changed.then_some(name))
+            .filter_map(move |(name, has_changed)| has_changed(old, self).then_some(name))
+    }
+
+    fn gets_isolated(&self, old: &Self) -> bool {
+        self.rules.is_isolated() && !old.rules.is_isolated()
+    }
+
+    fn gets_name(&self, old: &Self) -> bool {
+        old.token == Token::Unnamed && self.token != old.token
     }
 
     /// Applies this deployment's settings to a base configuration.

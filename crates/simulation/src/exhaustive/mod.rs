@@ -45,9 +45,9 @@ pub struct Path {
     pub role: Role,
     pub invocations: usize,
     /// The minimum number of steps of each kind, so that a path cannot pass by doing nothing.
-    pub at_least: &'static [(Io, usize)],
+    pub io_steps_min: &'static [(Io, usize)],
     /// Whether to inject combinations of two faults as well.
-    pub pairs: bool,
+    pub try_fault_pairs: bool,
 }
 
 /// Runs a path once. `plan` lists step numbers with the fault to inject at each. `planted` is a deliberate bug, or
@@ -159,7 +159,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
     for step in &steps {
         *totals.kinds.entry(fault_free.taken[*step].io).or_default() += 1;
     }
-    for (io, minimum) in path.at_least {
+    for (io, minimum) in path.io_steps_min {
         let found = totals.kinds.get(io).copied().unwrap_or(0);
         if found < *minimum {
             let what = format!(
@@ -177,7 +177,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
             totals.singles += 1;
             totals.record_run(&plan, &single);
         }
-        if !(path.pairs && with_pairs) {
+        if !(path.try_fault_pairs && with_pairs) {
             continue;
         }
         for first in faults_for_pairs(fault_free.taken[*step].io) {

@@ -13,6 +13,7 @@ use std::rc::Rc;
 use super::{Path, describe_plan, exhaust, paths};
 use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
+use crate::setting::ConfigKey;
 use crate::store::Store;
 
 /// A planted bug, and the name of the path that must reveal it.
@@ -40,19 +41,7 @@ static IGNORES_OPEN_ATTEMPTS: Planted = Planted {
 static TRUSTS_KEYS: Planted = Planted {
     name: "trusts in keys where the provider keeps none",
     breaks: Invariant::I6,
-    config: |config| {
-        config.providers = crate::setting::version(
-            crate::setting::Profile::Usual,
-            crate::rate_limited::Buckets::AsTheProfile,
-            crate::urgent::Urgency::None,
-            crate::setting::Program::First,
-            // The last two arguments mean that there is no fallback provider.
-            false,
-            Default::default(),
-        )
-        .providers
-        .clone()
-    },
+    config: |config| config.providers = ConfigKey::default().config().providers.clone(),
     ..NOTHING
 };
 
@@ -100,14 +89,15 @@ fn is_found(expected: &Expected) -> bool {
         .find(|path| path.name == expected.path)
         .expect("a path of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
-    // `false` skips pairs of faults. `broken` lists each violation with its plan, the faults that were injected.
-    let totals = exhaust(path, &store, planted, false);
+    let try_fault_pairs = false;
+    // `broken` lists each violation with its plan, the faults that were injected.
+    let totals = exhaust(path, &store, planted, try_fault_pairs);
     let fails_without_fault = totals.broken.iter().any(|(plan, _)| plan.is_empty());
     let found = totals
         .broken
         .iter()
-        .find(|(_, violation)| violation.invariant == planted.breaks);
-    let Some((plan, violation)) = found.filter(|_| !fails_without_fault) else {
+        .find(|(_, violation)| !fails_without_fault && violation.invariant == planted.breaks);
+    let Some((plan, violation)) = found else {
         println!(
             "planted, \"{}\": not found (calm run broken: {fails_without_fault}): {:?}",
             planted.name,

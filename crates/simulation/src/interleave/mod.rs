@@ -29,10 +29,10 @@ use super::sim::Sim;
 use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE};
 use super::store::Store;
 
-/// The most context switches in a run with `Grain::Effects`. For two consumers of one mail, this covers nearly every
+/// The most context switches in a run with `Grain::Coarse`. For two consumers of one mail, this covers nearly every
 /// order.
-const SWITCHES_MAX: usize = 4;
-/// The most context switches in a run with `Grain::Responses`, which has more steps to order.
+const SWITCHES_COARSE_MAX: usize = 4;
+/// The most context switches in a run with `Grain::Fine`, which has more steps to order.
 const SWITCHES_FINE_MAX: usize = 2;
 /// The most standstills in one run. In a standstill, the clock jumps ahead while no invocation makes progress.
 const STANDSTILLS_MAX: usize = 1;
@@ -54,20 +54,20 @@ pub struct Pair {
     pub prepare: fn(&Stage),
     /// Starts both invocations.
     pub start: fn(&Stage),
-    /// Whether the provider's response matters. If so, the search is repeated with the other `RESPONSES`.
+    /// Whether the provider's response matters. If so, the search is repeated with the other `PROVIDER_OUTCOMES`.
     pub varies_response: bool,
-    /// The minimum number of orders with `Grain::Effects`. Fewer would suggest that the invocations do not overlap.
-    pub at_least: usize,
+    /// The minimum number of orders with `Grain::Coarse`. Fewer would suggest that the invocations do not overlap.
+    pub orders_min: usize,
 }
 
 /// How finely a run is divided into steps. The command line and the output call the two `effects` and `answers`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grain {
     /// Each IO operation is one step.
-    Effects,
+    Coarse,
     /// Each IO operation is two steps: it takes effect, and its response arrives. A standstill may accompany a context
     /// switch.
-    Responses,
+    Fine,
 }
 
 /// Everything that distinguishes one run of a pair from another.
@@ -84,14 +84,14 @@ fn run(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, order: Order, 
     let stage = Stage::new(pair.profile, (pair.facts)(), store, planted, trace);
     (pair.prepare)(&stage);
     let sim = &stage.sim;
-    sim.script.coarse.set(order.grain == Grain::Effects);
+    sim.script.coarse.set(order.grain == Grain::Coarse);
     let first_call = Step::NthOf(Io::Provider, 0);
     stage.begin(Vec::from_iter(order.provider_fault.map(|fault| (first_call, fault))));
     (pair.start)(&stage);
 
     let decider = Rc::new(RefCell::new(match order.grain {
-        Grain::Effects => Decider::new(order.prefix, SWITCHES_MAX, 0),
-        Grain::Responses => Decider::new(order.prefix, SWITCHES_FINE_MAX, STANDSTILLS_MAX),
+        Grain::Coarse => Decider::new(order.prefix, SWITCHES_COARSE_MAX, 0),
+        Grain::Fine => Decider::new(order.prefix, SWITCHES_FINE_MAX, STANDSTILLS_MAX),
     }));
     let pair_tasks = participants(sim);
     let scheduler = scheduler(Rc::clone(sim), Rc::clone(&decider), pair_tasks.clone());
@@ -146,20 +146,20 @@ fn standstill_ms(sim: &Sim) -> i64 {
 }
 
 /// The outcomes that are tried for the pair's first provider call.
-const RESPONSES: [(&str, Option<Injection>); 4] = [
+const PROVIDER_OUTCOMES: [(&str, Option<Injection>); 4] = [
     ("accepted", None),
     ("accepted, answer lost", Some(LOST_RESPONSE)),
     ("503", Some(UNAVAILABLE)),
     ("422", Some(REFUSED)),
 ];
 
-/// How many of `RESPONSES` are tried with `Grain::Responses`.
-const FINE_RESPONSE_COUNT: usize = 2;
+/// How many of `PROVIDER_OUTCOMES` are tried with `Grain::Fine`.
+const FINE_OUTCOME_COUNT: usize = 2;
 
 /// A run that broke an invariant, with everything needed to repeat it.
 struct FailedRun {
     grain: Grain,
-    /// An index into `RESPONSES`.
+    /// An index into `PROVIDER_OUTCOMES`.
     response: usize,
     /// The scheduling decisions that lead to the violation.
     prefix: Vec<usize>,
@@ -167,10 +167,15 @@ struct FailedRun {
 }
 
 impl FailedRun {
+    const fn provider_outcome_name(&self) -> &'static str {
+        let (name, _) = PROVIDER_OUTCOMES[self.response];
+        name
+    }
+
     fn describe(&self, pair: &str) -> String {
         let grain = match self.grain {
-            Grain::Effects => "effects",
-            Grain::Responses => "answers",
+            Grain::Coarse => "effects",
+            Grain::Fine => "answers",
         };
         // Trailing zeros are omitted, because 0 is the default decision.
         let last = self
@@ -181,7 +186,7 @@ impl FailedRun {
         let decisions: Vec<String> = self.prefix[..last].iter().map(usize::to_string).collect();
         format!(
             "{}; again: interleavings {pair:?} {grain} {} {},",
-            RESPONSES[self.response].0,
+            self.provider_outcome_name(),
             self.response,
             decisions.join(",")
         )
@@ -191,21 +196,33 @@ impl FailedRun {
 /// The results of a pair: the number of runs at each grain, and the runs that failed.
 #[derive(Default)]
 struct Totals {
-    effects: usize,
-    responses: usize,
+    coarse_runs: usize,
+    fine_runs: usize,
     broken: Vec<FailedRun>,
 }
 
-/// Runs a pair in all orders. With `until_broken`, stops at the first violation.
-fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_broken: bool) -> Totals {
+impl Totals {
+    const fn runs(&self) -> usize {
+        self.coarse_runs + self.fine_runs
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Until {
+    FirstViolation,
+    LastOrder,
+}
+
+/// Runs a pair in one order after another.
+fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until: Until) -> Totals {
     let mut totals = Totals::default();
-    for grain in [Grain::Effects, Grain::Responses] {
+    for grain in [Grain::Coarse, Grain::Fine] {
         let variants = match grain {
             _ if !pair.varies_response => 1,
-            Grain::Effects => RESPONSES.len(),
-            Grain::Responses => FINE_RESPONSE_COUNT,
+            Grain::Coarse => PROVIDER_OUTCOMES.len(),
+            Grain::Fine => FINE_OUTCOME_COUNT,
         };
-        for (number, (_, provider_fault)) in RESPONSES.into_iter().enumerate().take(variants) {
+        for (number, (_, provider_fault)) in PROVIDER_OUTCOMES.into_iter().enumerate().take(variants) {
             let mut next_prefix = Some(Vec::new());
             while let Some(prefix) = next_prefix {
                 let order = Order {
@@ -215,8 +232,8 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
                 };
                 let (decider, outcome) = run(pair, store, planted, order, false);
                 match grain {
-                    Grain::Effects => totals.effects += 1,
-                    Grain::Responses => totals.responses += 1,
+                    Grain::Coarse => totals.coarse_runs += 1,
+                    Grain::Fine => totals.fine_runs += 1,
                 }
                 if let Some(violation) = outcome.violations.into_iter().next() {
                     let prefix = decider.chosen_options();
@@ -226,7 +243,7 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
                         prefix,
                         violation,
                     });
-                    if until_broken {
+                    if until == Until::FirstViolation {
                         return totals;
                     }
                 }
@@ -238,25 +255,21 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
 }
 
 /// Repeats one order, prints its trace and returns whether it passed. `grain` is `effects` or `answers`, `response` is
-/// an index into `RESPONSES`, and `decisions` is a comma-separated list.
+/// an index into `PROVIDER_OUTCOMES`, and `decisions` is a comma-separated list.
 pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> bool {
     let store = Rc::new(Store::open(&[], &[]));
     let Some(pair) = pairs::ALL.iter().find(|pair| pair.name == name) else {
         print_unknown("pair", name, pairs::ALL.iter().map(|pair| pair.name));
         return false;
     };
-    let grain = if grain == "effects" {
-        Grain::Effects
-    } else {
-        Grain::Responses
-    };
+    let grain = if grain == "effects" { Grain::Coarse } else { Grain::Fine };
     let Some((_, provider_fault)) = response
         .parse()
         .ok()
-        .and_then(|number: usize| RESPONSES.get(number))
+        .and_then(|number: usize| PROVIDER_OUTCOMES.get(number))
         .copied()
     else {
-        print_unknown("answer", response, 0..RESPONSES.len());
+        print_unknown("answer", response, 0..PROVIDER_OUTCOMES.len());
         return false;
     };
     let prefix = decisions.split(',').filter_map(|one| one.parse().ok()).collect();
@@ -276,35 +289,35 @@ pub fn main(only: &str) -> bool {
     // A harness error is a defect of the search itself: too few orders, or a deliberate bug that it missed.
     let (mut runs, mut violations, mut harness_errors) = (0, 0, 0);
     println!(
-        "orders of effects with up to {SWITCHES_MAX} switches; of answers with up to {SWITCHES_FINE_MAX} switches and {STANDSTILLS_MAX} standstill"
+        "orders of effects with up to {SWITCHES_COARSE_MAX} switches; of answers with up to {SWITCHES_FINE_MAX} switches and {STANDSTILLS_MAX} standstill"
     );
     let pairs: Vec<&Pair> = pairs::ALL.iter().filter(|pair| pair.name.contains(only)).collect();
     let results = parallel_map(
         pairs.len(),
         // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
         || Rc::new(Store::open(&[], &[])),
-        |store, at| interleave(pairs[at], store, &NOTHING, false),
+        |store, at| interleave(pairs[at], store, &NOTHING, Until::LastOrder),
     );
     for (pair, totals) in pairs.into_iter().zip(results) {
         println!(
             "{:<56} {:>5} orders of effects, {:>5} of answers, {} violations",
             pair.name,
-            totals.effects,
-            totals.responses,
+            totals.coarse_runs,
+            totals.fine_runs,
             totals.broken.len()
         );
         for broken in totals.broken.iter().take(SHOWN_MAX) {
             println!("  {:?}: {}", broken.violation.invariant, broken.violation.what);
             println!("  {}", broken.describe(pair.name));
         }
-        if totals.effects < pair.at_least {
+        if totals.coarse_runs < pair.orders_min {
             println!(
                 "  the harness: at least {} orders of effects are documented",
-                pair.at_least
+                pair.orders_min
             );
             harness_errors += 1;
         }
-        runs += totals.effects + totals.responses;
+        runs += totals.runs();
         violations += totals.broken.len();
     }
     eprintln!(

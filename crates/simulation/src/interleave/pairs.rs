@@ -1,10 +1,8 @@
 //! The scenarios of the simulation's search for races. Each is a pair of invocations that work on the same mail, and
 //! whose steps are run in every order.
 //!
-//! A fact is a business event that should cause one mail; the arguments `0` and `&[0]` refer to the pair's only fact.
-//! `prepare` brings its mail into a state, and `start` starts both invocations. `varies_response` repeats the search
-//! with different provider responses, and `at_least` is the minimum number of orders. `profile` selects the settings:
-//! `Short` has short leases, and `WindowZero` has a provider without idempotency keys.
+//! A fact is a business event that should cause one mail. `prepare` brings that mail into a state, and `start` starts
+//! both invocations. `varies_response` repeats the search with different provider responses.
 //!
 //! The intake records a new mail, and a consumer sends it. The relay, whose runs are called ticks, queues overdue
 //! mails.
@@ -13,8 +11,12 @@
 //! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
 
 use super::Pair;
+use crate::provider_events::MailId;
 use crate::setting::{Fact, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage};
+
+/// The index of each pair's only fact.
+const MAIL: usize = 0;
 
 /// One mail without a start time or deadline, and with complete template data.
 fn one_invitation() -> Vec<Fact> {
@@ -27,31 +29,38 @@ fn one_with_deadline() -> Vec<Fact> {
 }
 
 fn two_consumers(stage: &Stage) {
-    // The second argument lists further raw queue messages, of which no pair has any.
-    stage.consumer(&[0], &[]);
-    stage.consumer(&[0], &[]);
+    stage.start_consumer(&[MAIL]);
+    stage.start_consumer(&[MAIL]);
 }
 
 fn consumer_and_tick(stage: &Stage) {
-    stage.consumer(&[0], &[]);
-    stage.tick();
+    stage.start_consumer(&[MAIL]);
+    stage.start_tick();
 }
 
 fn consumer_and_dead_letters(stage: &Stage) {
-    stage.consumer(&[0], &[]);
-    stage.dead_letter_consumer(&[0], &[]);
+    stage.start_consumer(&[MAIL]);
+    stage.start_dead_letter_consumer(&[MAIL]);
 }
 
 /// Lets a consumer crash while it holds the mail, and waits until its lease has expired.
 fn crashed_worker(stage: &Stage) {
-    stage.claimed(&[0]);
-    stage.until_claims_end(&[0]);
+    stage.submit_and_crash_before_call(&[MAIL]);
+    stage.wait_until_claims_end(&[MAIL]);
 }
 
 /// Records the mail without queueing it, and waits until the relay would pick it up.
 fn overdue(stage: &Stage) {
-    stage.pending(&[0]);
-    stage.until_relay(&[0]);
+    stage.make_pending(&[MAIL]);
+    stage.wait_until_due_for_relay(&[MAIL]);
+}
+
+/// Runs the intake alone until its message is in the queue, because no consumer can start earlier.
+fn run_intake_until_published(stage: &Stage) {
+    stage.submit(&[MAIL]);
+    while stage.sim.main.len() == 0 {
+        stage.sim.kernel.step();
+    }
 }
 
 /// The defaults that each pair overrides: two consumers get the same invitation.
@@ -59,10 +68,10 @@ const DEFAULTS: Pair = Pair {
     name: "",
     profile: Profile::Usual,
     facts: one_invitation,
-    prepare: |stage| stage.enqueued(&[0]),
+    prepare: |stage| stage.make_enqueued(&[MAIL]),
     start: two_consumers,
     varies_response: true,
-    at_least: 100,
+    orders_min: 100,
 };
 
 pub const ALL: &[Pair] = &[
@@ -72,8 +81,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two consumers, a retry in doubt",
-        // Makes a first provider call, whose response is lost, and waits until the retry is due.
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         ..DEFAULTS
     },
     Pair {
@@ -103,7 +111,7 @@ pub const ALL: &[Pair] = &[
         profile: Profile::Short,
         facts: one_with_deadline,
         prepare: |stage| {
-            stage.enqueued(&[0]);
+            stage.make_enqueued(&[MAIL]);
             // Leaves about 20 s until the deadline.
             stage.wait(100_000);
         },
@@ -118,8 +126,8 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "consumer and relay, a retry in doubt",
         prepare: |stage| {
-            stage.called(&[0], LOST_RESPONSE);
-            stage.until_relay(&[0]);
+            stage.prepare_retry_after(&[MAIL], LOST_RESPONSE);
+            stage.wait_until_due_for_relay(&[MAIL]);
         },
         start: consumer_and_tick,
         ..DEFAULTS
@@ -129,7 +137,7 @@ pub const ALL: &[Pair] = &[
         profile: Profile::Short,
         prepare: |stage| {
             crashed_worker(stage);
-            stage.until_relay(&[0]);
+            stage.wait_until_due_for_relay(&[MAIL]);
         },
         start: consumer_and_tick,
         ..DEFAULTS
@@ -138,79 +146,78 @@ pub const ALL: &[Pair] = &[
         name: "consumer and relay, the recipient is suppressed",
         prepare: |stage| {
             overdue(stage);
-            let fact = stage.fact(0);
+            let fact = stage.fact(MAIL);
             stage.sim.suppress(&fact.to);
         },
         start: consumer_and_tick,
         varies_response: false,
-        at_least: 10,
+        orders_min: 10,
         ..DEFAULTS
     },
     Pair {
         name: "consumer and dead-letter consumer, a fresh row",
         start: consumer_and_dead_letters,
-        at_least: 40,
+        orders_min: 40,
         ..DEFAULTS
     },
     Pair {
         name: "consumer and dead-letter consumer, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         start: consumer_and_dead_letters,
-        at_least: 40,
+        orders_min: 40,
         ..DEFAULTS
     },
     Pair {
         name: "relay and dead-letter consumer, a row that is pending",
         prepare: overdue,
         start: |stage| {
-            stage.tick();
-            stage.dead_letter_consumer(&[0], &[]);
+            stage.start_tick();
+            stage.start_dead_letter_consumer(&[MAIL]);
         },
         varies_response: false,
-        at_least: 10,
+        orders_min: 10,
         ..DEFAULTS
     },
     Pair {
         name: "two ticks, a row that is still pending",
         prepare: overdue,
         start: |stage| {
-            stage.tick();
-            stage.tick();
+            stage.start_tick();
+            stage.start_tick();
         },
         varies_response: false,
-        at_least: 30,
+        orders_min: 30,
         ..DEFAULTS
     },
     Pair {
         name: "two intakes of one fact",
         prepare: |_| {},
         start: |stage| {
-            stage.submit(&[0]);
-            stage.submit(&[0]);
+            stage.submit(&[MAIL]);
+            stage.submit(&[MAIL]);
         },
         varies_response: false,
-        at_least: 10,
+        orders_min: 10,
         ..DEFAULTS
     },
     Pair {
         name: "consumer and an event, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         start: |stage| {
-            stage.consumer(&[0], &[]);
-            // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
-            stage.send_event(0, "complained", true);
+            stage.start_consumer(&[MAIL]);
+            stage.send_event(MAIL, "complained", MailId::Included);
         },
-        at_least: 10,
+        orders_min: 10,
         ..DEFAULTS
     },
     Pair {
         name: "consumer and an event without our id, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         start: |stage| {
-            stage.consumer(&[0], &[]);
-            stage.send_event(0, "bounced", false);
+            stage.start_consumer(&[MAIL]);
+            stage.send_event(MAIL, "bounced", MailId::Omitted);
         },
-        at_least: 10,
+        orders_min: 10,
         ..DEFAULTS
     },
     Pair {
@@ -218,140 +225,133 @@ pub const ALL: &[Pair] = &[
         name: "consumer and an event, the window is over",
         profile: Profile::WindowZero,
         prepare: |stage| {
-            stage.enqueued(&[0]);
-            stage.claimed_after_acceptance(&[0]);
-            stage.until_claims_end(&[0]);
+            stage.make_enqueued(&[MAIL]);
+            stage.crash_after_acceptance(&[MAIL]);
+            stage.wait_until_claims_end(&[MAIL]);
         },
         start: |stage| {
-            stage.consumer(&[0], &[]);
-            stage.send_event(0, "delivered", true);
+            stage.start_consumer(&[MAIL]);
+            stage.send_event(MAIL, "delivered", MailId::Included);
         },
         varies_response: false,
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "relay and an event, a retry in doubt",
         prepare: |stage| {
-            stage.called(&[0], LOST_RESPONSE);
-            stage.until_relay(&[0]);
+            stage.prepare_retry_after(&[MAIL], LOST_RESPONSE);
+            stage.wait_until_due_for_relay(&[MAIL]);
         },
         start: |stage| {
-            stage.tick();
-            stage.send_event(0, "delivered", true);
+            stage.start_tick();
+            stage.send_event(MAIL, "delivered", MailId::Included);
         },
         varies_response: false,
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "two events of one mail, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         start: |stage| {
-            stage.send_event(0, "bounced", true);
-            stage.send_event(0, "delivered", true);
+            stage.send_event(MAIL, "bounced", MailId::Included);
+            stage.send_event(MAIL, "delivered", MailId::Included);
         },
         varies_response: false,
-        at_least: 2,
+        orders_min: 2,
         ..DEFAULTS
     },
     Pair {
         name: "intake's mark and a consumer",
         prepare: |_| {},
         start: |stage| {
-            stage.submit(&[0]);
-            // The intake runs alone until its message is in the queue, because no consumer can start earlier.
-            while stage.sim.main.len() == 0 {
-                stage.sim.kernel.step();
-            }
+            run_intake_until_published(stage);
             // Empties the main queue, because the next line delivers the message by hand.
             stage.sim.main.take();
-            stage.consumer(&[0], &[]);
+            stage.start_consumer(&[MAIL]);
         },
-        at_least: 20,
+        orders_min: 20,
         ..DEFAULTS
     },
     Pair {
         name: "intake's mark and the relay",
         prepare: |_| {},
         start: |stage| {
-            stage.submit(&[0]);
-            while stage.sim.main.len() == 0 {
-                stage.sim.kernel.step();
-            }
+            run_intake_until_published(stage);
             // The intake stalls until its reservation has expired, so the relay may publish the mail too.
             stage.sim.kernel.stand_still(60_000);
-            stage.tick();
+            stage.start_tick();
         },
         varies_response: false,
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "two clicks on send again",
         profile: Profile::WindowZero,
-        prepare: |stage| stage.unknown(&[0]),
+        prepare: |stage| stage.make_unknown(&[MAIL]),
         start: |stage| {
-            stage.judge(0, SEND_AGAIN);
-            stage.judge(0, SEND_AGAIN);
+            stage.submit_verdict(MAIL, SEND_AGAIN);
+            stage.submit_verdict(MAIL, SEND_AGAIN);
         },
         varies_response: false,
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "send again and an event that proves the mail",
         profile: Profile::WindowZero,
-        prepare: |stage| stage.unknown(&[0]),
+        prepare: |stage| stage.make_unknown(&[MAIL]),
         start: |stage| {
-            stage.judge(0, SEND_AGAIN);
-            stage.send_event(0, "delivered", true);
+            stage.submit_verdict(MAIL, SEND_AGAIN);
+            stage.send_event(MAIL, "delivered", MailId::Included);
         },
         varies_response: false,
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "a click and a consumer, a fresh row",
         start: |stage| {
-            stage.consumer(&[0], &[]);
-            stage.unsubscribe_recipient(0);
+            stage.start_consumer(&[MAIL]);
+            stage.unsubscribe_recipient(MAIL);
         },
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "a click and a consumer, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[MAIL], LOST_RESPONSE),
         start: |stage| {
-            stage.consumer(&[0], &[]);
-            stage.unsubscribe_recipient(0);
+            stage.start_consumer(&[MAIL]);
+            stage.unsubscribe_recipient(MAIL);
         },
-        at_least: 6,
+        orders_min: 6,
         ..DEFAULTS
     },
     Pair {
         name: "two retries of a dead letter",
         facts: one_unreadable,
-        prepare: Stage::dead_letter,
+        prepare: Stage::make_dead_letter,
         start: |stage| {
             stage.retry_dead();
             stage.retry_dead();
         },
         varies_response: false,
-        at_least: 2,
+        orders_min: 2,
         ..DEFAULTS
     },
     Pair {
         name: "relay and a retry of a dead letter",
         facts: one_unreadable,
-        prepare: Stage::dead_letter,
+        prepare: Stage::make_dead_letter,
         start: |stage| {
-            stage.tick();
+            stage.start_tick();
             stage.retry_dead();
         },
         varies_response: false,
-        at_least: 4,
+        orders_min: 4,
         ..DEFAULTS
     },
 ];

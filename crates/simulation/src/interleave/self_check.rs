@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use super::{Pair, RESPONSES, interleave, pairs};
+use super::{Pair, Until, interleave, pairs};
 use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
 use crate::store::Store;
@@ -112,15 +112,17 @@ fn is_found(expected: &Expected) -> bool {
         .find(|pair| pair.name == expected.pair)
         .expect("a pair of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
-    let totals = interleave(pair, &store, planted, true);
-    let runs = totals.effects + totals.responses;
-    let all_replacements_applied = store.hits.borrow().iter().all(|hit| *hit);
+    let totals = interleave(pair, &store, planted, Until::FirstViolation);
+    let runs = totals.runs();
+    let all_replacements_applied = store.missing_piece().is_none();
     match totals.broken.first() {
         // The first order has no context switch, so a bug that already shows there is not a race.
         Some(broken) if broken.violation.invariant == planted.breaks && all_replacements_applied && runs > 1 => {
             println!(
                 "planted, \"{}\": found by order {runs} ({:?}, {})",
-                planted.name, broken.violation.invariant, RESPONSES[broken.response].0
+                planted.name,
+                broken.violation.invariant,
+                broken.provider_outcome_name()
             );
             true
         }

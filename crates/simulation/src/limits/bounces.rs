@@ -14,7 +14,7 @@ use crate::run::run_until_finished;
 use crate::schedule::{self, TICK_MS};
 use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
-use crate::{callers, group_commit, pausing, recovery, scenes};
+use crate::{callers, pausing, provider_events, recovery, scenes};
 
 /// The family that has `pause_on_bounces`. Only this scenario submits mails of it.
 pub(super) const FAMILY: &str = "announcement";
@@ -62,7 +62,7 @@ pub fn play(sim: &Rc<Sim>) {
     // Give up if a mail went to a provider that sends no events.
     if !family_mails
         .iter()
-        .all(|fact| group_commit::gets_provider_events(sim, fact))
+        .all(|fact| provider_events::gets_provider_events(sim, fact))
     {
         return;
     }
@@ -120,7 +120,7 @@ fn submit(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
 /// Sends a provider event for each mail, and runs the cron job twice.
 fn send_events_and_tick(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str) {
     for fact in facts {
-        group_commit::send_provider_events(sim, fact, || [event_type]);
+        provider_events::send_provider_events(sim, fact, || [event_type]);
     }
     for _ in 0..2 {
         schedule::start_tick(sim);

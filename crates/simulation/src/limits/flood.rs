@@ -3,7 +3,6 @@
 //!
 //! Each mail is a *fact*, and its *intent* is the JSON that requests it. All go to the same three people, so each fact
 //! capitalises their addresses differently. That lets the oracle, the invariant checker, match a sent mail to its fact.
-//! The invariants here are I1 (nothing is lost) and L2 (a recipient's limit is applied and reported correctly).
 
 use std::rc::Rc;
 
@@ -29,17 +28,21 @@ const KEYS: [&str; 18] = [
 /// The most attempts that an app makes for one request.
 const ATTEMPTS_MAX: u32 = 5;
 
+// The delay of each time that a request is sent, in ms.
+const ONCE: &[u32] = &[0];
+const TWICE_TOGETHER: &[u32] = &[0, 0];
+const AGAIN_IN_NEXT_DEPLOYMENT: &[u32] = &[0, STAGE_MS];
+
 /// Schedules the requests for the deployment number `stage`. They arrive almost together, and some are sent twice.
 pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
-    // `SUBJECT` selects this scenario's random sequence. Chances in this file are out of 1,000.
+    // Chances in this file are out of 1,000.
     let choices = &sim.choices;
-    let from = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
-    let within = choices.one(SUBJECT, &[5, 20, 5_000]);
+    let burst_at_ms = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
+    let spread_ms = choices.one(SUBJECT, &[5, 20, 5_000]);
     for number in stage * REQUESTS..(stage + 1) * REQUESTS {
         let (request, facts) = draw_request(sim, number);
-        // One delay for each send: once, twice together, or again under the next deployment.
-        for after in choices.one(SUBJECT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
-            let at = from + after + choices.below(SUBJECT, within);
+        for delay_ms in choices.one(SUBJECT, &[ONCE, ONCE, TWICE_TOGETHER, AGAIN_IN_NEXT_DEPLOYMENT]) {
+            let at = burst_at_ms + delay_ms + choices.below(SUBJECT, spread_ms);
             let (world, request, facts) = (Rc::clone(sim), request.clone(), facts.clone());
             sim.kernel.spawn(async move {
                 world.kernel.sleep(at.into()).await;
@@ -120,35 +123,36 @@ fn draw_fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     fact
 }
 
-/// Sends a request with retries, and checks that the response reports correctly whether the recipient's limit stopped a
-/// mail.
+/// Sends a request with retries, and checks its response.
 pub async fn call(sim: &Rc<Sim>, request: &SimRequest, facts: &[Fact]) {
     for attempt in 0..ATTEMPTS_MAX {
         let asked_at = sim.now();
         match send_request(sim, Role::Intake, request).await {
-            Some((200 | 202, response)) => {
-                for (at, fact) in facts.iter().enumerate() {
-                    // The id is under `intents`, under `data` for `/emails/batch`, or at the top for `/emails`.
-                    let intent = response["intents"].get(at);
-                    let id = intent.or(response["data"].get(at)).unwrap_or(&response)["id"].as_str();
-                    sim.oracle
-                        .check_returned_id(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
-                    let is_stopped = sim
-                        .oracle
-                        .row_of(&fact.name)
-                        .is_some_and(|row| row.cause == "recipient_limit");
-                    if intent.is_some_and(|intent| (intent["cause"] == "recipient_limit") != is_stopped) {
-                        sim.oracle
-                            .report_violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
-                    }
-                }
-                return;
-            }
+            Some((200 | 202, response)) => return check_response(sim, facts, &response, asked_at),
             Some((status @ ..500, response)) => {
                 let what = format!("a right request was refused with {status} {}", response["code"]);
                 return sim.oracle.report_violation(I1, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
+        }
+    }
+}
+
+/// Checks each mail's id, and that the response reports correctly whether the recipient's limit stopped the mail.
+fn check_response(sim: &Sim, facts: &[Fact], response: &Json, asked_at: i64) {
+    for (at, fact) in facts.iter().enumerate() {
+        // The id is under `intents`, under `data` for `/emails/batch`, or at the top for `/emails`.
+        let intent = response["intents"].get(at);
+        let id = intent.or(response["data"].get(at)).unwrap_or(response)["id"].as_str();
+        sim.oracle
+            .check_returned_id(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
+        let is_stopped = sim
+            .oracle
+            .row_of(&fact.name)
+            .is_some_and(|row| row.cause == "recipient_limit");
+        if intent.is_some_and(|intent| (intent["cause"] == "recipient_limit") != is_stopped) {
+            sim.oracle
+                .report_violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
         }
     }
 }

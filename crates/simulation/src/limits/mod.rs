@@ -64,9 +64,9 @@ pub struct Stage {
 impl Setting {
     /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
-        // Those features are full-featured messages, a large backlog, and other deployments. `mix` is a hash function.
-        let has_other_feature = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
-        if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 < 4 || has_other_feature {
+        let has_other_feature = self.whole.is_on || self.crowd > 0 || self.deploys.is_on();
+        let is_selected = mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 == 4;
+        if !is_selected || has_other_feature {
             return self;
         }
         self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
@@ -114,10 +114,6 @@ impl Stage {
 
     /// Applies this stage's limits to a base configuration.
     pub fn configure(&self, config: &mut Config) {
-        // The policy (the set of families) must be `'static`, so it is leaked. This cache, keyed by the base policy's
-        // address and the limits, leaks each variant only once.
-        type Key = (usize, Option<(u32, u32)>, Option<u32>);
-        static CACHE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
         config.producers.clone_from(&self.parsed.producers);
         config.apps.extend_from_slice(&self.parsed.apps);
         config.daily_limits.clone_from(&self.parsed.daily_limits);
@@ -125,25 +121,37 @@ impl Stage {
         for limit in &mut config.daily_limits {
             limit.urgent = base_policy.urgent_families().collect();
         }
+        config.policy = self.cached_policy(base_policy);
+    }
+
+    fn cached_policy(&self, base_policy: &'static Policy) -> &'static Policy {
+        // The policy (the set of families) must be `'static`, so it is leaked. This cache, keyed by the base policy's
+        // address and the limits, leaks each variant only once.
+        type Key = (usize, Option<(u32, u32)>, Option<u32>);
+        static CACHE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
         let mut cache = CACHE.lock().expect("nothing panics with it");
         let key = (
             std::ptr::from_ref(base_policy).addr(),
             self.per_recipient,
             self.expires_after_s,
         );
-        config.policy = cache.entry(key).or_insert_with(|| {
-            let mut kinds = base_policy.kinds().to_vec();
-            for FamilyVersion { family, .. } in &mut kinds {
-                let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
-                family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
-                family.expires_after_s = self.expires_after_s.filter(|_| FAMILIES.contains(&family.name));
-                // The scenario in `bounces.rs` needs these options.
-                if family.name == bounces::FAMILY {
-                    (family.pause_on_bounces, family.batch) = (true, true);
-                }
+        cache
+            .entry(key)
+            .or_insert_with(|| Box::leak(Box::new(self.limited_policy(base_policy))))
+    }
+
+    fn limited_policy(&self, base_policy: &Policy) -> Policy {
+        let mut kinds = base_policy.kinds().to_vec();
+        for FamilyVersion { family, .. } in &mut kinds {
+            let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
+            family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
+            family.expires_after_s = self.expires_after_s.filter(|_| FAMILIES.contains(&family.name));
+            // The scenario in `bounces.rs` needs these options.
+            if family.name == bounces::FAMILY {
+                (family.pause_on_bounces, family.batch) = (true, true);
             }
-            Box::leak(Box::new(Policy::of(kinds)))
-        });
+        }
+        Policy::of(kinds)
     }
 }
 
@@ -161,8 +169,8 @@ fn change_name(old: Option<u32>, new: Option<u32>, names: [&'static str; 4]) -> 
 
 /// Records the stages in the trace and the coverage report, and schedules each stage's requests.
 pub fn start(sim: &Rc<Sim>) {
-    let mails = |stage: &Stage| [stage.per_recipient.map(|(mails, _)| mails), stage.per_day];
-    for (at, stage) in sim.setting.stages.iter().enumerate() {
+    let mut previous = None;
+    for stage in &sim.setting.stages {
         let from = stage.number * STAGE_MS;
         sim.note(|| {
             format!(
@@ -170,13 +178,21 @@ pub fn start(sim: &Rc<Sim>) {
                 stage.per_recipient, stage.per_day
             )
         });
-        // The first stage is compared with itself, so it has no changes.
-        let old = mails(&sim.setting.stages[at.saturating_sub(1)]);
-        for ((old, new), names) in old.into_iter().zip(mails(stage)).zip(CHANGES) {
-            if let Some(name) = change_name(old, new, names) {
-                sim.oracle.report().event(name);
-            }
+        if let Some(previous) = previous.replace(stage) {
+            count_changes(sim, previous, stage);
         }
         flood::start(sim, stage.number);
+    }
+}
+
+fn count_changes(sim: &Sim, old: &Stage, new: &Stage) {
+    let [per_recipient_names, per_day_names] = CHANGES;
+    let per_recipient = |stage: &Stage| stage.per_recipient.map(|(mails, _)| mails);
+    let changes = [
+        change_name(per_recipient(old), per_recipient(new), per_recipient_names),
+        change_name(old.per_day, new.per_day, per_day_names),
+    ];
+    for name in changes.into_iter().flatten() {
+        sim.oracle.report().event(name);
     }
 }

@@ -13,10 +13,11 @@ use sealpost::ports::CallResult;
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
+use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 6] = [
-    &ANY_REFUSAL_IS_TRUSTED,
-    &NO_REFUSAL_IS_TRUSTED,
+    &ANY_REFUSAL_CLEARS_DOUBT,
+    &NO_REFUSAL_CLEARS_DOUBT,
     &REPEATED_WITHOUT_A_MEMBER,
     &GIVEN_UP_IN_DOUBT,
     &IDS_IN_ANOTHER_ORDER,
@@ -40,30 +41,37 @@ static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
     ..BASE
 };
 
-/// The Worker treats every attempt of a batch as refused, and discards a request that may have been accepted. The
-/// guards in the statement and in the schema are removed too.
-pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
+/// `doubts` counts a mail's possibly accepted attempts. The factor is 1 for a mail sent alone, whose request id is its
+/// own key, and 0 for a mail of a batch.
+const BATCH_HAS_NO_DOUBTS: Rewrite = (
+    " AS doubts, o.first_copy_provider",
+    " * (o.request_id IS o.idempotency_key) AS doubts, o.first_copy_provider",
+);
+
+/// A batch counts as not accepted even if one of its mails is `sent` or `unknown`.
+const IGNORE_SENT_MEMBERS: Rewrite = (
+    "max(m.status IN ('sent', 'unknown')) AS may_be_accepted",
+    "0 AS may_be_accepted",
+);
+
+/// The statement that discards a stored request no longer spares one that may have been accepted.
+const DISCARD_WITHOUT_GUARD: Rewrite = (
+    "NOT discarded.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
+    "false)",
+);
+
+/// The schema no longer forbids discarding such a request.
+pub const DISCARD_WITHOUT_TRIGGER: Rewrite = (
+    "SELECT raise(ABORT, 'a request that may have been accepted')",
+    "SELECT 1",
+);
+
+/// The Worker treats every attempt of a batch as refused, and discards a request that may have been accepted.
+static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
     breaks: Invariant::I5,
-    sql: &[
-        // Zeroes the count of possibly accepted attempts for a batch, whose request id is not the mail's own key.
-        (
-            " AS doubts, o.first_copy_provider",
-            " * (o.request_id IS o.idempotency_key) AS doubts, o.first_copy_provider",
-        ),
-        (
-            "max(m.status IN ('sent', 'unknown')) AS may_be_accepted",
-            "0 AS may_be_accepted",
-        ),
-        (
-            "NOT discarded.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
-            "false)",
-        ),
-    ],
-    schema: &[(
-        "SELECT raise(ABORT, 'a request that may have been accepted')",
-        "SELECT 1",
-    )],
+    sql: &[BATCH_HAS_NO_DOUBTS, IGNORE_SENT_MEMBERS, DISCARD_WITHOUT_GUARD],
+    schema: &[DISCARD_WITHOUT_TRIGGER],
     ..BASE
 };
 
@@ -119,8 +127,9 @@ fn as_a_bad_address(response: CallResult) -> CallResult {
     }
 }
 
-/// Every 422 is treated as a malformed request, which wrongly proves that earlier calls with the same bytes failed too.
-static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
+/// Only a retry that is refused as malformed proves that earlier calls with the same bytes failed too. With this bug,
+/// every 422 looks like that, so a mail that went out is reported as failed.
+static ANY_REFUSAL_CLEARS_DOUBT: Planted = Planted {
     name: "refusals: each rules out the earlier calls",
     breaks: Invariant::I3,
     response: as_a_bad_address,
@@ -131,7 +140,7 @@ static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
 ///
 /// With this bug, every batch seems to show signs of acceptance, so the proof is ignored. All its mails end as
 /// `unknown` (possibly sent), and the valid ones are never sent.
-static NO_REFUSAL_IS_TRUSTED: Planted = Planted {
+static NO_REFUSAL_CLEARS_DOUBT: Planted = Planted {
     name: "refusals: none rules out an earlier call",
     breaks: Invariant::P6,
     sql: &[(" AS shows_acceptance", " OR true AS shows_acceptance")],

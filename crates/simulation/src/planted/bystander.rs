@@ -16,22 +16,25 @@ use sealpost::ports::CallResult;
 
 use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
+use crate::store::Rewrite;
 
 /// The fifth of an app's daily limit that bulk mail must leave for other mail.
 const RESERVED_FROM_BULK: &str = "(rule.value ->> 'per_day') / 5";
 /// The end of the statement that reads the pauses.
 const PAUSES: &str = "AS probing FROM pauses";
 
+/// Turns `NOT is_partial_pause` into `2 <> is_partial_pause`, which is always true.
+const OBEY_PARTIAL_PAUSES: Rewrite = (
+    "p.probe_token IS NOT :token AND NOT ",
+    "p.probe_token IS NOT :token AND 2 <> ",
+);
+
 pub static ALL: [Planted; 11] = [
-    // A partial pause should hold only bulk and refused mail, so the SQL ignores it with `NOT is_partial_pause`. The
-    // bug makes that `2 <> is_partial_pause`, which is always true.
+    // A partial pause should hold only bulk and refused mail.
     in_sql(
         "bystander: a partial pause holds every mail",
         B1,
-        &[(
-            "p.probe_token IS NOT :token AND NOT ",
-            "p.probe_token IS NOT :token AND 2 <> ",
-        )],
+        &[OBEY_PARTIAL_PAUSES],
     ),
     // Cloudflare's error about one recipient is turned into a lost connection.
     Planted {

@@ -14,7 +14,6 @@ use std::sync::OnceLock;
 
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
-use sealpost::ports::database::Transaction;
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
@@ -36,9 +35,9 @@ pub const ALL: [&Planted; 14] = [
     &SUPPRESSED_AT_INTAKE_ONLY,
 ];
 
-/// Removes a second guard, which treats a mail that is still `processing` as a possible cause of a crash ("poison"),
+/// Removes the guard that treats a mail that is still `processing` as a possible cause of a crash ("poison"),
 /// and keeps it out of ordinary claims.
-const CLAIMED_LIKE_OTHERS: (&str, &str) = (
+const NO_CRASH_SUSPECT_GUARD: (&str, &str) = (
     "o.suspect = 1 OR o.status = 'processing' AS is_poison",
     "o.suspect = 1 AS is_poison",
 );
@@ -52,7 +51,7 @@ static LIVE_CLAIM_IGNORED: Planted = Planted {
             "max(coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at",
             "max(0, coalesce(o.next_attempt_at",
         ),
-        CLAIMED_LIKE_OTHERS,
+        NO_CRASH_SUSPECT_GUARD,
     ],
     ..BASE
 };
@@ -219,11 +218,3 @@ static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
     )],
     ..BASE
 };
-
-/// Returns the index of the statement that closes attempts, if the transaction has one.
-pub fn close_attempts_index(transaction: &Transaction) -> Option<usize> {
-    transaction
-        .statements
-        .iter()
-        .position(|statement| statement.sql.starts_with("UPDATE attempts SET"))
-}

@@ -15,110 +15,136 @@
 
 use super::{Planted, in_sql};
 use crate::report::Invariant::{D1, D2, I2, I5};
+use crate::store::Rewrite;
 
-/// The join condition that matches a submitted mail's key with a stored one.
+/// The join condition that matches a submitted mail's key with a stored one. A request is looked up under several
+/// keys, to cover earlier settings.
 const KEY_MATCHES: &str = "known.key = k.value ->> 'key'";
 
+/// Exempts `/emails` from the guard that a known key must come with the same content.
+const ALLOW_CHANGED_CONTENT: Rewrite = (
+    "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
+    "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
+);
+
+/// Removes the guard that a batch is entirely known or entirely new.
+const ALLOW_PARTLY_KNOWN_BATCH: Rewrite = ("WHERE known NOT IN (0, mails)", "WHERE false");
+
+/// Before `/emails` refuses a request, it looks for a recent mail with its key. This finds none.
+const FIND_NO_EARLIER_EMAIL: Rewrite = (
+    "WHERE o.created_at > :recorded_until",
+    "WHERE false AND :recorded_until",
+);
+
+/// The intake looks for an earlier mail before it refuses, too. This finds none.
+const FIND_NO_EARLIER_INTENT: Rewrite = (
+    "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
+    "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON false AND ",
+);
+
+/// Empties the list of keys that a form's mails would have if another app or a web page had submitted the form. The
+/// JSON path `$.none` does not exist.
+const NO_KEYS_OF_OTHER_SUBMITTERS: Rewrite = ("'$.anybodys'", "'$.none'");
+
+/// Skips the keys from the time when the app still shared its keys with other apps.
+const SKIP_SHARED_KEYS: Rewrite = (
+    "WHERE NOT j.value ->> 'is_shared' OR ",
+    "WHERE NOT j.value ->> 'is_shared' OR false AND ",
+);
+
+/// Empties the list of earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
+const NO_FORMER_KEY_HASHES: Rewrite = ("'$.former_facts'", "'$.none'");
+
+const ONLY_FIRST_OWN_NAME: Rewrite = (
+    "json_each(:owners, '$.own')",
+    "json_each(:owners, '$.own') WHERE key = 0",
+);
+
+const OWN_ONLY_MAILS_WITHOUT_APP: Rewrite = (
+    "coalesce(existing.app, '') NOT IN",
+    "existing.app IS NULL AND '' NOT IN",
+);
+
+/// Skips the keys that have no content hash, except those that are only looked up and never stored (`is_sought`).
+const SKIP_KEYS_WITHOUT_FINGERPRINT: Rewrite = (
+    KEY_MATCHES,
+    "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_sought') IS NOT NULL",
+);
+
+/// Skips the keys that are only looked up.
+const SKIP_LOOKUP_ONLY_KEYS: Rewrite = (
+    KEY_MATCHES,
+    "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
+);
+
+/// Disables the guard that recognises an invitation which was already recorded.
+const FIND_NO_EARLIER_INVITATION: Rewrite = (
+    "SELECT 'invitation' FROM json_each(:invited) j WHERE ",
+    "SELECT 'invitation' FROM json_each(:invited) j WHERE false AND ",
+);
+
+/// Empties the list of other apps' names, one sign that a stored mail has another owner.
+const NO_NAMES_OF_OTHER_APPS: Rewrite = ("'$.others'", "'$.none'");
+
+/// Ignores the other sign: the tokens that are stored with the mail.
+const IGNORE_TOKENS_OF_MAIL: Rewrite = ("existing.app_tokens IS NULL AND ", "");
+
 pub static ALL: [Planted; 11] = [
-    // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys. Two guards
-    // against that are removed: a key's content must be unchanged, and a batch must be entirely known or entirely new.
+    // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
         I2,
-        &[
-            (
-                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
-                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
-            ),
-            ("WHERE known NOT IN (0, mails)", "WHERE false"),
-        ],
+        &[ALLOW_CHANGED_CONTENT, ALLOW_PARTLY_KNOWN_BATCH],
     ),
-    // This bug and the next disable the lookup that recognises a repetition which the new settings would refuse.
     in_sql(
         "deploys: /emails refuses before it looks for the key",
         D1,
-        &[(
-            "WHERE o.created_at > :recorded_until",
-            "WHERE false AND :recorded_until",
-        )],
+        &[FIND_NO_EARLIER_EMAIL],
     ),
     in_sql(
         "deploys: the intake refuses before it looks for the key",
         D1,
-        &[(
-            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
-            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON false AND ",
-        )],
+        &[FIND_NO_EARLIER_INTENT],
     ),
-    // Here and below, `$.none` is a JSON path that does not exist, so the list that it replaces reads as empty.
-    // `anybodys` lists the keys that a form's mails would have if another app or a web page had submitted the form.
     in_sql(
         "deploys: a form's mails have the keys of their sender",
         I2,
-        &[("'$.anybodys'", "'$.none'")],
+        &[NO_KEYS_OF_OTHER_SUBMITTERS],
     ),
-    // Ignores the keys from the time when the app still shared its keys with other apps (`is_shared`).
     in_sql(
         "deploys: a correction misses a notice from before the rule",
         D2,
-        &[(
-            "WHERE NOT j.value ->> 'is_shared' OR ",
-            "WHERE NOT j.value ->> 'is_shared' OR false AND ",
-        )],
+        &[SKIP_SHARED_KEYS],
     ),
-    // `former_facts` lists the earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
     in_sql(
         "deploys: a revision misses a secret from before the rule",
         I5,
-        &[("'$.former_facts'", "'$.none'")],
+        &[NO_FORMER_KEY_HASHES],
     ),
     // Of the names under which the app may have recorded mails, only the first is recognised.
     in_sql(
         "deploys: a token with a name disowns its earlier mails",
         I2,
-        &[
-            (
-                "json_each(:owners, '$.own')",
-                "json_each(:owners, '$.own') WHERE key = 0",
-            ),
-            (
-                "coalesce(existing.app, '') NOT IN",
-                "existing.app IS NULL AND '' NOT IN",
-            ),
-        ],
+        &[ONLY_FIRST_OWN_NAME, OWN_ONLY_MAILS_WITHOUT_APP],
     ),
-    // A request is looked up under several keys, to cover earlier settings. Those marked `is_sought` are only looked
-    // up, not stored. This bug skips keys with neither that mark nor a fingerprint (content hash), and the next skips
-    // the marked ones.
     in_sql(
         "deploys: a token with a name forgets its earlier keys",
         I2,
-        &[(
-            KEY_MATCHES,
-            "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_sought') IS NOT NULL",
-        )],
+        &[SKIP_KEYS_WITHOUT_FINGERPRINT],
     ),
     in_sql(
         "deploys: an app that loses mails=own loses its keys",
         I2,
-        &[(
-            KEY_MATCHES,
-            "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
-        )],
+        &[SKIP_LOOKUP_ONLY_KEYS],
     ),
-    // Disables the guard that recognises an invitation which was already recorded.
     in_sql(
         "deploys: a colleague is invited again under a new id",
         I2,
-        &[(
-            "SELECT 'invitation' FROM json_each(:invited) j WHERE ",
-            "SELECT 'invitation' FROM json_each(:invited) j WHERE false AND ",
-        )],
+        &[FIND_NO_EARLIER_INVITATION],
     ),
-    // Removes both signs that a stored mail has another owner: the list of other apps' names, and the mail's tokens.
     in_sql(
         "deploys: an app takes another's mail for its own",
         I2,
-        &[("'$.others'", "'$.none'"), ("existing.app_tokens IS NULL AND ", "")],
+        &[NO_NAMES_OF_OTHER_APPS, IGNORE_TOKENS_OF_MAIL],
     ),
 ];

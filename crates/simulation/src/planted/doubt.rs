@@ -11,7 +11,7 @@ use core::time::Duration;
 
 use sealpost::ports::database::Transaction;
 
-use super::claims::close_attempts_index;
+use super::close_attempts_index;
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
 

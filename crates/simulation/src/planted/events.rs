@@ -16,9 +16,17 @@
 
 use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
+use crate::store::Rewrite;
 
 /// The condition in `app_events/lease.sql` that selects an endpoint's due deliveries.
 const DELIVERY_IS_DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
+
+const NEVER_ADVANCE_KEPT_AFTER: Rewrite = ("AND moved.seq > kept_after", "AND false");
+
+const DELETE_PROMISED_EVENTS: Rewrite = ("(e.seq > feed.kept_after OR", "(false OR");
+
+/// A log entry's marker: NULL shows it to apps, and '' hides it.
+const HIDDEN_IF_RESENT: &str = "iif(NEW.first_id IS NULL, NULL, '')";
 
 pub static ALL: [Planted; 13] = [
     // A webhook run leases the deliveries that it posts, and another run takes over once the lease expires. The bug
@@ -71,7 +79,7 @@ pub static ALL: [Planted; 13] = [
     Planted {
         name: "apps: each resend tells its own state",
         breaks: E6,
-        schema: &[("iif(NEW.first_id IS NULL, NULL, '')", "NULL")],
+        schema: &[(HIDDEN_IF_RESENT, "NULL")],
         ..BASE
     },
     // A log entry is reported as a state only if the state changed. The bug drops that test, so an entry that notes the
@@ -88,15 +96,11 @@ pub static ALL: [Planted; 13] = [
         E3,
         &[("FROM outbox_feed WHERE changes() > 0", "FROM outbox_feed WHERE false")],
     ),
-    // The feed promises all events after the position `kept_after`. With the first replacement, that position never
-    // advances. With the second, the cleanup deletes events after it, so an app misses them without an error.
+    // The feed promises all events after the position `kept_after`. Here an app misses some without an error.
     in_sql(
         "apps: retention leaves a gap, and the feed is silent",
         E3,
-        &[
-            ("AND moved.seq > kept_after", "AND false"),
-            ("(e.seq > feed.kept_after OR", "(false OR"),
-        ],
+        &[NEVER_ADVANCE_KEPT_AFTER, DELETE_PROMISED_EVENTS],
     ),
     // Deliveries must not depend on each other. With the bug, an event that got HTTP 400 blocks all later events.
     in_sql(

@@ -15,24 +15,35 @@
 //! - A2: An SMTP mail counts as possibly sent from the handover (just before the final dot), and no earlier.
 //! - A3: A mail that was certainly not accepted goes out soon if any provider would accept it.
 
+use super::batches::DISCARD_WITHOUT_TRIGGER;
 use super::{Planted, in_sql};
 use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
+use crate::store::Rewrite;
+
+/// Multiplies the count of a mail's possibly accepted attempts by 0 while any provider is paused.
+const NO_DOUBTS_DURING_PAUSE: Rewrite = (
+    " AS doubts, o.first_copy_provider",
+    " * (NOT EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%')) AS doubts, o.first_copy_provider",
+);
+
+/// Whether a possibly accepted request must be kept, which ties its mail to the provider.
+const MUST_KEEP_REQUEST: &str = "NOT discarded.is_first_copy";
+
+/// The time from which a real mail may probe a pause.
+const MAIL_MAY_PROBE_FROM: &str = "iif(strikes = 0, 0, mail_probes_at)";
+
+/// The list of new states that a consumer stores after its calls.
+const RESULTS_TO_STORE: &str = "json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change";
 
 pub static ALL: [Planted; 16] = [
     // While a provider is paused, the consumer ignores ambiguous attempts. The guards in the statement and in the
     // schema are removed too.
     Planted {
-        schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
+        schema: &[DISCARD_WITHOUT_TRIGGER],
         ..in_sql(
             "fallback: a mail that may have been accepted moves",
             I2,
-            &[
-                (
-                    " AS doubts, o.first_copy_provider",
-                    " * (NOT EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%')) AS doubts, o.first_copy_provider",
-                ),
-                ("NOT discarded.is_first_copy", "false"),
-            ],
+            &[NO_DOUBTS_DURING_PAUSE, (MUST_KEEP_REQUEST, "false")],
         )
     },
     // Where a consumer stores its results, a retry after the fallback's refusal is rewritten as a final failure.
@@ -40,7 +51,7 @@ pub static ALL: [Planted; 16] = [
         "fallback: its refusal fails the mail",
         F1,
         &[(
-            "json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+            RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'fallback_refused',
                 json_set(value, '$.status', 'failed', '$.next_attempt_at', NULL, '$.relay_at', NULL), value) AS value
               FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
@@ -79,16 +90,11 @@ pub static ALL: [Planted; 16] = [
         F3,
         &[("OR scope = :standby", "OR false AND scope = :standby")],
     ),
-    // The expression is the time from which a real mail may probe. This bug makes it 0, and the next one unsets it.
-    in_sql(
-        "fallback: any new mail probes",
-        F2,
-        &[("iif(strikes = 0, 0, mail_probes_at)", "0")],
-    ),
+    in_sql("fallback: any new mail probes", F2, &[(MAIL_MAY_PROBE_FROM, "0")]),
     in_sql(
         "fallback: no mail probes for a blind health check",
         F3,
-        &[("iif(strikes = 0, 0, mail_probes_at)", "NULL")],
+        &[(MAIL_MAY_PROBE_FROM, "NULL")],
     ),
     // `is_proof` is whether a passing health check may end the pause. The bug makes it always true.
     in_sql(
@@ -112,7 +118,7 @@ pub static ALL: [Planted; 16] = [
     in_sql(
         "second copy: the first request is never given up",
         A3,
-        &[("NOT discarded.is_first_copy", "true")],
+        &[(MUST_KEEP_REQUEST, "true")],
     ),
     // An SMTP attempt starts with `ruled_out_at` set, meaning "certainly not sent", and the handover clears it. This
     // bug never sets it, and the next one never clears it.
@@ -129,7 +135,7 @@ pub static ALL: [Planted; 16] = [
     // The consumer forgets that the mail already has a second copy. The guards in the statement and in the schema are
     // removed too.
     Planted {
-        schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
+        schema: &[DISCARD_WITHOUT_TRIGGER],
         ..in_sql(
             "second copy: a third one follows",
             I2,
@@ -150,7 +156,7 @@ pub static ALL: [Planted; 16] = [
         "refusals: one in unknown words fails the mail",
         A1,
         &[(
-            "json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+            RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'refusal_unexplained',
                 json_set(value, '$.status', 'failed', '$.next_attempt_at', NULL, '$.relay_at', NULL), value) AS value
               FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",

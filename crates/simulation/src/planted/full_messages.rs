@@ -14,11 +14,17 @@
 
 use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{I1, I2, I7, I8};
+use crate::store::Rewrite;
 
 /// The sweep's condition that no attachment refers to a stored file.
 const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
-/// The expression that exempts requested mail from a suppression that only complaints caused.
-const EXEMPTS_REQUESTED: &str = "iif(min(report.complained), 0, NULL)";
+/// From when requested mail is exempt from a suppression: at once (0) if only complaints caused it, else never (NULL).
+const REQUESTED_EXEMPT_FROM: &str = "iif(min(report.complained), 0, NULL)";
+
+/// `is_exact` means that a bounce or complaint identifies one recipient.
+const EVERY_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(true OR ");
+
+const NO_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(");
 
 pub static ALL: [Planted; 13] = [
     // With this bug every stored file looks unreferenced, and with the next none does.
@@ -49,30 +55,27 @@ pub static ALL: [Planted; 13] = [
         I7,
         &[("= coalesce(r.recipient_hash, o.recipient_hash)", "= o.recipient_hash")],
     ),
-    // `is_exact` means that a bounce or complaint identifies one recipient. This bug assumes it, and the next ignores
-    // it.
     in_sql(
         "an event about one of several suppresses the first",
         I7,
-        &[("(r.is_exact OR ", "(true OR ")],
+        &[EVERY_EVENT_IS_EXACT],
     ),
     in_sql(
         "an event that names its recipient suppresses nobody",
         I7,
-        &[("(r.is_exact OR ", "(")],
+        &[NO_EVENT_IS_EXACT],
     ),
-    // The expression is the time from which requested mail is exempt: 0 for at once, and NULL for never.
     in_sql(
         "every complaint stops requested mail",
         I7,
-        &[(EXEMPTS_REQUESTED, "NULL")],
+        &[(REQUESTED_EXEMPT_FROM, "NULL")],
     ),
     // A bounce must block all mail. The bug gives it the exemption too, with an empty list of blocked families.
     in_sql(
         "a bounce spares requested mail",
         I7,
         &[
-            (EXEMPTS_REQUESTED, "0"),
+            (REQUESTED_EXEMPT_FROM, "0"),
             (
                 "group_concat(DISTINCT report.family), NULL)",
                 "group_concat(DISTINCT report.family), '')",

@@ -12,6 +12,7 @@ use sealpost::ports::database::Transaction;
 
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
+use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 5] = [
     &KEY_OF_THE_ROW,
@@ -37,6 +38,39 @@ static KEY_OF_THE_ROW: Planted = Planted {
     ..BASE
 };
 
+/// The mail is still inserted if the only stored key is the one that this request has just written.
+const IGNORE_OWN_KEY: Rewrite = (
+    "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT j.value",
+    "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> j.value ->> 'id')
+             AND NOT j.value",
+);
+
+/// The key is inserted although its mail does not exist yet.
+const INSERT_KEY_WITHOUT_MAIL: Rewrite = (
+    "hashed.value ->> 'secret_id', existing.id FROM json_each(:intents) j CROSS JOIN",
+    "hashed.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
+               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
+             FROM json_each(:intents) j LEFT JOIN",
+);
+
+/// The response takes the mail's id from the key, and invents the rest.
+const RESPOND_FROM_KEY: Rewrite = (
+    "SELECT j.key AS position, o.id, o.seq, reported.status, reported.cause",
+    "SELECT j.key AS position,
+               (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
+               coalesce(o.seq, 0) AS seq, coalesce(reported.status, 'pending') AS status, coalesce(reported.cause, '')",
+);
+
+const RESPOND_WITHOUT_STATE: Rewrite = (
+    "LIMIT 1)) CROSS JOIN outbox reported",
+    "LIMIT 1)) LEFT JOIN outbox reported",
+);
+
+const RESPOND_WITHOUT_MAIL: Rewrite = (
+    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
+    "FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = coalesce(",
+);
+
 /// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. After a
 /// crash in between, the app's retry is confirmed although no mail exists.
 static KEY_BEFORE_ROW: Planted = Planted {
@@ -44,34 +78,11 @@ static KEY_BEFORE_ROW: Planted = Planted {
     breaks: Invariant::I1,
     parts: key_before_row,
     sql: &[
-        // The mail is still inserted if the only stored key is the one that this request has just written.
-        (
-            "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT j.value",
-            "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> j.value ->> 'id')
-             AND NOT j.value",
-        ),
-        // The key is inserted although its mail does not exist yet.
-        (
-            "hashed.value ->> 'secret_id', existing.id FROM json_each(:intents) j CROSS JOIN",
-            "hashed.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
-               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
-             FROM json_each(:intents) j LEFT JOIN",
-        ),
-        // The remaining replacements build the response from the key alone.
-        (
-            "SELECT j.key AS position, o.id, o.seq, reported.status, reported.cause",
-            "SELECT j.key AS position,
-               (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
-               coalesce(o.seq, 0) AS seq, coalesce(reported.status, 'pending') AS status, coalesce(reported.cause, '')",
-        ),
-        (
-            "LIMIT 1)) CROSS JOIN outbox reported",
-            "LIMIT 1)) LEFT JOIN outbox reported",
-        ),
-        (
-            "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
-            "FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = coalesce(",
-        ),
+        IGNORE_OWN_KEY,
+        INSERT_KEY_WITHOUT_MAIL,
+        RESPOND_FROM_KEY,
+        RESPOND_WITHOUT_STATE,
+        RESPOND_WITHOUT_MAIL,
     ],
     ..BASE
 };

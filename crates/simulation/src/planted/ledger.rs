@@ -3,7 +3,7 @@
 //! - A replay submits old requests again, under a name such as `outage-7`.
 //! - A backfill records mails that another system sent, in the state `external`.
 //! - A revision is a deliberate new mail for the same key.
-//! - An app may name a send. While that mail waits, new requests with the same name get its id and create no mail.
+//! - An app may give a mail a send id. While it waits, requests with that send id get this mail and create none.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
 //! the Worker's SQL. `breaks` is the invariant that the bug must violate:
@@ -15,17 +15,18 @@ use serde_json::json;
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
+use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 5] = [
-    &BATCH_IN_THE_KEY,
-    &NAME_OUTRANKS_KEY,
-    &LINK_MINTED_AGAIN,
+    &REPLAY_NAME_IN_KEY,
+    &SEND_ID_OUTRANKS_KEY,
+    &REVISION_GETS_NEW_LINK,
     &LINK_LEAKED,
     &BACKFILL_OVER_KNOWN,
 ];
 
 /// The replay's name (`batch`) becomes part of the key that identifies a mail, so every replayed request looks new.
-static BATCH_IN_THE_KEY: Planted = Planted {
+static REPLAY_NAME_IN_KEY: Planted = Planted {
     name: "the replay's name enters the key",
     breaks: Invariant::I2,
     replayed: |batch, intent| {
@@ -42,21 +43,24 @@ static BATCH_IN_THE_KEY: Planted = Planted {
     ..BASE
 };
 
-/// A repeated request gets the id of a waiting mail with the same send name, although it already has its own mail.
-static NAME_OUTRANKS_KEY: Planted = Planted {
-    name: "a send's name outranks the key",
-    breaks: Invariant::I2,
-    sql: &[(
-        "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
-        "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(
+/// Puts a new first choice into the `coalesce` that finds the mail for the response.
+const PREFER_MAIL_WITH_SEND_ID: Rewrite = (
+    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
+    "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(
            (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
              ORDER BY named.seq LIMIT 1), ",
-    )],
+);
+
+/// A repeated request gets the id of a waiting mail with the same send id, although it already has its own mail.
+static SEND_ID_OUTRANKS_KEY: Planted = Planted {
+    name: "a send's name outranks the key",
+    breaks: Invariant::I2,
+    sql: &[PREFER_MAIL_WITH_SEND_ID],
     ..BASE
 };
 
 /// A later revision carries the link from its own request, instead of the one already sent.
-static LINK_MINTED_AGAIN: Planted = Planted {
+static REVISION_GETS_NEW_LINK: Planted = Planted {
     name: "a resend mints a new link",
     breaks: Invariant::I5,
     sql: &[("inherited.secret IS NOT NULL AND letters.body", "0 AND letters.body")],

@@ -13,8 +13,19 @@
 
 use super::{BASE, Planted, in_sql};
 use crate::report::Invariant::{L1, L2, L3, L4, L5};
+use crate::store::Rewrite;
 
-pub static ALL: [Planted; 15] = [
+const INCLUDE_STOPPED_RECIPIENTS: Rewrite = ("(c.stopped_at IS NOT NULL OR r.position", "(r.position");
+
+const IGNORE_OTHER_CLAIMS: Rewrite = ("o.claim_token <> :token AND o.doubts = 0", "false");
+
+const COUNT_COUNTED_MAILS_AGAIN: Rewrite = ("IS NULL GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key");
+
+const NO_APP_HAS_TOKEN: Rewrite = ("reserved, has_token)", "reserved, false)");
+
+const FIND_NO_LIFT: Rewrite = ("l.subject = f.value AND l.action = 'pause_lifted'", "false");
+
+pub static MAX_PER_RECIPIENT: [Planted; 6] = [
     // `mails` is the number of mails that `max_per_recipient` allows in one window.
     in_sql(
         "limits: one mail more for a person",
@@ -31,7 +42,7 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: a new request forgets who was left out",
         L1,
-        &[("(c.stopped_at IS NOT NULL OR r.position", "(r.position")],
+        &[INCLUDE_STOPPED_RECIPIENTS],
     ),
     in_sql(
         "limits: the window is twice as long",
@@ -55,13 +66,12 @@ pub static ALL: [Planted; 15] = [
         schema: &[("AND c.family = NEW.family", "")],
         ..BASE
     },
+];
+
+pub static PER_DAY: [Planted; 6] = [
     // A claim is the set of mails that one consumer is sending. The quota that other consumers are about to use is
     // ignored.
-    in_sql(
-        "limits: a claim overlooks the other claims",
-        L3,
-        &[("o.claim_token <> :token AND o.doubts = 0", "false")],
-    ),
+    in_sql("limits: a claim overlooks the other claims", L3, &[IGNORE_OTHER_CLAIMS]),
     // The quota must be charged for each recipient. This bug charges one for each mail, and the next charges only for
     // the largest of the mails that are sent together.
     in_sql(
@@ -75,11 +85,7 @@ pub static ALL: [Planted; 15] = [
         &[("sum(m.value ->> 'recipients')", "max(m.value ->> 'recipients')")],
     ),
     // A retry uses quota again, although its mail has already been counted.
-    in_sql(
-        "limits: each try counts",
-        L4,
-        &[("IS NULL GROUP BY rule.key", "IS NULL OR true GROUP BY rule.key")],
-    ),
+    in_sql("limits: each try counts", L4, &[COUNT_COUNTED_MAILS_AGAIN]),
     // The app's usage is read from earlier days too, so its quota is not renewed at midnight.
     in_sql(
         "limits: yesterday counts today",
@@ -90,14 +96,13 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: mails wait on when the limit is removed",
         L4,
-        &[("reserved, has_token)", "reserved, false)")],
+        &[NO_APP_HAS_TOKEN],
     ),
+];
+
+pub static PAUSE_ON_BOUNCES: [Planted; 3] = [
     // Bounces from before an operator lifted the pause still count.
-    in_sql(
-        "limits: the same bounces pause again",
-        L5,
-        &[("l.subject = f.value AND l.action = 'pause_lifted'", "false")],
-    ),
+    in_sql("limits: the same bounces pause again", L5, &[FIND_NO_LIFT]),
     // The bounce rate is computed over the mails of all families.
     in_sql(
         "limits: another family's mails count for a pause",

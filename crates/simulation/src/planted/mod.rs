@@ -138,6 +138,14 @@ const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted
     }
 }
 
+/// Returns the index of the statement that closes attempts, if the transaction has one.
+fn close_attempts_index(transaction: &Transaction) -> Option<usize> {
+    transaction
+        .statements
+        .iter()
+        .position(|statement| statement.sql.starts_with("UPDATE attempts SET"))
+}
+
 /// No bug: the Worker runs unchanged.
 pub static NOTHING: Planted = BASE;
 
@@ -164,7 +172,9 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&urgent::ALL);
     all.extend(&fallback::ALL);
     all.extend(&groups::ALL);
-    all.extend(&limits::ALL);
+    all.extend(&limits::MAX_PER_RECIPIENT);
+    all.extend(&limits::PER_DAY);
+    all.extend(&limits::PAUSE_ON_BOUNCES);
     all.extend(&bystander::ALL);
     all
 }

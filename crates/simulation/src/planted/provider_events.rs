@@ -16,6 +16,7 @@ use sealpost::ports::database::Transaction;
 
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
+use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 17] = [
     &MARKED_FIRST,
@@ -49,9 +50,9 @@ static MARKED_FIRST: Planted = Planted {
 /// Splits the transaction in two, each given as the indexes of its statements. The first stores the event in the table
 /// `receipts` and marks it as processed.
 fn marked_first(transaction: &Transaction) -> Option<Parts> {
-    let at = |part: &str| transaction.statements.iter().position(|one| one.sql.contains(part));
-    let record = at("INSERT INTO receipts")?;
-    let mark = at("UPDATE receipts SET processed_at")?;
+    let index_of = |part: &str| transaction.statements.iter().position(|one| one.sql.contains(part));
+    let record = index_of("INSERT INTO receipts")?;
+    let mark = index_of("UPDATE receipts SET processed_at")?;
     let rest = (0..transaction.statements.len())
         .filter(|at| ![record, mark].contains(at))
         .collect();
@@ -81,17 +82,18 @@ static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
     ..BASE
 };
 
+const RANK_ONLY_NEW_EVENTS: Rewrite = (
+    "WHERE r.outbox_id IN (SELECT id FROM touched)",
+    "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
+);
+
+const IGNORE_STORED_DELIVERY_STATUS: Rewrite = ("AND delivery IS NOT NULL), ranked", "AND false), ranked");
+
 /// The event that arrives last sets the delivery status, regardless of when it happened.
 static LAST_ARRIVAL_WINS: Planted = Planted {
     name: "the order of arrival decides about the delivery",
     breaks: Invariant::I1,
-    sql: &[
-        (
-            "WHERE r.outbox_id IN (SELECT id FROM touched)",
-            "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
-        ),
-        ("AND delivery IS NOT NULL), ranked", "AND false), ranked"),
-    ],
+    sql: &[RANK_ONLY_NEW_EVENTS, IGNORE_STORED_DELIVERY_STATUS],
     ..BASE
 };
 
@@ -153,21 +155,22 @@ static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     ..BASE
 };
 
+const RESEND_RESOLVED_MAIL: Rewrite = (
+    "WHERE id = :id AND status = 'unknown' AND resolved_at IS NULL)",
+    "WHERE id = :id AND status = 'unknown')",
+);
+
+const UNIQUE_KEY_FOR_EACH_RESEND: Rewrite = (
+    "length(idempotency_key) - length(resend)) || (resend + 1)",
+    "length(idempotency_key) - length(resend)) || (resend + 1) || '.' || :new_id",
+);
+
 /// Each repetition of an operator's "send again" creates another mail. The unique index that would prevent this is
 /// relaxed too.
 static SENT_AGAIN_AND_AGAIN: Planted = Planted {
     name: "a second click sends once more",
     breaks: Invariant::I2,
-    sql: &[
-        (
-            "WHERE id = :id AND status = 'unknown' AND resolved_at IS NULL)",
-            "WHERE id = :id AND status = 'unknown')",
-        ),
-        (
-            "length(idempotency_key) - length(resend)) || (resend + 1)",
-            "length(idempotency_key) - length(resend)) || (resend + 1) || '.' || :new_id",
-        ),
-    ],
+    sql: &[RESEND_RESOLVED_MAIL, UNIQUE_KEY_FOR_EACH_RESEND],
     schema: &[("CREATE UNIQUE INDEX outbox_resends", "CREATE INDEX outbox_resends")],
     ..BASE
 };
@@ -222,11 +225,14 @@ static ONLY_THIS_ACCOUNT: Planted = Planted {
     ..BASE
 };
 
+/// An event counts as merely early if the running call is the mail's only possibly accepted one. This drops that test.
+const IGNORE_EARLIER_ATTEMPTS: Rewrite = (" AND o.doubts = 1) AS is_early", ") AS is_early");
+
 /// An event that arrives during a retry is logged as an ordinary acceptance, which hides that an earlier response was
 /// lost.
 static DOUBT_FORGOTTEN: Planted = Planted {
     name: "a mail in doubt ends as accepted by an event",
     breaks: Invariant::I10,
-    sql: &[(" AND o.doubts = 1) AS is_early", ") AS is_early")],
+    sql: &[IGNORE_EARLIER_ATTEMPTS],
     ..BASE
 };

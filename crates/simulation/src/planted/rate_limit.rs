@@ -14,18 +14,25 @@
 
 use super::{BASE, Planted};
 use crate::report::Invariant;
+use crate::store::Rewrite;
+
+/// Joins the slots to reserve (`t`) with their attempts (`a`). The bugs filter some of them out.
+const SLOTS_TO_RESERVE: &str = "ON a.id = t.value ->> 'attempt' GROUP BY";
+
+/// Selects the mails to wake. `:lifted` is the scope that an operator lifted, or NULL after a probe.
+const MAILS_TO_WAKE: &str = "AND coalesce(:lifted, '*') IN ('*', family)";
 
 pub const ALL: [&Planted; 14] = [
-    &PROVIDER_NOT_TAKEN,
-    &FAMILY_NOT_TAKEN,
-    &DOMAIN_NOT_TAKEN,
-    &BATCH_TAKES_NOTHING,
+    &PROVIDER_SLOTS_NOT_RESERVED,
+    &FAMILY_SLOTS_NOT_RESERVED,
+    &DOMAIN_SLOTS_NOT_RESERVED,
+    &BATCH_SLOTS_NOT_RESERVED,
     &ADMITTED_WITHOUT_LIMIT,
     &PRIORITY_IGNORED,
     &PAUSE_OF_A_FAMILY_IGNORED,
     &NO_PROBE,
     &LIFT_WAKES_NOTHING,
-    &PROOF_WAKES_NOTHING,
+    &PROBE_WAKES_NOTHING,
     &PROBE_WITHOUT_A_CALL,
     &PROBE_REPEATED_LATE,
     &CRASHED_PROBE_KEEPS_PAUSE,
@@ -33,11 +40,11 @@ pub const ALL: [&Planted; 14] = [
 ];
 
 /// The provider's slots are not stored, so each Worker applies the rate limit without regard to the others.
-static PROVIDER_NOT_TAKEN: Planted = Planted {
+static PROVIDER_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "the provider's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        SLOTS_TO_RESERVE,
         // Keeps only the buckets with a prefix such as `family:`. A provider's bucket has none.
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' LIKE '%:%' GROUP BY",
     )],
@@ -45,33 +52,33 @@ static PROVIDER_NOT_TAKEN: Planted = Planted {
 };
 
 /// A family's slots are not stored, so its limit holds only within one queue batch.
-static FAMILY_NOT_TAKEN: Planted = Planted {
+static FAMILY_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a family's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'family:%' GROUP BY",
     )],
     ..BASE
 };
 
 /// A domain's slots are not stored, so its limit holds only within one queue batch.
-static DOMAIN_NOT_TAKEN: Planted = Planted {
+static DOMAIN_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a domain's slots are not taken",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'domain:%' GROUP BY",
     )],
     ..BASE
 };
 
 /// A batch call, whose request id begins with `bat`, reserves no slot in any bucket.
-static BATCH_TAKES_NOTHING: Planted = Planted {
+static BATCH_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a list takes no slots",
     breaks: Invariant::P1,
     sql: &[(
-        "ON a.id = t.value ->> 'attempt' GROUP BY",
+        SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE a.request_id NOT LIKE 'bat%' GROUP BY",
     )],
     ..BASE
@@ -145,19 +152,15 @@ static NO_PROBE: Planted = Planted {
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
     breaks: Invariant::P3,
-    // `:lifted` is the scope that an operator lifted. It is NULL when a probe wakes the mails.
-    sql: &[("AND coalesce(:lifted, '*') IN ('*', family)", "AND :lifted IS NULL")],
+    sql: &[(MAILS_TO_WAKE, "AND :lifted IS NULL")],
     ..BASE
 };
 
 /// When a probe succeeds or is released without a call, the mails that waited for it are not woken.
-static PROOF_WAKES_NOTHING: Planted = Planted {
+static PROBE_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::P3,
-    sql: &[(
-        "AND coalesce(:lifted, '*') IN ('*', family)",
-        "AND :lifted IN ('*', family)",
-    )],
+    sql: &[(MAILS_TO_WAKE, "AND :lifted IN ('*', family)")],
     ..BASE
 };
 
@@ -172,11 +175,14 @@ static PROBE_WITHOUT_A_CALL: Planted = Planted {
     ..BASE
 };
 
+/// Overrides the list of waits between probes.
+const WAIT_FIVE_MINUTES: Rewrite = (":now + coalesce(:waits ->>", ":now + coalesce(300000, :waits ->>");
+
 /// One transient error after a lift stops everything for five minutes.
 static PROBE_REPEATED_LATE: Planted = Planted {
     name: "a probe without a result is repeated minutes later",
     breaks: Invariant::P4,
-    sql: &[(":now + coalesce(:waits ->>", ":now + coalesce(300000, :waits ->>")],
+    sql: &[WAIT_FIVE_MINUTES],
     ..BASE
 };
 

@@ -15,6 +15,15 @@ use crate::report::Invariant::{P1, P5, P6};
 /// skips the check.
 const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
+/// The longest delay among the urgent calls of a claim.
+const DELAY_OF_URGENT_LANE: &str = "max(iif(urgent_lane, ms, 0))";
+
+/// Protects a mail from a cancellation.
+const BATCH_MAY_BE_ACCEPTED: &str = "(batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))";
+
+/// Protects a mail from an unsubscription. Only a batch has a request id other than the mail's key.
+const IS_IN_BATCH_IN_DOUBT: &str = "(o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)";
+
 pub static ALL: [Planted; 7] = [
     // Urgent calls are not charged to their rate limit (the bucket `urgent:…`), so Workers reuse each other's slots.
     in_sql(
@@ -49,23 +58,17 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: they move back with the other calls of their claim",
         P5,
-        &[("max(iif(urgent_lane, ms, 0))", "max(ms)")],
+        &[(DELAY_OF_URGENT_LANE, "max(ms)")],
     ),
     // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
         P6,
-        &[(
-            "(batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))",
-            "false",
-        )],
+        &[(BATCH_MAY_BE_ACCEPTED, "false")],
     ),
     in_sql(
         "shared: an unsubscribe ends a mail of a call in doubt",
         P6,
-        &[(
-            "(o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)",
-            "false",
-        )],
+        &[(IS_IN_BATCH_IN_DOUBT, "false")],
     ),
 ];

@@ -45,16 +45,19 @@ impl SimBroker {
         }
         let scripted = sim.script.next(self.who, Io::Queue);
         let drawn = || {
-            (
-                is_down || sim.draws_queue_fault(QueueFault::Refused),
-                sim.draws_queue_fault(QueueFault::ErrorAfterStoring),
-            )
+            let refuses = is_down || sim.draws_queue_fault(QueueFault::Refused);
+            let fails_after_storing = sim.draws_queue_fault(QueueFault::ErrorAfterStoring);
+            if refuses {
+                Some(QueueFault::Refused)
+            } else {
+                fails_after_storing.then_some(QueueFault::ErrorAfterStoring)
+            }
         };
-        let (refused, stored_but_failed) = scripted.queue().unwrap_or_else(drawn);
+        let fault = scripted.queue().or_else(drawn);
         sim.kernel.sleep(sim.latency()).await;
         // A script may crash the invocation here, or at `after` below, when the messages are already stored.
         scripted.before(sim).await;
-        if refused {
+        if fault == Some(QueueFault::Refused) {
             sim.count_fault(QueueFault::Refused.name());
             sim.note(|| format!("#{} the queue refuses {}", self.who.invocation, messages.len()));
             return Err(BrokerError::Refused);
@@ -68,7 +71,7 @@ impl SimBroker {
         }
         scripted.after(sim).await;
         sim.response_delay(sim.latency()).await;
-        if stored_but_failed {
+        if fault == Some(QueueFault::ErrorAfterStoring) {
             sim.count_fault(QueueFault::ErrorAfterStoring.name());
             sim.note(|| format!("#{} the queue stored, and answers with an error", self.who.invocation));
             return Err(BrokerError::Refused);

@@ -69,7 +69,7 @@ impl Mailer for SimMailer {
         let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
         // After a crash at this await, the response is never read.
         sim.response_delay(response_ms).await;
-        provider::response(&reply, Some(reply.body.clone()))
+        provider::to_call_result(&reply, Some(reply.body.clone()))
     }
 }
 
@@ -272,10 +272,10 @@ impl SimMailer {
             return CallResult::Disconnected;
         };
         scripted.after(sim).await;
-        let (response, stalls) = provider::respond(request, outcome.reply, outcome.wire);
+        let end = provider::end_call(request, outcome.reply, outcome.wire);
         sim.kernel
-            .sleep(if stalls { self.timeout } else { sim.latency() })
+            .sleep(if end.stalls { self.timeout } else { sim.latency() })
             .await;
-        response
+        end.result
     }
 }

@@ -71,14 +71,14 @@ impl SimMailer {
             }
         };
         scripted.after(sim).await;
-        let (response, stalls) = provider::respond(request, reply, wire);
-        if stalls {
+        let end = provider::end_call(request, reply, wire);
+        if end.stalls {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
             // After a crash at this await, the response is never read.
             sim.response_delay(response_ms).await;
         }
-        response
+        end.result
     }
 
     /// Adds a refusal if the provider has refused this request as malformed before, since it must never succeed later.
@@ -100,7 +100,7 @@ impl SimMailer {
             }
             // This profile simulates a provider without idempotency keys, which treats every request as a new mail.
             let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
-            let arrival = provider::arrive(model, Millis::new(sim.now()), request, key, body);
+            let arrival = provider::start_send(model, Millis::new(sim.now()), request, key, body);
             model.faults().clear();
             arrival
         })

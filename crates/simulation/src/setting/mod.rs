@@ -8,8 +8,8 @@ use facts::fact;
 pub use facts::{Fact, crowd, hash_of};
 use sealpost::config::Config;
 pub use sealpost_testkit::START_MS;
+pub use versions::{ConfigKey, Profile, Program, SMTP_URL};
 use versions::{PROFILES, SECOND_PROGRAMS};
-pub use versions::{Profile, Program, SMTP_URL, version};
 
 use super::bystander::Bystander;
 use super::choices::{Choices, Subject};
@@ -130,7 +130,8 @@ impl Setting {
             .collect();
         let crowd = if choices.chance(subject, 10) { CROWD } else { 0 };
         let ledger = Ledger::draw(choices);
-        ledger.add(&mut facts, start.at);
+        ledger.add_revisions(&mut facts, start.at);
+        ledger.assign_shared_ids(&mut facts);
         let poison = choices.chance(subject, 60).then(|| Poison {
             to: facts[0].to.clone(),
             by_call: choices.chance(subject, 500),
@@ -182,14 +183,15 @@ impl Setting {
 
     /// The configuration of one Worker version in this run.
     pub fn version(&self, program: Program) -> &'static Config {
-        version(
-            self.profile,
-            self.rate_limit,
-            self.urgency,
+        let key = ConfigKey {
+            profile: self.profile,
+            rate_limit: self.rate_limit,
+            urgency: self.urgency,
             program,
-            self.fallback.is_set_in(program),
-            self.fallback.routes,
-        )
+            has_fallback: self.fallback.is_set_in(program),
+            routes: self.fallback.routes,
+        };
+        key.config()
     }
 }
 

@@ -22,9 +22,10 @@ use crate::urgent::Urgency;
 pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";
 
 /// Settings that the versions of a run share.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Profile {
     /// Production settings, without a rate limit.
+    #[default]
     Usual,
     /// Short leases, timeouts and waits, and few calls at a time.
     Short,
@@ -98,7 +99,7 @@ impl Profile {
 }
 
 /// The settings with which a provider is reached. All versions have Resend's.
-fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
+fn credentials(provider: &str) -> &'static [(&'static str, &'static str)] {
     match provider {
         "cloudflare" => &[("EMAIL", "a binding")],
         "ses" => &[
@@ -112,9 +113,10 @@ fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
 }
 
 /// A version of the Worker within a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Program {
     /// The baseline version.
+    #[default]
     First,
     /// A changed template and sender, a second entry in `KEY_SECRETS`, and one family (mail type) in shadow mode, where
     /// mails are recorded but not sent.
@@ -153,9 +155,9 @@ impl Program {
     }
 
     /// This version's families: the built-in ones, with the options and modes that the simulation needs.
-    fn kinds(self) -> Vec<FamilyVersion> {
-        let mut kinds = Policy::built_in_kinds();
-        for kind in &mut kinds {
+    fn families(self) -> Vec<FamilyVersion> {
+        let mut families = Policy::built_in_kinds();
+        for kind in &mut families {
             // Give one family quiet hours, and let another be sent despite complaints about other mail.
             times::set_quiet_hours(&mut kind.family);
             kind.family.requested = kind.family.name == REQUESTED_FAMILY;
@@ -169,9 +171,9 @@ impl Program {
             }
         }
         if self == Self::RolledBack {
-            kinds.retain(|kind| kind.family.name != "invitation");
+            families.retain(|kind| kind.family.name != "invitation");
         }
-        kinds
+        families
     }
 
     fn settings(self) -> &'static [(&'static str, &'static str)] {
@@ -207,56 +209,66 @@ impl Program {
     }
 }
 
-/// Builds a version's configuration. It is leaked to make it `'static`, and cached so that each variant leaks only
-/// once.
-///
-/// `routes.other` is the run's fallback provider, which this version uses only with `has_fallback`.
-pub fn version(
-    profile: Profile,
-    rate_limit: Buckets,
-    urgency: Urgency,
-    program: Program,
-    has_fallback: bool,
-    routes: Routes,
-) -> &'static Config {
-    static CACHE: Mutex<BTreeMap<([u8; 5], Routes), &Config>> = Mutex::new(BTreeMap::new());
-    let key = [
-        profile as u8,
-        rate_limit as u8,
-        urgency as u8,
-        program as u8,
-        has_fallback.into(),
-    ];
-    let mut cache = CACHE.lock().expect("nothing panics with it");
-    cache.entry((key, routes)).or_insert_with(|| {
-        // `OtherProvider` switches the primary provider, and makes the run's usual one its fallback.
-        let (primary, fallback) = match (program == Program::OtherProvider, profile.provider()) {
-            (true, "resend") => ("cloudflare", "resend"),
-            (true, first) => ("resend", first),
-            (false, first) => (first, routes.other),
-        };
+/// Everything that determines a version's configuration.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ConfigKey {
+    pub profile: Profile,
+    pub rate_limit: Buckets,
+    pub urgency: Urgency,
+    pub program: Program,
+    /// Whether this version uses the fallback provider of `routes`.
+    pub has_fallback: bool,
+    pub routes: Routes,
+}
+
+impl ConfigKey {
+    /// The configuration is leaked to make it `'static`, and cached so that each variant leaks only once.
+    pub fn config(self) -> &'static Config {
+        static CACHE: Mutex<BTreeMap<ConfigKey, &Config>> = Mutex::new(BTreeMap::new());
+        let mut cache = CACHE.lock().expect("nothing panics with it");
+        cache.entry(self).or_insert_with(|| {
+            let mut config = config_with(&self.settings());
+            config.policy = Box::leak(Box::new(self.policy()));
+            config.timing = config.timing.for_families(config.policy);
+            Box::leak(Box::new(config))
+        })
+    }
+
+    fn primary_and_fallback(self) -> (&'static str, &'static str) {
+        let usual = self.profile.provider();
+        if self.program != Program::OtherProvider {
+            return (usual, self.routes.fallback_provider);
+        }
+        let replacement = if usual == "resend" { "cloudflare" } else { "resend" };
+        (replacement, usual)
+    }
+
+    fn settings(self) -> Vec<(&'static str, &'static str)> {
+        let (primary, fallback) = self.primary_and_fallback();
         let mut settings = [
-            program.settings(),
+            self.program.settings(),
             &[("PROVIDER", primary)],
-            access(primary),
-            access(profile.provider()),
+            credentials(primary),
+            credentials(self.profile.provider()),
         ]
         .concat();
-        settings.extend(has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
+        settings.extend(self.has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
         // The last version needs the fallback's credentials too, for mails whose stored requests were prepared for it.
-        if has_fallback || matches!(program, Program::Last | Program::LastOtherAccount) {
-            settings.extend(access(routes.other));
+        if self.has_fallback || matches!(self.program, Program::Last | Program::LastOtherAccount) {
+            settings.extend(credentials(self.routes.fallback_provider));
         }
         // The first value of a setting wins, so the rate limit overrides the profile.
-        settings.extend(rate_limit.settings());
-        settings.extend(profile.settings());
-        let mut config = config_with(&settings);
-        let mut kinds = urgency.kinds(rate_limit.kinds(program.kinds()));
-        for FamilyVersion { family, .. } in &mut kinds {
-            family.at_least_once = routes.at_least_once_families().contains(&family.name);
+        settings.extend(self.rate_limit.settings());
+        settings.extend(self.profile.settings());
+        settings
+    }
+
+    fn policy(self) -> Policy {
+        let families = self.rate_limit.apply_to(self.program.families());
+        let mut families = self.urgency.apply_to(families);
+        for FamilyVersion { family, .. } in &mut families {
+            family.at_least_once = self.routes.at_least_once_families().contains(&family.name);
         }
-        config.policy = Box::leak(Box::new(Policy::of(kinds)));
-        config.timing = config.timing.for_families(config.policy);
-        Box::leak(Box::new(config))
-    })
+        Policy::of(families)
+    }
 }

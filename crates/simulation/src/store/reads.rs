@@ -225,27 +225,60 @@ impl Store {
         tables.retain(|name| !PERSONAL.contains(&name.as_str()));
         let mut texts = Vec::new();
         for table in tables {
-            // Three tables have one column that may hold personal data, but only while the mail's content exists. The
-            // query appends that condition as a last column.
-            let (personal, id) = match table.as_str() {
-                "outbox" => ("search_text", "t.id"),
-                "attempts" => ("reply", "t.outbox_id"),
-                "receipts" => ("details", "t.outbox_id"),
-                _ => ("", "NULL"),
-            };
-            let all = format!("SELECT *, EXISTS (SELECT 1 FROM letters WHERE outbox_id = {id}) FROM {table} t");
-            let mut rows = self.connection.prepare_cached(&all).expect("a table of the schema");
-            let (width, personal) = (rows.column_count() - 1, rows.column_index(personal).ok());
-            let mut rows = rows.query([]).expect("its rows");
-            while let Some(row) = rows.next().expect("a row") {
-                let has_content: bool = row.get(width).expect("a truth value");
-                for at in (0..width).filter(|at| !has_content || Some(*at) != personal) {
-                    if let Ok(ValueRef::Text(bytes)) = row.get_ref(at) {
-                        texts.push((table.clone(), String::from_utf8_lossy(bytes).into_owned()));
-                    }
-                }
-            }
+            texts.extend(
+                self.public_texts_of(&table)
+                    .into_iter()
+                    .map(|text| (table.clone(), text)),
+            );
         }
         texts
     }
+
+    fn public_texts_of(&self, table: &str) -> Vec<String> {
+        let exempt = PERSONAL_COLUMNS.iter().find(|column| column.table == table);
+        let texts_by_row: Vec<Vec<String>> = self.query(&format!("SELECT * FROM {table}"), [], |row| {
+            let mut columns = Vec::from_iter(0..row.as_ref().column_count());
+            if let Some(exempt) = exempt
+                && let Some(mail_id) = row.get::<_, Option<String>>(exempt.mail_id_column)?
+                && self.has_content(&mail_id)
+            {
+                columns.remove(row.as_ref().column_index(exempt.name)?);
+            }
+            let text_at = |column| match row.get_ref(column) {
+                Ok(ValueRef::Text(bytes)) => Some(String::from_utf8_lossy(bytes).into_owned()),
+                _ => None,
+            };
+            Ok(columns.into_iter().filter_map(text_at).collect())
+        });
+        texts_by_row.into_iter().flatten().collect()
+    }
+
+    fn has_content(&self, mail_id: &str) -> bool {
+        self.one_number("SELECT count(*) FROM letters WHERE outbox_id = ?1", mail_id) > 0
+    }
 }
+
+/// A column that may hold personal data, but only while the content of its mail is stored.
+struct PersonalColumn {
+    table: &'static str,
+    name: &'static str,
+    mail_id_column: &'static str,
+}
+
+const PERSONAL_COLUMNS: [PersonalColumn; 3] = [
+    PersonalColumn {
+        table: "outbox",
+        name: "search_text",
+        mail_id_column: "id",
+    },
+    PersonalColumn {
+        table: "attempts",
+        name: "reply",
+        mail_id_column: "outbox_id",
+    },
+    PersonalColumn {
+        table: "receipts",
+        name: "details",
+        mail_id_column: "outbox_id",
+    },
+];

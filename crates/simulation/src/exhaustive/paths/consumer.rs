@@ -3,9 +3,7 @@
 //!
 //! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
 //! `start` delivers their queue messages to a consumer. Arguments such as `&[0, 2]` are indexes into the path's
-//! `facts`. `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults. `profile`
-//! selects the settings and the provider. Omitted fields come from `DEFAULTS`, in which a consumer gets one enqueued
-//! mail.
+//! `facts`. Omitted fields come from `DEFAULTS`, in which a consumer gets one enqueued mail.
 //!
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
@@ -48,53 +46,52 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, three fresh rows",
         facts: three_families,
-        prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
-        at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
-        pairs: false,
+        prepare: |stage| stage.make_enqueued(&[0, 1, 2]),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2]),
+        io_steps_min: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, mails that go out together",
         facts: batch_of_three,
-        prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        prepare: |stage| stage.make_enqueued(&[0, 1, 2]),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2]),
         ..DEFAULTS
     },
     Path {
         name: "consumer, a batch in doubt, one message of it",
         facts: batch_of_three,
-        // Makes a first provider call, whose response is lost, and waits until the retry is due.
-        prepare: |stage| stage.called(&[0, 1, 2], LOST_RESPONSE),
-        start: |stage| _ = stage.consumer(&[1], &[]),
+        prepare: |stage| stage.prepare_retry_after(&[0, 1, 2], LOST_RESPONSE),
+        start: |stage| _ = stage.start_consumer(&[1]),
         ..DEFAULTS
     },
     Path {
         name: "consumer, a batch in doubt with somebody who is suppressed now",
         facts: batch_of_three,
         prepare: |stage| {
-            stage.called(&[0, 1, 2], LOST_RESPONSE);
+            stage.prepare_retry_after(&[0, 1, 2], LOST_RESPONSE);
             let fact = stage.fact(2);
             stage.sim.suppress(&fact.to);
         },
-        start: |stage| _ = stage.consumer(&[0, 1], &[]),
-        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
-        pairs: false,
+        start: |stage| _ = stage.start_consumer(&[0, 1]),
+        io_steps_min: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, a batch that was refused",
         facts: batch_of_three,
-        prepare: |stage| stage.called(&[0, 1, 2], REFUSED),
-        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
-        at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
-        pairs: false,
+        prepare: |stage| stage.prepare_retry_after(&[0, 1, 2], REFUSED),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2]),
+        io_steps_min: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, a retry in doubt",
         facts: one_invitation,
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
         ..DEFAULTS
     },
     Path {
@@ -103,10 +100,10 @@ pub const ALL: &[Path] = &[
         facts: one_invitation,
         prepare: |stage| {
             // A consumer claims (leases) the mail, records an attempt and crashes. Then its claim expires.
-            stage.claimed(&[0]);
-            stage.until_claims_end(&[0]);
+            stage.submit_and_crash_before_call(&[0]);
+            stage.wait_until_claims_end(&[0]);
         },
-        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
         ..DEFAULTS
     },
     Path {
@@ -114,16 +111,16 @@ pub const ALL: &[Path] = &[
         profile: Profile::Short,
         facts: one_invitation,
         prepare: |stage| {
-            stage.claimed(&[0]);
-            stage.until_claims_end(&[0]);
+            stage.submit_and_crash_before_call(&[0]);
+            stage.wait_until_claims_end(&[0]);
             // The next consumer finds the family paused, and postpones the mail by a minute.
             stage.sim.pause("invitation", 60_000);
-            stage.consumed(&[0]);
+            stage.run_consumer(&[0]);
             stage.assert_status(&[0], "retry");
-            stage.until_due(&[0]);
+            stage.wait_until_due(&[0]);
         },
-        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -132,40 +129,40 @@ pub const ALL: &[Path] = &[
         facts: one_invitation,
         prepare: |stage| {
             // A consumer crashes right after claiming, before it records an attempt.
-            stage.claimed_without_attempt(&[0]);
-            stage.until_claims_end(&[0]);
+            stage.submit_and_crash_before_attempt(&[0]);
+            stage.wait_until_claims_end(&[0]);
         },
-        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
         ..DEFAULTS
     },
     Path {
         name: "consumer, another's claim is alive",
         profile: Profile::Short,
-        prepare: |stage| stage.claimed(&[0]),
-        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        prepare: |stage| stage.submit_and_crash_before_call(&[0]),
+        io_steps_min: &[(Io::Database, 1), (Io::Acknowledge, 1)],
         ..DEFAULTS
     },
     Path {
         name: "consumer, good and unreadable, expired, suppressed",
         facts: mixed,
         prepare: |stage| {
-            stage.enqueued(&[0, 1, 2, 3]);
+            stage.make_enqueued(&[0, 1, 2, 3]);
             stage.wait(61_000);
             let fact = stage.fact(3);
             stage.sim.suppress(&fact.to);
         },
-        start: |stage| _ = stage.consumer(&[0, 1, 2, 3], &[]),
-        pairs: false,
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2, 3]),
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, strange messages among good ones",
         facts: three_families,
-        prepare: |stage| stage.enqueued(&[0, 1]),
+        prepare: |stage| stage.make_enqueued(&[0, 1]),
         // The second list adds raw message bodies to the mails' own queue messages.
-        start: |stage| _ = stage.consumer(&[0, 1], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
-        at_least: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
-        pairs: false,
+        start: |stage| _ = stage.start_consumer_with(&[0, 1], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
+        io_steps_min: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     // Without idempotency keys, a mail whose attempt was cut short by a crash cannot be retried safely, and becomes
@@ -174,10 +171,10 @@ pub const ALL: &[Path] = &[
         name: "consumer, waves: a provider without keys",
         profile: Profile::WindowZero,
         facts: five_notices,
-        prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
-        start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
-        at_least: &[(Io::Database, 5), (Io::Provider, 5), (Io::Acknowledge, 1)],
-        pairs: false,
+        prepare: |stage| stage.make_enqueued(&[0, 1, 2, 3, 4]),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2, 3, 4]),
+        io_steps_min: &[(Io::Database, 5), (Io::Provider, 5), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -188,23 +185,23 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, one row, a mail server",
         profile: Profile::Smtp,
-        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
         ..DEFAULTS
     },
     Path {
         name: "consumer, three rows, a mail server",
         profile: Profile::Smtp,
         facts: three_families,
-        prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
-        at_least: &[(Io::Database, 4), (Io::Provider, 3), (Io::Acknowledge, 1)],
-        pairs: false,
+        prepare: |stage| stage.make_enqueued(&[0, 1, 2]),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2]),
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, one row, SES",
         profile: Profile::Ses,
-        pairs: false,
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -215,7 +212,7 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a second copy",
         profile: Profile::SecondCopy,
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
+        prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
         ..DEFAULTS
     },
     Path {
@@ -223,26 +220,26 @@ pub const ALL: &[Path] = &[
         profile: Profile::SecondCopy,
         prepare: |stage| {
             // Neither the first provider nor the fallback gives a clear response.
-            stage.called(&[0], LOST_RESPONSE);
-            stage.called_again(&[0], UNAVAILABLE);
+            stage.prepare_retry_after(&[0], LOST_RESPONSE);
+            stage.prepare_another_retry_after(&[0], UNAVAILABLE);
             stage.wait(60_000);
         },
-        pairs: false,
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "consumer, paced",
         profile: Profile::RateLimited,
         facts: five_notices,
-        prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
-        start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
-        at_least: &[
+        prepare: |stage| stage.make_enqueued(&[0, 1, 2, 3, 4]),
+        start: |stage| _ = stage.start_consumer(&[0, 1, 2, 3, 4]),
+        io_steps_min: &[
             (Io::Database, 3),
             (Io::Provider, 5),
             (Io::Sleep, 4),
             (Io::Acknowledge, 1),
         ],
-        pairs: false,
+        try_fault_pairs: false,
         ..DEFAULTS
     },
 ];

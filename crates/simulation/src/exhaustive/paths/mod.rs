@@ -3,18 +3,16 @@
 //!
 //! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
 //! `start` starts the handler under test, which `role` names. Arguments such as `&[0, 2]` are indexes into the path's
-//! `facts`. `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults.
+//! `facts`. `invocations` is how many runs of the handler belong to the path.
 //!
 //! The intake records an app's new mails. The relay is the periodic job that queues the due ones, and a tick is one run
-//! of it. A mail is "in doubt" if the provider may have accepted it. `Profile::Short` shortens leases and timeouts.
-//!
-//! `stage.called` submits mails and makes one provider call with the given outcome. `stage.until_relay` advances the
-//! clock until the mails are due for the relay. `invocations` is how many runs of the handler belong to the path.
+//! of it. A mail is "in doubt" if the provider may have accepted it.
 
 mod consumer;
 
 use super::Path;
 use crate::oracle::Role;
+use crate::provider_events::MailId;
 use crate::script::Io;
 use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
@@ -60,12 +58,12 @@ const DEFAULTS: Path = Path {
     name: "",
     profile: Profile::Usual,
     facts: one_notice,
-    prepare: |stage| stage.enqueued(&[0]),
-    start: |stage| _ = stage.consumer(&[0], &[]),
+    prepare: |stage| stage.make_enqueued(&[0]),
+    start: |stage| _ = stage.start_consumer(&[0]),
     role: Role::Consumer,
     invocations: 1,
-    at_least: DATABASE_AND_CALL,
-    pairs: true,
+    io_steps_min: DATABASE_AND_CALL,
+    try_fault_pairs: true,
 };
 
 pub fn all() -> impl Iterator<Item = &'static Path> {
@@ -78,17 +76,17 @@ const INTAKE: &[Path] = &[
         prepare: nothing,
         start: |stage| stage.submit(&[0]),
         role: Role::Intake,
-        at_least: &[(Io::Database, 2), (Io::Queue, 1)],
+        io_steps_min: &[(Io::Database, 2), (Io::Queue, 1)],
         ..DEFAULTS
     },
     Path {
         name: "intake, three facts, one of them known",
         facts: three_families,
-        prepare: |stage| stage.enqueued(&[1]),
+        prepare: |stage| stage.make_enqueued(&[1]),
         start: |stage| stage.submit(&[0, 1, 2]),
         role: Role::Intake,
-        at_least: &[(Io::Database, 2), (Io::Queue, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 2), (Io::Queue, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -100,8 +98,8 @@ const INTAKE: &[Path] = &[
         },
         role: Role::Intake,
         invocations: 2,
-        at_least: &[(Io::Database, 3), (Io::Queue, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 3), (Io::Queue, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
 ];
@@ -110,13 +108,13 @@ const OTHERS: &[Path] = &[
     Path {
         name: "relay, a row that is still pending",
         prepare: |stage| {
-            stage.pending(&[0]);
+            stage.make_pending(&[0]);
             stage.assert_status(&[0], "pending");
-            stage.until_relay(&[0]);
+            stage.wait_until_due_for_relay(&[0]);
         },
-        start: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.start_tick(),
         role: Role::Relay,
-        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
+        io_steps_min: &[(Io::Database, 4), (Io::Queue, 1)],
         ..DEFAULTS
     },
     Path {
@@ -124,20 +122,28 @@ const OTHERS: &[Path] = &[
         profile: Profile::Short,
         facts: for_the_relay,
         prepare: |stage| {
-            // Mail 1 waits for a retry. The consumers of 3 and 4 crashed, with and without an open attempt. Mail 2 lost
-            // its queue message. The rest were never queued: 5 is on hold, 6 is paused, and 7 has a deadline.
-            stage.called(&[1], LOST_RESPONSE);
-            stage.claimed(&[3]);
-            stage.enqueued(&[2]);
-            stage.pending(&[0, 5, 6, 7]);
-            stage.claimed_without_attempt(&[4]);
-            stage.until_relay(&[0, 1, 2, 3, 4, 6, 7]);
+            let [unqueued, retrying, message_lost, crashed_late, crashed_early] = [0, 1, 2, 3, 4];
+            let [on_hold, paused, expiring] = [5, 6, 7];
+            stage.prepare_retry_after(&[retrying], LOST_RESPONSE);
+            stage.submit_and_crash_before_call(&[crashed_late]);
+            stage.make_enqueued(&[message_lost]);
+            stage.make_pending(&[unqueued, on_hold, paused, expiring]);
+            stage.submit_and_crash_before_attempt(&[crashed_early]);
+            stage.wait_until_due_for_relay(&[
+                unqueued,
+                retrying,
+                message_lost,
+                crashed_late,
+                crashed_early,
+                paused,
+                expiring,
+            ]);
             stage.sim.pause("invitation", 3_600_000);
         },
-        start: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.start_tick(),
         role: Role::Relay,
-        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 4), (Io::Queue, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -145,31 +151,31 @@ const OTHERS: &[Path] = &[
         profile: Profile::SecondCopy,
         prepare: |stage| {
             // This profile has a fallback provider, so the outage pauses the first one until a health check passes.
-            stage.called(&[0], UNAVAILABLE);
+            stage.prepare_retry_after(&[0], UNAVAILABLE);
             stage.wait(60_000);
         },
-        start: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.start_tick(),
         role: Role::Relay,
-        at_least: &[(Io::Database, 4), (Io::Provider, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 4), (Io::Provider, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "relay, something to prune",
         facts: three_families,
         prepare: |stage| {
-            stage.enqueued(&[0, 2]);
-            stage.consumer(&[0, 2], &[]);
+            stage.make_enqueued(&[0, 2]);
+            stage.start_consumer(&[0, 2]);
             // After nine days, the sent mails are past their retention.
             stage.wait(9 * 86_400_000);
             stage.assert_status(&[0, 2], "sent");
-            stage.enqueued(&[1]);
-            stage.until_relay(&[1]);
+            stage.make_enqueued(&[1]);
+            stage.wait_until_due_for_relay(&[1]);
         },
-        start: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.start_tick(),
         role: Role::Relay,
-        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 4), (Io::Queue, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
@@ -179,81 +185,80 @@ const OTHERS: &[Path] = &[
         prepare: |stage| {
             // The dead-letter queue delivers messages for a waiting ("open") mail 0, a sent ("settled") mail 1, and
             // mail 2, which a consumer has claimed (leased). Two "strange" messages belong to no mail.
-            stage.enqueued(&[1]);
-            stage.consumer(&[1], &[]);
+            stage.make_enqueued(&[1]);
+            stage.start_consumer(&[1]);
             stage.wait(3_000);
             stage.assert_status(&[1], "sent");
-            stage.claimed(&[2]);
-            stage.enqueued(&[0]);
+            stage.submit_and_crash_before_call(&[2]);
+            stage.make_enqueued(&[0]);
         },
-        start: |stage| _ = stage.dead_letter_consumer(&[0, 1, 2], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
+        start: |stage| _ = stage.start_dead_letter_consumer_with(&[0, 1, 2], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
         role: Role::DeadLetters,
-        at_least: &[(Io::Database, 3), (Io::Acknowledge, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 3), (Io::Acknowledge, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "dead letters, an open row",
-        start: |stage| _ = stage.dead_letter_consumer(&[0], &[]),
+        start: |stage| _ = stage.start_dead_letter_consumer(&[0]),
         role: Role::DeadLetters,
-        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        io_steps_min: &[(Io::Database, 1), (Io::Acknowledge, 1)],
         ..DEFAULTS
     },
     Path {
         name: "an event, a retry in doubt",
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
-        start: |stage| stage.send_event(0, "complained", true),
+        prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
+        start: |stage| stage.send_event(0, "complained", MailId::Included),
         role: Role::Receipts,
-        at_least: &[(Io::Database, 1)],
+        io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
     Path {
         name: "an event, its worker died after the acceptance",
         profile: Profile::Short,
         prepare: |stage| {
-            stage.enqueued(&[0]);
-            stage.claimed_after_acceptance(&[0]);
+            stage.make_enqueued(&[0]);
+            stage.crash_after_acceptance(&[0]);
         },
-        start: |stage| stage.send_event(0, "bounced", true),
+        start: |stage| stage.send_event(0, "bounced", MailId::Included),
         role: Role::Receipts,
-        at_least: &[(Io::Database, 1)],
+        io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
     Path {
         name: "an event without our id, which waits for the answer's repetition",
         // The event can be matched to its mail only once a retry has returned the provider's message id.
-        prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        start: |stage| stage.send_event(0, "bounced", false),
+        prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
+        start: |stage| stage.send_event(0, "bounced", MailId::Omitted),
         role: Role::Receipts,
-        at_least: &[(Io::Database, 1)],
-        pairs: false,
+        io_steps_min: &[(Io::Database, 1)],
+        try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "send again",
         profile: Profile::WindowZero,
         // This provider has no idempotency keys, so a lost response makes the mail `unknown`. An operator resends it.
-        prepare: |stage| stage.unknown(&[0]),
-        start: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
+        prepare: |stage| stage.make_unknown(&[0]),
+        start: |stage| stage.submit_verdict(0, r#"{"verdict":"send_again","note":"it matters"}"#),
         role: Role::People,
-        at_least: &[(Io::Database, 1), (Io::Queue, 1)],
+        io_steps_min: &[(Io::Database, 1), (Io::Queue, 1)],
         ..DEFAULTS
     },
     Path {
         name: "an unsubscription",
         start: |stage| stage.unsubscribe_recipient(0),
         role: Role::People,
-        at_least: &[(Io::Database, 1)],
+        io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
     Path {
         name: "a retry of a dead letter",
         facts: || vec![Fact::unrenderable(0)],
-        prepare: Stage::dead_letter,
+        prepare: Stage::make_dead_letter,
         start: |stage| stage.retry_dead(),
         role: Role::People,
-        at_least: &[(Io::Database, 1)],
+        io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
 ];

@@ -4,16 +4,13 @@
 //! shrinker deletes, zeroes and lowers entries, replays the run, and keeps each change that makes it smaller. Changes
 //! are tried in a fixed order, so the result is deterministic.
 
+pub mod self_check;
+
 use std::collections::BTreeSet;
 
-use sealpost::pipeline::consume::AckOrRetry;
-use sealpost::ports::CallResult;
-
 use super::choices::{SUBJECTS, Tapes};
-use super::lane::{Kind, Lane, Ran};
-use super::planted::{NOTHING, Planted};
+use super::lane::{Kind, Lane, Ran, TraceText};
 use super::progress::Progress;
-use super::report::Invariant;
 
 /// The most replays for one shrink. Each takes tens of milliseconds, so the total stays within a minute or two.
 pub const RUNS_MAX: u64 = 1_500;
@@ -44,11 +41,13 @@ pub struct Shrunk {
 impl Shrunk {
     /// The number of trace lines until the failure.
     pub fn line(&self) -> usize {
-        self.ran.first(self.kind).map_or(self.ran.lines, |broken| broken.line)
+        self.ran
+            .first_failure(self.kind)
+            .map_or(self.ran.lines, |broken| broken.line)
     }
 
     pub fn what(&self) -> &str {
-        self.ran.first(self.kind).map_or("", |broken| &broken.what)
+        self.ran.first_failure(self.kind).map_or("", |broken| &broken.what)
     }
 
     /// The trace until the failure.
@@ -74,15 +73,14 @@ struct Shrinker<'a> {
 
 /// Shrinks the tapes of a failing run. Returns `None` if they produce no failure of this kind.
 pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Option<Shrunk> {
-    // The flag says whether to keep the trace's text, which only the final replay needs.
-    let first = lane.tapes(tapes, false);
-    let line = first.first(kind)?.line;
-    let runs_max = runs_max.min(STEPS_MAX / first.report.steps.max(1));
+    let original = lane.replay(tapes, TraceText::Discard);
+    let line = original.first_failure(kind)?.line;
+    let runs_max = runs_max.min(STEPS_MAX / original.report.steps.max(1));
     let mut shrinker = Shrinker {
         lane,
         kind,
-        size: size(line, &first.tapes),
-        best: trimmed(first.tapes),
+        size: size(line, &original.tapes),
+        best: trimmed(original.tapes),
         tried: BTreeSet::new(),
         runs: 1,
         runs_max,
@@ -100,7 +98,7 @@ pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Opti
             break;
         }
     }
-    let mut ran = shrinker.lane.tapes(&shrinker.best, true);
+    let mut ran = shrinker.lane.replay(&shrinker.best, TraceText::Keep);
     ran.tapes = trimmed(ran.tapes);
     let runs = shrinker.runs + 1;
     Some(Shrunk { ran, kind, runs })
@@ -135,11 +133,11 @@ impl Shrinker<'_> {
         if self.is_out_of_runs() || candidate == self.best || !self.tried.insert(candidate.clone()) {
             return false;
         }
-        let ran = self.lane.tapes(&candidate, false);
+        let ran = self.lane.replay(&candidate, TraceText::Discard);
         self.runs += 1;
         self.progress.add(1, 0);
         self.progress.tick();
-        let Some(line) = ran.first(self.kind).map(|broken| broken.line) else {
+        let Some(line) = ran.first_failure(self.kind).map(|broken| broken.line) else {
             return false;
         };
         // Measure the decisions that the run really drew, which may be fewer than the candidate has.
@@ -248,73 +246,4 @@ impl Shrinker<'_> {
             }
         }
     }
-}
-
-/// A deliberate bug for the self-tests: the consumer acknowledges every message, even one that needs a retry.
-pub static FORGETS: Planted = Planted {
-    name: "acknowledges everything",
-    breaks: Invariant::I11,
-    decisions: |decisions| decisions.into_iter().map(|_| AckOrRetry::Acknowledge).collect(),
-    ..NOTHING
-};
-
-/// A deliberate bug for the self-tests: a panic on any response of the provider.
-pub static PANICS: Planted = Planted {
-    name: "panics",
-    response: |response| match response {
-        CallResult::TimedOut | CallResult::Disconnected => response,
-        CallResult::Response { .. } => panic!("planted panic"),
-    },
-    ..NOTHING
-};
-
-/// The replay budget in self-tests, which only need the trace to get much shorter.
-const CHECK_RUNS_MAX: u64 = 250;
-/// The most seeds that a self-test tries to trigger its bug.
-const CHECK_SEEDS_MAX: u64 = 200;
-
-/// The self-test starts from a trace with at least this many lines before the failure.
-const CHECK_LINES_MIN: usize = 60;
-
-/// Returns the first seed that fails with this kind, and its result.
-pub fn first_broken(lane: &mut Lane, kind: Kind) -> (u64, Ran) {
-    (0..CHECK_SEEDS_MAX)
-        .map(|seed| (seed, lane.seed(seed, false)))
-        .find(|(_, ran)| ran.first(kind).is_some())
-        .expect("the planted bug shows itself soon")
-}
-
-/// Self-test: shrinking makes a trace much shorter, preserves the violation, and is deterministic.
-pub fn check_shrinks() {
-    let (kind, mut lane) = (Kind::Promise(FORGETS.breaks), Lane::new(&FORGETS));
-    // Pick a run that fails late, so that there is something to remove.
-    let long = (0..CHECK_SEEDS_MAX)
-        .map(|seed| lane.seed(seed, false))
-        .find(|ran| ran.first(kind).is_some_and(|broken| broken.line >= CHECK_LINES_MIN))
-        .expect("some seed breaks the promise late");
-    let shrunk = shrink(&mut lane, &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
-    let again = shrink(&mut Lane::new(&FORGETS), &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
-    assert_eq!(shrunk.ran, again.ran, "shrinking is no game of chance");
-    assert!(shrunk.runs <= CHECK_RUNS_MAX);
-    assert!(shrunk.ran.first(kind).is_some());
-    // At most half of the trace lines and a quarter of the non-zero decisions may remain.
-    assert!(
-        shrunk.line() * 2 <= long.first(kind).expect("broken").line,
-        "{}",
-        shrunk.line()
-    );
-    assert!(nonzero_decisions(&shrunk.ran.tapes) * 4 <= nonzero_decisions(&long.tapes));
-    assert!(shrunk.trace().last().is_some_and(|line| line.contains("BROKEN I11")));
-    // Without the bug, the same decisions give a clean run.
-    assert!(Lane::new(&NOTHING).tapes(&shrunk.ran.tapes, false).broken.is_empty());
-}
-
-/// Self-test: a panic is caught, later runs still work, and the panicking run can be shrunk.
-pub fn check_panics() {
-    let mut lane = Lane::new(&PANICS);
-    let (_, long) = first_broken(&mut lane, Kind::Panic);
-    assert!(long.broken[0].what.contains("planted panic"), "{:?}", long.broken);
-    let shrunk = shrink(&mut lane, &long.tapes, Kind::Panic, CHECK_RUNS_MAX).expect("it panics");
-    assert!(shrunk.line() < long.lines && !shrunk.trace().is_empty());
-    assert!(shrink(&mut Lane::new(&NOTHING), &long.tapes, Kind::Panic, 10).is_none());
 }
