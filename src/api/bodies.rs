@@ -130,7 +130,7 @@ impl BodyReader {
 /// Returns the size limit of the body without its files. It is 0 if the endpoint ignores the body or will refuse the
 /// caller.
 fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
-    let is_app = auth::app(&config.producers, request).is_ok();
+    let is_app = auth::app(&config.app_tokens, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();
     let (is_read, bytes_max) = match endpoint {
         Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake => (is_app, BODY_BYTES_MAX),

@@ -32,16 +32,17 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         Some(Ok(seq @ 0..)) => Some(seq),
         Some(_) => return Ok(query_invalid()),
     };
-    // An app can be isolated with the rule `mails=own`. It then sees only the events of its own mails (`owner` is set),
-    // and no other app sees those (`kept_apart`). `families` is set if it is restricted to some kinds of mail.
-    let owner = config.owner();
+    // An app can be isolated with the rule `mails=own`. It then sees only the events of its own mails
+    // (`isolated_caller` is set), and no other app sees those (`isolated_apps`). `families` is set if it is
+    // restricted to some kinds of mail.
+    let isolated_caller = config.isolated_caller();
     let request = FeedRequest {
         after,
         limit: page.limit,
-        owner: owner.as_deref(),
+        isolated_caller: isolated_caller.as_deref(),
         families: config.caller.as_ref().and_then(App::families),
-        kept_apart: &config.isolated_app_names(),
-        apps: &Vec::from_iter(config.producers.names()),
+        isolated_apps: &config.isolated_app_names(),
+        apps: &Vec::from_iter(config.app_tokens.names()),
         kept_since: world.now().minus(config.timing.retention),
     };
     Ok(match feed::read(world.database(), &request).await? {

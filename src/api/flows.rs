@@ -34,10 +34,10 @@ pub(super) async fn respond<W: World>(
 ) -> Result<Response, Failure> {
     let json_body = || read_json(request).map_err(Response::uncached);
     let response = match flow {
-        // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
-        // data, so it may not access them.
+        // Applications come from public forms and belong to no app. An isolated app (`isolated_caller` is set) sees
+        // only its own data, so it may not access them.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
-            if config.owner().is_some() || !config.caller_may_use("application_decision") =>
+            if config.isolated_caller().is_some() || !config.caller_may_use("application_decision") =>
         {
             return Ok(Response::not_allowed());
         }
@@ -210,7 +210,7 @@ fn invitation(row: &Invitation) -> ShownInvitation<'_> {
 }
 
 async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Result<Response, IntakeError> {
-    let found = invitations::invitation(world.database(), id, config.owner().as_deref()).await?;
+    let found = invitations::invitation(world.database(), id, config.isolated_caller().as_deref()).await?;
     Ok(match found {
         Some(row) => Response::json(200, invitation(&row)),
         None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),

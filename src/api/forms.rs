@@ -96,7 +96,7 @@ fn origin_refused() -> Response {
 /// # Errors
 /// Returns the refusal to send if the form or its sender is not accepted.
 pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
-    let is_app = auth::app(&config.producers, request).is_ok();
+    let is_app = auth::app(&config.app_tokens, request).is_ok();
     if !is_app {
         if config.forms.origins.is_empty() {
             return Err(Response::problem(

@@ -59,7 +59,7 @@ pub(crate) async fn list<W: World>(world: &W, config: &Config, request: &Request
     let ids: Vec<&str> = text.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
     check_ids(&ids)?;
     Ok(states_response(
-        &states(world.database(), &ids, config.owner().as_deref()).await?,
+        &states(world.database(), &ids, config.isolated_caller().as_deref()).await?,
     ))
 }
 

@@ -58,7 +58,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
-    let require_app = || auth::app(&config.producers, request);
+    let require_app = || auth::app(&config.app_tokens, request);
     let operator = || auth::operator(&config.operators, request);
     // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
     if request.bound_app.is_some() {
@@ -128,7 +128,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
         ),
         // The letterbox table is shared by all apps, so an isolated app, which sees only its own mails, may not use it.
-        Endpoint::Wake if app_config.owner().is_some() => Response::not_allowed(),
+        Endpoint::Wake if app_config.isolated_caller().is_some() => Response::not_allowed(),
         Endpoint::Wake => letterbox::wake(world, config, request).await?,
     })
 }

@@ -23,7 +23,7 @@ use crate::db::monitoring::metrics::count_refusal;
 use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
-use crate::ports::memory::{Budget, Holder, Waiter, holding};
+use crate::ports::memory::{Budget, MemoryReservation, Waiter, holding};
 use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, World};
 
 /// A body needs no share as long as neither its text nor its files exceed this size (256 KiB).
@@ -86,7 +86,7 @@ struct Upload<'a, W> {
     config: &'a Config,
     request: &'a Request<'a>,
     /// This request's shares. Dropping the holder releases them.
-    holder: Option<Holder>,
+    holder: Option<MemoryReservation>,
     /// The budget in which memory is reserved for the rest of the body.
     budget: Option<Budget>,
 }
@@ -197,7 +197,7 @@ impl<W: World> Upload<'_, W> {
     }
 
     fn app(&self) -> &str {
-        auth::app(&self.config.producers, self.request).unwrap_or_default()
+        auth::app(&self.config.app_tokens, self.request).unwrap_or_default()
     }
 
     /// Releases the shares, logs and counts the refusal, and builds the response.

@@ -104,13 +104,17 @@ pub(super) fn names_with_secret(lookup: &dyn Lookup) -> Vec<String> {
     entries(&secrets).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// Reads and validates all endpoints. `producers` has the apps' tokens, and `apps` their rules.
+/// Reads and validates all endpoints. `app_tokens` has the apps' tokens, and `apps` their rules.
 ///
 /// An endpoint may name an app that has no token, because that app's earlier mails can still cause events.
-pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> Result<Vec<AppEndpoint>, SettingError> {
+pub(super) fn read(
+    lookup: &dyn Lookup,
+    app_tokens: &TokenList,
+    apps: &[App],
+) -> Result<Vec<AppEndpoint>, SettingError> {
     let type_list = read::list(lookup, EVENTS).unwrap_or_default();
     let webhooks = webhook_settings(lookup);
-    let handlers = app_handlers::read(lookup, &producers.bound, apps, &webhooks)?;
+    let handlers = app_handlers::read(lookup, &app_tokens.bound, apps, &webhooks)?;
     let mut endpoints = webhook_endpoints(lookup, webhooks)?;
     for Handler { name, binding } in &handlers {
         let mut types = types_of(&type_list, name);
@@ -145,7 +149,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         let target = forwarding_target(&mut endpoints, apps).ok_or(SettingError::invalid(FORWARD, rule))?;
         // Forward only to the shared endpoint or to a known app. An unknown name such as `shpo` may be a typo for
         // `shop`, which may be restricted to its own mails.
-        target.gets_forwarded = target.name == SHARED || producers.has_name(&target.name);
+        target.gets_forwarded = target.name == SHARED || app_tokens.has_name(&target.name);
     }
     Ok(endpoints)
 }

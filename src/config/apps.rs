@@ -96,7 +96,7 @@ impl Config {
         let app_with_rules = self.apps.iter().find(|app| app.name == name).cloned();
         let mut app = app_with_rules.unwrap_or_default();
         app.name = name.to_owned();
-        app.tokens = self.producers.token_ids_of(name);
+        app.tokens = self.app_tokens.token_ids_of(name);
         Self {
             caller: Some(app),
             ..self.clone()
@@ -108,11 +108,11 @@ impl Config {
         let with_endpoint = self.app_endpoints.iter().map(|endpoint| &endpoint.name);
         let mut names = self.apps.iter().map(|app| &app.name).chain(with_endpoint);
         // The empty name belongs to the endpoint that all apps share.
-        names.any(|name| !name.is_empty() && !self.producers.has_name(name))
+        names.any(|name| !name.is_empty() && !self.app_tokens.has_name(name))
     }
 
     /// If the caller is restricted to its own mails (`mails=own`), the names under which they may be recorded.
-    pub fn owner(&self) -> Option<Vec<String>> {
+    pub fn isolated_caller(&self) -> Option<Vec<String>> {
         let app = self.caller.as_ref()?;
         app.has_own_mails.then(|| app.names())
     }
@@ -145,7 +145,7 @@ const MALFORMED: SettingError = SettingError::invalid(
 );
 
 /// Reads the ways in which apps authenticate: their tokens, and the service bindings named in `BINDING_APPS`.
-pub(super) fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
+pub(super) fn app_tokens(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
     const BOUND: &str = "BINDING_APPS";
     let mut producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
     let list = read::list(lookup, BOUND);

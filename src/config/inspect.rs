@@ -100,17 +100,18 @@ pub fn parse<T: serde::Serialize>(
     let faults = &mut Vec::new();
     value_or_report(faults, read::mailbox(settings, "MAIL_FROM"));
 
-    // `producers` holds the apps' tokens. Its `bound` lists the apps that may call by service binding, without a token.
-    let producers = value_or_report(faults, apps::producers(settings)).unwrap_or_default();
-    let apps = value_or_report(faults, apps::read(settings, &producers)).unwrap_or_default();
+    // `app_tokens` holds the apps' tokens. Its `bound` lists the apps that may call by service binding, without a
+    // token.
+    let app_tokens = value_or_report(faults, apps::app_tokens(settings)).unwrap_or_default();
+    let apps = value_or_report(faults, apps::read(settings, &app_tokens)).unwrap_or_default();
     let endpoints = app_endpoints::webhook_settings(settings);
     let handlers = value_or_report(
         faults,
-        app_handlers::read(settings, &producers.bound, &apps, &endpoints),
+        app_handlers::read(settings, &app_tokens.bound, &apps, &endpoints),
     );
     let endpoint_names = Vec::from_iter(endpoints.iter().map(|endpoint| endpoint.name.as_str()));
     let tokens = value_or_report(faults, Operators::read(settings))
-        .map(|operators| list_tokens(&producers, &apps, &endpoint_names, &operators));
+        .map(|operators| list_tokens(&app_tokens, &apps, &endpoint_names, &operators));
 
     // Only the apps in `PRODUCER_RULES` are listed, and not those whose rules are stored with a token.
     let apps = apps.iter().filter(|app| app.is_in_settings).map(
@@ -138,7 +139,7 @@ pub fn parse<T: serde::Serialize>(
         "operators": Vec::from_iter(roles),
         "endpoints": endpoints,
         "handlers": handlers.unwrap_or_default(),
-        "boundApps": producers.bound,
+        "boundApps": app_tokens.bound,
         // The event endpoints that have a signing secret.
         "signed": app_endpoints::names_with_secret(settings),
         "tokens": tokens,

@@ -40,12 +40,12 @@ use sha2::{Digest as _, Sha256};
 
 use crate::config::policy::Policy;
 use crate::mail::daily::DailyLimit;
-use crate::mail::facts::Program;
+use crate::mail::facts::SendSettings;
 use crate::mail::message::recipients::AllowList;
 use crate::mail::message::secrets::Secrets;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
-use crate::provider::Access;
+use crate::provider::ProviderSettings;
 use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Sender;
 
@@ -91,7 +91,7 @@ pub struct Config {
     /// `RECIPIENT_SECRET`: the secret with which recipients' addresses are hashed.
     pub recipient_secret: Secret,
     /// The tokens and bindings of the apps that may submit mails.
-    pub producers: TokenList,
+    pub app_tokens: TokenList,
     /// The apps that have rules, such as `mails=own`, which confines an app to the mails that it submitted.
     pub apps: Vec<App>,
     /// The limits of the apps that have a `per_day` rule.
@@ -103,7 +103,7 @@ pub struct Config {
     /// The app that made the current request; see [`Config::for_app`].
     pub caller: Option<App>,
     /// The only people who may be mailed; `None` for everybody.
-    pub allowed: Option<AllowList>,
+    pub allowed_recipients: Option<AllowList>,
     /// The operators, who may run operations and see the details of `/health`.
     pub operators: Operators,
     /// The secrets that sign the provider's events. If the setting is invalid, those events are refused, but mail still
@@ -130,7 +130,7 @@ pub struct Credentials {
     /// For the database; a local one needs none.
     pub database: Option<String>,
     /// For each configured provider, by its name.
-    pub providers: BTreeMap<&'static str, Access>,
+    pub providers: BTreeMap<&'static str, ProviderSettings>,
     /// The values of all secret settings, for masking them in a provider's error messages.
     pub secrets: Arc<Secrets>,
 }
@@ -173,8 +173,8 @@ impl Config {
         let public_url = public_url(lookup, policy)?;
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
-        let producers = apps::producers(lookup)?;
-        let apps = apps::read(lookup, &producers)?;
+        let app_tokens = apps::app_tokens(lookup)?;
+        let apps = apps::read(lookup, &app_tokens)?;
         apps::check_families(&apps, policy)?;
         let (awaited_backup, leave_mails_marker) = match read::optional(lookup, "AWAITED_BACKUP") {
             Some(marker) if marker.starts_with(LEAVE_MAILS_PREFIX) => (None, Some(marker)),
@@ -200,13 +200,13 @@ impl Config {
             queue_name: read::required(lookup, "QUEUE_NAME")?,
             dead_letter_queue_name: read::required(lookup, "DEAD_LETTER_QUEUE_NAME")?,
             events_queue_name: read::optional(lookup, "EVENTS_QUEUE_NAME"),
-            app_endpoints: app_endpoints::read(lookup, &producers, &apps)?,
-            daily_limits: apps::daily_limits(&apps, &producers, policy),
+            app_endpoints: app_endpoints::read(lookup, &app_tokens, &apps)?,
+            daily_limits: apps::daily_limits(&apps, &app_tokens, policy),
             apps,
             resend_api: resend_api::read(lookup)?,
             caller: None,
-            allowed: allowed::read(lookup)?,
-            producers,
+            allowed_recipients: allowed::read(lookup)?,
+            app_tokens,
             operators: Operators::read(lookup)?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
             quarantined_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
@@ -226,9 +226,9 @@ impl Config {
     }
 
     /// Returns the settings that decide whether a mail is sent, delayed or stopped.
-    pub fn program(&self) -> Program<'_> {
-        Program {
-            kinds: self.policy.kinds(),
+    pub fn send_settings(&self) -> SendSettings<'_> {
+        SendSettings {
+            families: self.policy.versions(),
             providers: &self.providers,
             provider_scope: &self.provider_scope,
             pause: self.timing.pause,

@@ -126,8 +126,8 @@ impl Operators {
             return Some(role);
         }
         let domain_role = self.rule_of(domain)?;
-        // `counted_as` removes the `+tag` and dots, so that all variants of an address compare equal.
-        let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
+        // `without_tag_and_dots` removes the `+tag` and dots, so that all variants of an address compare equal.
+        let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.without_tag_and_dots());
         let base_address = mailbox(&email);
         let rules_of_variants = self.rules.iter().filter(|(name, _)| mailbox(name) == base_address);
         // Without a rule of its own, the address gets the lowest of its domain's role and its variants' roles.

@@ -49,11 +49,10 @@ impl Owners {
         let Some(caller) = &config.caller else {
             return Self::default();
         };
-        // `producers` are the configured apps.
-        let others = config.producers.names().filter(|name| *name != caller.name);
+        let others = config.app_tokens.names().filter(|name| *name != caller.name);
         Self {
             own: caller.names(),
-            others: others.flat_map(|name| config.producers.names_of(name)).collect(),
+            others: others.flat_map(|name| config.app_tokens.names_of(name)).collect(),
             caller: Some(caller.clone()),
         }
     }
@@ -61,9 +60,9 @@ impl Owners {
     /// All spaces in which any app or public form may have stored a key of this family.
     pub fn all_key_spaces(config: &Config, family: &str) -> Vec<String> {
         let names = config
-            .producers
+            .app_tokens
             .names()
-            .flat_map(|name| config.producers.names_of(name));
+            .flat_map(|name| config.app_tokens.names_of(name));
         let private_spaces = names.map(|name| format!("{name}/{family}"));
         [family.to_owned()].into_iter().chain(private_spaces).collect()
     }

@@ -20,9 +20,9 @@ use crate::render::template;
 #[derive(Clone, Debug)]
 pub struct Policy {
     /// Each family, paired with the version of its template.
-    kinds: Vec<FamilyVersion>,
+    versions: Vec<FamilyVersion>,
     known_templates: String,
-    held_families: String,
+    is_held_by_family: String,
 }
 
 impl Policy {
@@ -45,10 +45,10 @@ impl Policy {
     }
 
     /// Builds the policy of a deployment that has exactly these families.
-    pub fn of(kinds: Vec<FamilyVersion>) -> Self {
+    pub fn of(versions: Vec<FamilyVersion>) -> Self {
         let mut known = Vec::new();
         let mut held = serde_json::Map::new();
-        for kind in &kinds {
+        for kind in &versions {
             let Family {
                 name, template, mode, ..
             } = kind.family;
@@ -61,14 +61,14 @@ impl Policy {
         }
         Self {
             known_templates: json!(known).to_string(),
-            held_families: serde_json::Value::Object(held).to_string(),
-            kinds,
+            is_held_by_family: serde_json::Value::Object(held).to_string(),
+            versions,
         }
     }
 
     /// Every family with its template.
-    pub fn kinds(&self) -> &[FamilyVersion] {
-        &self.kinds
+    pub fn versions(&self) -> &[FamilyVersion] {
+        &self.versions
     }
 
     /// The names of the urgent families, whose mails use a reserved share of the rate limit.
@@ -78,7 +78,7 @@ impl Policy {
 
     /// Every family of this deployment.
     pub fn families(&self) -> impl Iterator<Item = &Family> {
-        self.kinds.iter().map(|kind| &kind.family)
+        self.versions.iter().map(|kind| &kind.family)
     }
 
     /// The family of this name.
@@ -131,7 +131,7 @@ impl Policy {
 
     /// The version of this template.
     pub fn version_of(&self, template: &str) -> Option<&'static str> {
-        self.kinds
+        self.versions
             .iter()
             .find(|kind| kind.family.template == Some(template))
             .and_then(|kind| kind.version)
@@ -143,8 +143,8 @@ impl Policy {
     }
 
     /// JSON object that maps each family's name to 1 if its mode is hold or shadow, and to 0 if it is live.
-    pub fn held_families(&self) -> &str {
-        &self.held_families
+    pub fn is_held_by_family(&self) -> &str {
+        &self.is_held_by_family
     }
 
     /// The time between two mails of this family, in ms; 0 if it has no rate limit of its own.

@@ -10,7 +10,7 @@ use super::{Config, Policy, WebhookSecrets};
 use crate::mail::providers::{Account, Providers};
 use crate::provider::settings::{BadSetting, Settings};
 use crate::provider::webhook::EventChannels;
-use crate::provider::{self, Access, Provider};
+use crate::provider::{self, Provider, ProviderSettings};
 
 const NAME: &str = "PROVIDER";
 const FALLBACK: &str = "FALLBACK_PROVIDER";
@@ -58,7 +58,7 @@ pub(super) fn read(
     lookup: &dyn Lookup,
     policy: &Policy,
     timing: &Timing,
-) -> Result<(Providers, BTreeMap<&'static str, Access>), SettingError> {
+) -> Result<(Providers, BTreeMap<&'static str, ProviderSettings>), SettingError> {
     let mut providers = read_assignment(lookup)?;
     policy.check_family_names(NAME, providers.of_families.keys())?;
     let mut credentials = BTreeMap::new();
@@ -67,7 +67,7 @@ pub(super) fn read(
         let is_needed = providers.in_use().any(|other| other == name);
         // Bad credentials are an error only for a provider in use. A hidden setting is a deployed secret that the check
         // before a deployment cannot read, and so cannot validate.
-        let access = match provider.access(&ProviderSettings(lookup)) {
+        let access = match provider.access(&SettingsLookup(lookup)) {
             Err(BadSetting::Missing(name)) if is_needed => return Err(SettingError::Missing(name)),
             Err(BadSetting::Invalid(name, rule)) if is_needed && !lookup.is_hidden(name) => {
                 return Err(SettingError::invalid(name, rule));
@@ -81,9 +81,9 @@ pub(super) fn read(
         providers.accounts.push(Account {
             provider: name,
             // Whether the provider is configured, so that mails can go out through it.
-            is_open: access.is_some(),
+            is_configured: access.is_some(),
             // How long the provider recognises a retry by its idempotency key.
-            window: timing.window_of(provider.idempotency_key_lifetime()),
+            key_lifetime: timing.window_of(provider.idempotency_key_lifetime()),
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
             // True for SMTP, where an outage shows before the mail is transmitted.
@@ -99,7 +99,7 @@ impl Config {
     /// The timing settings, with this provider's own rate limit and idempotency key lifetime.
     pub fn timing_of(&self, provider: &str) -> Timing {
         let mut timing = self.timing;
-        timing.window = self.providers.window(provider);
+        timing.key_lifetime = self.providers.key_lifetime(provider);
         if let Some(account) = self.providers.account(provider)
             && let Some(calls_per_second) = account.calls_per_second
         {
@@ -150,9 +150,9 @@ impl Config {
 }
 
 /// Lets a provider's module read its settings without depending on `config`.
-struct ProviderSettings<'a>(&'a dyn Lookup);
+struct SettingsLookup<'a>(&'a dyn Lookup);
 
-impl Settings for ProviderSettings<'_> {
+impl Settings for SettingsLookup<'_> {
     fn optional(&self, name: &str) -> Option<String> {
         read::optional(self.0, name)
     }

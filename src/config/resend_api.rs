@@ -1,7 +1,7 @@
 //! The settings of Sealpost's Resend-compatible API: `RESEND_IDS` and `RESEND_ACCOUNT_KEY`.
 
 use super::read::{self, Lookup, SettingError};
-use crate::provider::Access;
+use crate::provider::ProviderSettings;
 
 /// Resend's URL if `PROVIDER_URL` is not set, which is allowed when another provider sends the mails.
 const URL_DEFAULT: &str = "https://api.resend.com";
@@ -12,7 +12,7 @@ pub struct ResendApi {
     /// `RESEND_IDS`: whether mails submitted to `/emails` get UUIDs, as at Resend, instead of ids such as `em_…`.
     pub has_uuids: bool,
     /// The URL and API key for forwarding requests about contacts, domains and the like to Resend.
-    pub account: Option<Access>,
+    pub account: Option<ProviderSettings>,
 }
 
 pub(super) fn read(lookup: &dyn Lookup) -> Result<ResendApi, SettingError> {
@@ -22,10 +22,10 @@ pub(super) fn read(lookup: &dyn Lookup) -> Result<ResendApi, SettingError> {
         Some(_) => return Err(SettingError::invalid("RESEND_IDS", "must be uuid or prefixed")),
     };
     let account = match read::optional(lookup, "RESEND_ACCOUNT_KEY") {
-        Some(key) => Some(Access {
+        Some(key) => Some(ProviderSettings {
             url: read::address_or(lookup, "PROVIDER_URL", URL_DEFAULT)?,
             key,
-            ..Access::default()
+            ..ProviderSettings::default()
         }),
         None => None,
     };

@@ -400,13 +400,19 @@ fn rules_are_parsed_strictly_because_a_typo_would_leave_an_app_unrestricted() {
 
 #[test]
 fn a_list_of_allowed_recipients_that_names_nobody_allows_nobody() {
-    assert_eq!(read(&[]).unwrap().allowed, None);
+    assert_eq!(read(&[]).unwrap().allowed_recipients, None);
     for setting in [
         ("ALLOWED_RECIPIENTS", ""),
         ("ALLOWED_RECIPIENTS", " , "),
         ("REDIRECT_TO", "qa@b.example"),
     ] {
-        assert!(!read(&[setting]).unwrap().allowed.unwrap().admits("a@b.example"));
+        assert!(
+            !read(&[setting])
+                .unwrap()
+                .allowed_recipients
+                .unwrap()
+                .admits("a@b.example")
+        );
     }
     for wrong in ["b.example", "*@b.example", "@*.example", "a@b.example; c@d.example"] {
         assert!(

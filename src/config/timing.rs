@@ -86,7 +86,7 @@ pub struct Timing {
     /// `BACKOFF_BASE_MS`: the wait after the first failure.
     pub backoff_base: Duration,
     /// `PROVIDER_WINDOW_MS` and `PROVIDER_WINDOW_MARGIN_MS`: how long the provider honours an idempotency key.
-    pub window: ProviderWindow,
+    pub key_lifetime: ProviderWindow,
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
     /// `LONE_DEATHS_MAX`: how often a mail may crash the Worker while it is the only one being sent.
@@ -126,7 +126,7 @@ impl Timing {
             lease: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
             backoff_base: ms("BACKOFF_BASE_MS", 10_000, (10, 600_000))?,
-            window: ProviderWindow {
+            key_lifetime: ProviderWindow {
                 length: ms("PROVIDER_WINDOW_MS", DAY_MS, (0, 7 * DAY_MS))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", HOUR_MS, (0, DAY_MS))?,
             },
@@ -182,7 +182,7 @@ impl Timing {
             return Err(SettingError::LeaseTooShort { needed_ms });
         }
         let needed = self.window_margin_min();
-        if !self.window.length.is_zero() && self.window.margin < needed {
+        if !self.key_lifetime.length.is_zero() && self.key_lifetime.margin < needed {
             let needed_ms = whole_ms(needed);
             return Err(SettingError::MarginTooShort { needed_ms });
         }
@@ -198,13 +198,13 @@ impl Timing {
     /// Returns the window of a provider that honours keys for `length`. If that is shorter than the settings say, the
     /// margin shrinks too.
     pub fn window_of(&self, length: Duration) -> ProviderWindow {
-        if length >= self.window.length {
-            return self.window;
+        if length >= self.key_lifetime.length {
+            return self.key_lifetime;
         }
         let share = length.checked_div(WINDOW_MARGIN_DIVISOR).unwrap_or_default();
         ProviderWindow {
             length,
-            margin: self.window.margin.min(share.max(self.window_margin_min())),
+            margin: self.key_lifetime.margin.min(share.max(self.window_margin_min())),
         }
     }
 

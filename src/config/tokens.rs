@@ -42,7 +42,7 @@ pub struct Token {
     pub name: String,
     hash: [u8; 32],
     /// The name (not the value) of the Worker secret that holds the token's hash, such as `OPERATOR_TOKENS`.
-    pub secret: String,
+    pub secret_name: String,
     /// The restrictions, such as `role=support`, that follow the hash in a single-token secret; otherwise empty.
     pub(super) rules: String,
 }
@@ -198,7 +198,7 @@ fn token(entry: &str, secret_name: &str) -> Option<Token> {
     Some(Token {
         name: name.map_or_else(|| token_id(&hash), str::to_owned),
         hash,
-        secret: secret_name.to_owned(),
+        secret_name: secret_name.to_owned(),
         rules: String::new(),
     })
 }

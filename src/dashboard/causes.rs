@@ -17,9 +17,9 @@ use super::format::{counted, or_empty, phrase};
 use super::frame::Visit;
 use super::parts::{Tone, badge, link, mail_url, trouble_card};
 use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
-use crate::mail::explain::May;
+use crate::mail::explain::Remedy;
 use crate::mail::providers::PAUSE_PREFIX as PROVIDER_SCOPE_PREFIX;
-use crate::mail::rates::is_rate_reason;
+use crate::mail::rates::is_bounce_or_complaint_reason;
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::{Class, Holdup};
 
@@ -84,7 +84,7 @@ fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         " · began " (visit.when(cause.since))
         @if cause.last_at.is_some() { " · last " (visit.when(cause.last_at)) }
         // A pause for too many bounces or complaints does not end by itself.
-        @if !is_rate_reason(why) && visit.is_future(cause.until) {
+        @if !is_bounce_or_complaint_reason(why) && visit.is_future(cause.until) {
             " · ends " (visit.when(cause.until))
         }
         // `cause.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
@@ -119,7 +119,7 @@ fn mail_list_url(cause: &Holdup) -> String {
 }
 
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
-fn remedy_button(visit: &Visit<'_>, remedy: May, group: &[Holdup]) -> Option<Markup> {
+fn remedy_button(visit: &Visit<'_>, remedy: Remedy, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_single_mail = group.len() == 1 && first.mails == 1;
     // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
@@ -132,23 +132,23 @@ fn remedy_button(visit: &Visit<'_>, remedy: May, group: &[Holdup]) -> Option<Mar
             )
     };
     let (target_url, text) = match remedy {
-        May::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
+        Remedy::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
             (mail_url(or_empty(&first.example)), "Open and decide")
         }
-        May::Resolve => (url("unknown", &[]), "See the mails"),
+        Remedy::Resolve => (url("unknown", &[]), "See the mails"),
         // The group covers several pauses, such as one for each family of a provider.
-        May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
-        May::LiftPause => (
+        Remedy::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
+        Remedy::LiftPause => (
             url("lift_pause", &[("scope", or_empty(&first.paused_for))]),
             "Lift the pause",
         ),
-        May::RetryDead if !group.iter().all(cannot_be_retried) => (
+        Remedy::RetryDead if !group.iter().all(cannot_be_retried) => (
             url("retry_dead", &[("class", or_empty(&first.dead_class))]),
             "Retry the mails",
         ),
-        May::TryNow => (url("try_now", &[]), "Try the mails now"),
-        May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
-        May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
+        Remedy::TryNow => (url("try_now", &[]), "Try the mails now"),
+        Remedy::RetryEvents => (url("retry_events", &[]), "Retry the events"),
+        Remedy::Cancel | Remedy::RetryDead | Remedy::LookUp | Remedy::LiftSuppression => return None,
     };
     Some(visit.button(&target_url, text))
 }

@@ -20,7 +20,7 @@ use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::providers::PAUSE_PREFIX;
-use crate::mail::rates::is_rate_reason;
+use crate::mail::rates::is_bounce_or_complaint_reason;
 use crate::operate::pauses::ShownPause;
 use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
@@ -174,7 +174,7 @@ pub(super) fn pauses(visit: &Visit<'_>, items: &[ShownPause]) -> Markup {
             },
             html! { (by) small { (visit.when(pause.since)) } },
             // A pause for too many bounces or complaints does not end by itself.
-            if can_be_lifted && pause.strikes > 0 && is_rate_reason(&pause.reason) {
+            if can_be_lifted && pause.strikes > 0 && is_bounce_or_complaint_reason(&pause.reason) {
                 plain("When it is lifted")
             } else {
                 visit.when(pause.until)

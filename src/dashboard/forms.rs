@@ -116,7 +116,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Operati
         Step::Done(done) => Response {
             // Carry over the work that follows the response: queueing the mails that the operation has made due.
             to_publish: done.to_publish,
-            sweeps: done.sweeps,
+            publishes_due: done.publishes_due,
             ..form.page(200, &form.result_step(&done.response))
         },
         Step::Changed(dry_run, token) => {

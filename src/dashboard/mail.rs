@@ -7,7 +7,7 @@
 //! - `Timeline`: its events and, only if it has several recipients, the state of each.
 //!
 //! For example, if sending is paused for the mail's family (its kind), `Why::Paused` becomes the sentence at the top,
-//! and `May::LiftPause` a button.
+//! and `Remedy::LiftPause` a button.
 
 use futures_util::future::join3;
 use maud::{Markup, html};
@@ -25,9 +25,9 @@ use crate::db::operate::send_again::original;
 use crate::http::message::Response;
 use crate::http::responses::Time;
 use crate::mail::attempt::Outcome;
-use crate::mail::explain::{May, Why};
+use crate::mail::explain::{Remedy, Why};
 use crate::mail::id::is_outbox_id;
-use crate::mail::rates::is_rate_reason;
+use crate::mail::rates::is_bounce_or_complaint_reason;
 use crate::mail::status::Status;
 use crate::operate::catalogue::OperationResponse;
 use crate::operate::explain::Explained;
@@ -36,7 +36,7 @@ use crate::operate::message::ShownMessage;
 use crate::operate::send_again::CanSendAgain;
 use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
-use crate::provider::{self, Access};
+use crate::provider::{self, ProviderSettings};
 
 /// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
 pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
@@ -151,13 +151,13 @@ fn candidate_actions(
     }
     for may in &explained.may {
         match may {
-            May::Cancel => actions.push(("cancel", id_field.clone(), "Cancel the mail")),
-            May::TryNow => actions.push(("try_now", ids_field.clone(), "Try now")),
-            May::RetryDead => actions.push(("retry_dead", ids_field.clone(), "Retry")),
-            May::LookUp if can_be_looked_up(visit, record) => {
+            Remedy::Cancel => actions.push(("cancel", id_field.clone(), "Cancel the mail")),
+            Remedy::TryNow => actions.push(("try_now", ids_field.clone(), "Try now")),
+            Remedy::RetryDead => actions.push(("retry_dead", ids_field.clone(), "Retry")),
+            Remedy::LookUp if can_be_looked_up(visit, record) => {
                 actions.push(("look_up", id_field.clone(), "Ask the provider"));
             }
-            May::Resolve => actions.extend(
+            Remedy::Resolve => actions.extend(
                 [
                     ("sent", "Mark as sent"),
                     ("not_sent", "Mark as not sent"),
@@ -165,18 +165,18 @@ fn candidate_actions(
                 ]
                 .map(|(verdict, text)| ("resolve", id_field.with("verdict", verdict), text)),
             ),
-            May::LiftPause => {
+            Remedy::LiftPause => {
                 let pause = Fields::one("scope", or_empty(&explained.paused_for));
                 actions.push(("lift_pause", pause, "Lift the pause"));
             }
-            May::LiftSuppression => {
+            Remedy::LiftSuppression => {
                 let entry = Fields::of(&[
                     ("recipientHash", &explained.recipient_hash),
                     ("family", suppressed_family),
                 ]);
                 actions.push(("lift_suppression", entry, "Lift the suppression"));
             }
-            May::LookUp | May::RetryEvents => {}
+            Remedy::LookUp | Remedy::RetryEvents => {}
         }
     }
     actions
@@ -198,7 +198,9 @@ fn can_be_looked_up(visit: &Visit<'_>, record: &MailRecord) -> bool {
     names.filter_map(provider::named).any(|provider| {
         // Build a dummy request, which is never sent. A provider without such an API returns `None`.
         let first_page = LookUp::Page { after: None };
-        provider.look_up_call(&Access::default(), &first_page).is_some()
+        provider
+            .look_up_call(&ProviderSettings::default(), &first_page)
+            .is_some()
     })
 }
 
@@ -320,7 +322,7 @@ fn details(visit: &Visit<'_>, explained: &Explained, record: &MailRecord, histor
 /// Describes when a waiting mail gets its next attempt. Empty for other mails.
 fn next_attempt_text(visit: &Visit<'_>, explained: &Explained) -> Markup {
     // A pause for too many bounces or complaints does not end by itself.
-    if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
+    if explained.why == Why::Paused && is_bounce_or_complaint_reason(or_empty(&explained.pause_reason)) {
         return html! { "When the pause is lifted" };
     }
     if let Some(Time(at)) = explained.until

@@ -161,7 +161,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
 /// Deletes the cookies, and records the sign-out so that a copy of the session cookie stops working too.
 async fn sign_out<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
-    match once::end(context.world.database(), &visit.session.sign_out_id(), visit.now).await {
+    match once::mark_used(context.world.database(), &visit.session.sign_out_id(), visit.now).await {
         Ok(()) => redirect("/dashboard")
             .with_header("set-cookie", session::SEARCHES.clear(visit.config))
             .with_header("set-cookie", session::SESSION.clear(visit.config)),

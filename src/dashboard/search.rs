@@ -147,7 +147,7 @@ pub(super) fn filters(visit: &Visit<'_>, page: &str) -> Markup {
     let params = &visit.params;
     let mut states = vec![("", "All states")];
     states.extend(STATES.iter().map(|(state, name, _)| (*state, *name)));
-    let names: BTreeSet<&str> = visit.config.producers.names().gather();
+    let names: BTreeSet<&str> = visit.config.app_tokens.names().gather();
     let mut apps = vec![("", "All apps")];
     apps.extend(names.iter().map(|name| (*name, *name)));
     html! {

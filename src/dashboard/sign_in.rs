@@ -41,7 +41,7 @@ pub(super) async fn session<'a, W: World>(
     let sign_in_page = || page(status, current_url, error);
     let session = Session::of(config, request, world.now()).ok_or_else(sign_in_page)?;
     // The cookie is valid, but the database may have recorded a sign-out of its session.
-    match once::is_over(world.database(), &session.sign_out_id()).await {
+    match once::is_used(world.database(), &session.sign_out_id()).await {
         Ok(false) => Ok(session),
         Ok(true) => Err(sign_in_page()),
         // Without the database, it is unknown whether this session was signed out.

@@ -15,7 +15,7 @@ use super::query::json;
 use super::row::{derive_with, row};
 use super::transaction::{Handle, TransactionBuilder};
 use crate::config::Config;
-use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
+use crate::mail::daily::{DailyLimit, NEVER, QuotaPosition, day_of};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
@@ -74,8 +74,8 @@ pub(super) fn allowances(
     (!limits.is_empty()).then(|| transaction.fetch(statement()))
 }
 
-/// Counts the mails that are about to be sent towards their apps' quotas. A mail without a `place` (its position in the
-/// day's quota) is skipped.
+/// Counts the mails that are about to be sent towards their apps' quotas. A mail without a `quota_position` (its
+/// position in the day's quota) is skipped.
 ///
 /// Safe to repeat: the SQL counts each mail once a day.
 pub(super) fn count<'a>(
@@ -88,13 +88,13 @@ pub(super) fn count<'a>(
         attempt: &'a str,
         recipients: i64,
         #[serde(flatten)]
-        place: Place,
+        place: QuotaPosition,
     }
     let counted = Vec::from_iter(mails.filter_map(|mail| {
         Some(Counted {
             attempt: mail.attempt,
             recipients: mail.recipients,
-            place: mail.place?,
+            place: mail.quota_position?,
         })
     }));
     if let Some(day) = counted.first().map(|first| first.place.day) {
@@ -110,12 +110,12 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
     let (limits, day) = (json(&config.daily_limits), day_of(now));
     if has_limits {
         // First delete old counters, and free the quota reserved for released mails that cannot use it. Such a mail may
-        // be waiting on purpose (`kept_back` lists those reason codes), or sending may be switched off for its kind of
-        // mail (`held_families` has that switch for each kind).
+        // be waiting on purpose (`deliberate_wait_causes` lists those reason codes), or sending may be switched off for
+        // its kind of mail (`is_held_by_family` has that switch for each kind).
         transaction.add(query!(
             "daily/prune",
-            kept_back = json(&Wait::causes(|entry| !entry.is_late)),
-            held_families = config.policy.held_families(),
+            deliberate_wait_causes = json(&Wait::causes(|entry| !entry.is_late)),
+            is_held_by_family = config.policy.is_held_by_family(),
             day,
             rows_max = PRUNED_ROWS_MAX
         ));
@@ -125,7 +125,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now
     transaction.add(query!(
         "daily/release",
         limits = &limits,
-        tokens = json(&config.producers.usable_names()),
+        tokens = json(&config.app_tokens.usable_names()),
         day,
         now,
         rows_max = WAKE_ROWS_MAX

@@ -34,7 +34,7 @@ pub struct Email {
     /// `clicked` or `opened`, if the provider has reported that.
     pub engagement: Option<String>,
     /// The id of the row whose state is reported: the mail's own, or that of a copy that was sent in its place.
-    pub told_id: String,
+    pub reported_id: String,
     pub mail: StoredMail,
 }
 

@@ -6,7 +6,7 @@ use crate::db::query::json;
 use crate::db::row::{json_lists, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Refusals;
-use crate::mail::facts::{Conditions, Mail, Pause, Program, Recipient, Suppression};
+use crate::mail::facts::{Conditions, Mail, Pause, Recipient, SendSettings, Suppression};
 use crate::ports::database::{Database, DatabaseError};
 
 // `row!` generates the code that reads a struct from a database row. Each field comes from the column of the same name,
@@ -20,7 +20,7 @@ row!(Mail {
     domain_hash,
     recipients,
     left_out,
-    batch_of,
+    app_batch_id = "batch_of",
     idempotency_key,
     status,
     cause,
@@ -36,12 +36,12 @@ row!(Mail {
     goes_alone,
     isolated_crashes = "lone_deaths",
     attempt_count,
-    idle_claims,
+    uncounted_attempts,
     claim_count,
     ambiguous_attempts = "doubts",
     first_copy_provider,
     refusals,
-    window_anchor_at,
+    key_first_seen_at = "window_anchor_at",
     request_id,
     request_position,
     request_sha256,
@@ -79,12 +79,12 @@ pub struct Holds {
 }
 
 impl Holds {
-    /// Adds the Worker's settings (`program`), which completes the input for the decision.
-    pub fn with(self, program: Program<'_>) -> Conditions<'_> {
+    /// Adds the Worker's settings (`settings`), which completes the input for the decision.
+    pub fn with(self, settings: SendSettings<'_>) -> Conditions<'_> {
         Conditions {
             pauses: self.pauses,
             suppressions: self.suppressions,
-            program,
+            settings,
             // Only the queue consumer sets this, for mails that it has received from the queue.
             is_dequeued: false,
         }
@@ -131,20 +131,20 @@ impl Facts {
     pub(super) fn read<'a>(
         &self,
         results: &Results,
-        program: Program<'a>,
+        settings: SendSettings<'a>,
     ) -> Result<(Vec<Mail>, Conditions<'a>), DatabaseError> {
-        let conditions = self.holds.read(results)?.with(program);
+        let conditions = self.holds.read(results)?.with(settings);
         Ok((results.all(&self.mails)?, conditions))
     }
 }
 
 /// Reads these mails and everything that decides their next step.
-pub async fn about<'a>(
+pub async fn read_for_mails<'a>(
     database: &impl Database,
     ids: &[&str],
-    program: Program<'a>,
+    settings: SendSettings<'a>,
 ) -> Result<(Vec<Mail>, Conditions<'a>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let facts = Facts::fetch(&mut transaction, ids, None);
-    facts.read(&transaction.run(database).await?, program)
+    facts.read(&transaction.run(database).await?, settings)
 }

@@ -16,7 +16,7 @@ use crate::config::timing::BATCH_MAX;
 use crate::db::daily;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::shared::{Item, share};
+use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
@@ -27,7 +27,7 @@ use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Reservation {
+pub struct MailToPublish {
     /// The mail.
     pub id: String,
     /// How often it has been published. The upcoming publication is already counted, unless `admitted` is set.
@@ -57,10 +57,10 @@ pub enum InlineSend {
     Urgent,
 }
 
-// Lets `share` (group commit) write the reservations of concurrent callers in one transaction. No HTTP client waits for
-// that write. Two reservations of the same mail go into separate transactions, and a reservation is too small to count
-// towards a transaction's size limit.
-impl Item for Reservation {
+// Lets `run_batched` (group commit) write the reservations of concurrent callers in one transaction. No HTTP client
+// waits for that write. Two reservations of the same mail go into separate transactions, and a reservation is too small
+// to count towards a transaction's size limit.
+impl Item for MailToPublish {
     const IS_IN_BACKGROUND: bool = true;
 
     fn touches(&self) -> Vec<String> {
@@ -81,11 +81,11 @@ impl Item for Reservation {
 /// [`DatabaseError`]. Unmarked mails are published again later, and the consumer ignores the second message.
 pub async fn mark_published(
     world: &impl World,
-    reservations: &[Reservation],
+    reservations: &[MailToPublish],
     patience: Duration,
     may_share: bool,
 ) -> Result<(), DatabaseError> {
-    let mark = async |list: &[Reservation], now: Millis| {
+    let mark = async |list: &[MailToPublish], now: Millis| {
         let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
         transaction.set_kind(Kind::PreparesSending);
         transaction.add(query!(
@@ -100,7 +100,9 @@ pub async fn mark_published(
     };
     // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
     let lane = may_share.then(|| "publications".to_owned());
-    share(world, lane, reservations, world.now(), mark).await.map(drop)
+    run_batched(world, lane, reservations, world.now(), mark)
+        .await
+        .map(drop)
 }
 
 /// How long a mail or mail request that one version of the Worker could not process waits before another version
@@ -161,7 +163,7 @@ pub struct Bucket {
 /// The result of reserving a page.
 pub struct Page {
     /// The mails to publish, by the time at which they are due, then by priority, then by age.
-    pub reserved: Vec<Reservation>,
+    pub reserved: Vec<MailToPublish>,
     /// How many mails that had been given up as unrenderable were put back to `retry`.
     pub retried_dead_letters: usize,
     /// Whether any row waits in the letterbox, the table into which apps insert mail requests.
@@ -250,7 +252,7 @@ pub async fn reserve_page(
     let mut reserved = results.all(&reserved)?;
     // With `max`, all overdue mails count as due now, so that priority decides among them.
     reserved.order_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
-    let reserved = reserved.into_iter().map(|mail| Reservation {
+    let reserved = reserved.into_iter().map(|mail| MailToPublish {
         id: mail.id,
         publish_count: mail.publish_count,
         claim_count: mail.claim_count,

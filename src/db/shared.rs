@@ -54,7 +54,7 @@ struct Outcome<R> {
 /// lane.
 ///
 /// Only the leader's `run` is called, with the joined list and the latest `now` of all callers.
-pub(super) async fn share<T: Item, R: 'static>(
+pub(super) async fn run_batched<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,
     items: &[T],

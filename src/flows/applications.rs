@@ -15,7 +15,7 @@ use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text}
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};
 use crate::db::flows::forms::{BusinessRecord, Submission};
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
 use crate::mail::json::without_nulls;
@@ -105,7 +105,7 @@ pub enum Outcome {
         /// Its mail, with `duplicate` set if the same decision was made before.
         mail: FlowMail,
         /// The mail to put into the queue after the response.
-        to_publish: Vec<Reservation>,
+        to_publish: Vec<MailToPublish>,
     },
     /// There is no such application.
     Unknown,

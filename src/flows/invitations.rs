@@ -15,7 +15,7 @@ use super::{build_mail_results, parse_drafts, text};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::intent::{self, Intent};
 use crate::mail::json::without_nulls;
@@ -87,7 +87,7 @@ pub struct Done {
     /// One for each colleague, in the order of the request.
     pub items: Vec<Item>,
     /// The mails to put into the queue after the response.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
 }
 
 // The request body. Each field's type names its validation rule, which `parse` applies.
@@ -307,7 +307,7 @@ fn address(entry: Member<'_>) -> Result<Address, FieldError> {
     let address = entry.address(&mut problems);
     let address = problems.into_value(address, RefusalCode::FormInvalid);
     let first = |problem: Problem| problem.errors.into_iter().next();
-    address.map_err(|problem| first(problem).unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place)))
+    address.map_err(|problem| first(problem).unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.path)))
 }
 
 /// Builds the request for a colleague's mail, as an app would submit it.

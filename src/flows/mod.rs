@@ -28,7 +28,7 @@ use serde_json::Value;
 use crate::config::{Config, Owners};
 use crate::db::flows::forms::{OTHER_SUBMISSION, Submission, TOO_MANY, is_recorded, submit};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::{Intent, joined, parse_intent};
 use crate::mail::problem::Problem;
@@ -58,7 +58,7 @@ pub struct Done {
     /// The mails that were recorded for it.
     pub mails: Vec<FlowMail>,
     /// The mails to put into the queue after the response.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
 }
 
 /// Parses the intents (requests for mails) that a flow has built, with the same validation as for an app's.
@@ -73,7 +73,7 @@ fn build_mail_results(
     recorded: &[RecordedIntent],
     config: &Config,
     now: Millis,
-) -> Result<(Vec<FlowMail>, Vec<Reservation>), IntakeError> {
+) -> Result<(Vec<FlowMail>, Vec<MailToPublish>), IntakeError> {
     // `build_response` takes all intents, the distinct ones, and a mapping from the former to the latter. Here both
     // lists are the same, so each intent maps to itself.
     let first_of: Vec<usize> = (0..new.len()).collect();

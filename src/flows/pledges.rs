@@ -117,7 +117,7 @@ fn validate_amount(member: &Member<'_>, problems: &mut Problems) -> Option<Strin
         Amount::Ambiguous([one, other]) => {
             problems.add(FieldError {
                 detail: format!("Write {one} or {other}: what was sent can be read as both.").into(),
-                ..AMOUNT_AMBIGUOUS.at(&member.place)
+                ..AMOUNT_AMBIGUOUS.at(&member.path)
             });
             None
         }

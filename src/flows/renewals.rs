@@ -25,7 +25,7 @@ use crate::mail::message::address::Address;
 use crate::mail::message::content::Body;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problem, Problems};
-use crate::mail::proof::keys::{business_keys, facts_for};
+use crate::mail::proof::keys::{business_keys, revisionless_keys};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
 use crate::pipeline::quiet_hours::is_zone;
@@ -128,7 +128,7 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let mut earlier_fact_keys = Vec::new();
     for intent in intents {
         let spaces = owners.key_spaces(&intent.family);
-        let fact_key = facts_for(&config.keys, &spaces.current, &intent.identity)
+        let fact_key = revisionless_keys(&config.keys, &spaces.current, &intent.identity)
             .into_iter()
             .next();
         // Revisions of the same notice share a number: the position of the first in the request.
@@ -159,13 +159,13 @@ fn keys_in_space(
     let revision_key = |key, secret_id| RevisionKey {
         // This is a number, not a fact key. The database treats all mails found under one number as revisions of the
         // same notice.
-        fact: notice_number,
+        key_group: notice_number,
         key,
         secret_id,
         is_shared: spaces.shared.as_deref() == Some(space),
     };
     let mut keys = Vec::new();
-    let mut fact_keys = facts_for(&config.keys, space, &intent.identity).into_iter();
+    let mut fact_keys = revisionless_keys(&config.keys, space, &intent.identity).into_iter();
     for secret in config.keys.accepted() {
         let keys_of_revision = |revision| business_keys(secret, space, &intent.identity, revision);
         // Each secret gives one business key and one fact key, or two of each if the app's spelling of the fields

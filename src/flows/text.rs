@@ -7,7 +7,7 @@ use crate::mail::codes::FieldCode;
 use crate::mail::id::is_ascii_word;
 use crate::mail::message::address::{breaks_a_header, check_name};
 use crate::mail::message::fields;
-use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
+use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, strip_needless_invisibles};
 use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
 use crate::render::filters::normalise_web_url;
@@ -74,7 +74,7 @@ pub(super) fn person(value: &Value) -> Result<String, Fault> {
 /// no-break spaces.
 pub(super) fn line(value: &Value) -> Result<String, Fault> {
     let is_space = |c: char| c.is_whitespace() && !breaks_a_header(c);
-    let mut text = without_needless(fields::text(value)?).replace(is_space, " ");
+    let mut text = strip_needless_invisibles(fields::text(value)?).replace(is_space, " ");
     // Direction marks are needed only beside right-to-left script.
     if !text.contains(is_right_to_left) {
         text.retain(|c| !is_direction_mark(c));

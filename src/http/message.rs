@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::responses::ProblemDocument;
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::{Attachment, FileContent, Upload};
 use crate::mail::problem::{FieldError, Problem};
@@ -140,10 +140,10 @@ pub struct Response {
     /// If set, this is sent instead of `body`.
     pub content: Option<Box<RawBody>>,
     /// The new mails to put into the queue after the response.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
     /// Whether the request made existing mails due. A *sweep* then queues them after the response, instead of leaving
     /// them to the next cron run.
-    pub sweeps: bool,
+    pub publishes_due: bool,
 }
 
 /// A body that is not our own JSON.
@@ -171,7 +171,7 @@ impl Response {
             problem: None,
             content: None,
             to_publish: Vec::new(),
-            sweeps: false,
+            publishes_due: false,
         }
     }
 
@@ -275,7 +275,7 @@ impl Response {
     }
 
     /// The same response, after which these new mails go to the queue.
-    pub(crate) fn then_publish(self, to_publish: Vec<Reservation>) -> Self {
+    pub(crate) fn then_publish(self, to_publish: Vec<MailToPublish>) -> Self {
         Self { to_publish, ..self }
     }
 

@@ -26,7 +26,7 @@ pub struct DailyLimit {
 
 /// The share of an app's quota that a queue consumer has reserved for a mail that it is about to send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Place {
+pub struct QuotaPosition {
     /// The app's index in the list of limits.
     pub app: usize,
     /// The day whose quota is used. The provider call must begin on that day.

@@ -84,13 +84,13 @@ string_enum! {
 
 /// The recipients that an event lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Named {
+pub enum EventRecipients {
     /// Exactly one recipient.
     One(Address),
     /// Several recipients, and the event applies to each of them.
     Each(Vec<Address>),
     /// Several, and the event does not say which of them it is about.
-    Several,
+    Unclear,
     /// No recipient that can be parsed.
     Nobody,
 }
@@ -111,7 +111,7 @@ pub struct DeliveryEvent {
     /// The outbox id that the mail carries, in its tag or in its Message-ID.
     pub tagged_id: Option<String>,
     /// The recipients that the event lists.
-    pub named: Named,
+    pub recipients: EventRecipients,
     /// The mail's subject, if the event carries no id of ours and has to be matched by it.
     pub subject: Option<String>,
     /// The event's own id, if the body has one.
@@ -141,9 +141,9 @@ pub fn details_in(body: &[u8], pointers: &[(&str, &str)]) -> Details {
 
 /// The result of parsing an event's body.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum ParsedEvent {
     /// An event about a mail that is, or may be, ours.
-    About(DeliveryEvent),
+    Delivery(DeliveryEvent),
     /// About a mail that another environment sent.
     OtherEnvironment,
     /// Not about a mail that we sent: contacts, domains, inbound mail, or an unknown event type with no id of ours.

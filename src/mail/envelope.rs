@@ -53,7 +53,7 @@ pub enum EnvelopeError {
 
 impl Envelope {
     /// Creates the envelope for a mail.
-    pub fn to_row(outbox_id: &str) -> Self {
+    pub fn for_mail(outbox_id: &str) -> Self {
         Self {
             kind: KIND.to_owned(),
             version: VERSION,
@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn an_envelope_round_trips_and_has_only_three_fields() {
-        let envelope = Envelope::to_row("inv_0123456789");
+        let envelope = Envelope::for_mail("inv_0123456789");
         assert_eq!(
             envelope.to_body(),
             r#"{"kind":"sealpost-outbox","outboxId":"inv_0123456789","version":1}"#

@@ -1,6 +1,6 @@
 //! The data from which [`next_step`](super::next_step::next_step) decides whether to send a mail: the mail's database
 //! row ([`Mail`]), and the [`Conditions`] around it, which are pauses, suppressed recipients and the deployed
-//! configuration ([`Program`]).
+//! configuration ([`SendSettings`]).
 //!
 //! Most methods here follow from one rule. Before the first attempt, the provider request is *frozen*: its exact bytes
 //! are stored. If an attempt is *ambiguous*, as after a timeout, the provider may have accepted the mail. The request
@@ -16,7 +16,7 @@
 //! - `copied_recipients`: this mail is the original, and an operator has sent a copy of it.
 //!
 //! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail. A *batch*
-//! is one provider request that carries several mails, except in `batch_of`.
+//! is one provider request that carries several mails, except in `app_batch_id`.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -53,7 +53,7 @@ pub struct Mail {
     pub left_out: Vec<usize>,
     /// The id of the first mail of the app's `/emails/batch` request. Mails with the same value may share a provider
     /// request; `is_in_a_batch` returns whether this one does.
-    pub batch_of: Option<String>,
+    pub app_batch_id: Option<String>,
     /// The idempotency key, and so the `request_id`, of a provider request that carries only this mail.
     pub idempotency_key: String,
     pub status: Status,
@@ -80,17 +80,17 @@ pub struct Mail {
     pub isolated_crashes: u32,
     pub attempt_count: u32,
     /// How many earlier claims ended without counting as an attempt. They lengthen its waits.
-    pub idle_claims: u32,
+    pub uncounted_attempts: u32,
     /// How often it was claimed, a running claim included.
     pub claim_count: u32,
     /// The number of ambiguous attempts with its present request: those that the provider may have accepted.
     pub ambiguous_attempts: u32,
-    /// The provider that may have accepted an earlier, discarded request. See [`Program::may_go_twice`].
+    /// The provider that may have accepted an earlier, discarded request. See [`SendSettings::may_go_twice`].
     pub first_copy_provider: Option<String>,
     /// How often each provider has refused it.
     pub refusals: Vec<Refusals>,
     /// The time from which the lifetime of the provider's idempotency key is counted.
-    pub window_anchor_at: Option<i64>,
+    pub key_first_seen_at: Option<i64>,
     /// The id of its frozen request, which the mails of a batch share.
     pub request_id: Option<String>,
     /// Its position among the mails of that request.
@@ -271,9 +271,9 @@ impl Suppression {
 
 /// The parts of the deployed configuration that affect whether a mail is sent.
 #[derive(Clone, Copy, Debug)]
-pub struct Program<'a> {
+pub struct SendSettings<'a> {
     /// The deployed families, each with the version of its template.
-    pub kinds: &'a [FamilyVersion],
+    pub families: &'a [FamilyVersion],
     /// The providers, and which family uses which.
     pub providers: &'a Providers,
     /// `PROVIDER_SCOPE`: the name of the provider account in use.
@@ -284,23 +284,23 @@ pub struct Program<'a> {
     pub pause: Duration,
 }
 
-impl Program<'_> {
+impl SendSettings<'_> {
     /// Returns the family's mode; `None` if the deployed version does not have the family.
     pub(super) fn mode_of(&self, family: &str) -> Option<Mode> {
-        let kind = self.kinds.iter().find(|kind| kind.family.name == family);
+        let kind = self.families.iter().find(|kind| kind.family.name == family);
         kind.map(|kind| kind.family.mode)
     }
 
     /// Whether the mail's family is deployed and has this setting.
     fn family_has(&self, mail: &Mail, setting: fn(&Family) -> bool) -> bool {
-        self.kinds
+        self.families
             .iter()
             .any(|kind| kind.family.name == mail.family && setting(&kind.family))
     }
 
     /// Whether the deployed version has the family and the template to render this mail.
     pub(super) fn can_render(&self, mail: &Mail) -> bool {
-        self.kinds.iter().any(|kind| {
+        self.families.iter().any(|kind| {
             kind.family.name == mail.family
                 && kind.family.template == mail.template.as_deref()
                 && kind.can_be_rendered()
@@ -309,7 +309,10 @@ impl Program<'_> {
 
     /// Whether the provider and the account of the mail's frozen request are still configured.
     pub(super) fn has_account_of(&self, mail: &Mail) -> bool {
-        let is_configured = self.providers.open().any(|open| mail.provider.as_deref() == Some(open));
+        let is_configured = self
+            .providers
+            .configured()
+            .any(|open| mail.provider.as_deref() == Some(open));
         is_configured && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
@@ -350,8 +353,8 @@ impl Program<'_> {
         if !mail.may_have_been_accepted() || mail.status.phase() != Phase::Open {
             return None;
         }
-        let window = self.providers.window(mail.provider.as_deref()?);
-        Some(Millis::new(mail.window_anchor_at?).plus(window.usable()))
+        let window = self.providers.key_lifetime(mail.provider.as_deref()?);
+        Some(Millis::new(mail.key_first_seen_at?).plus(window.usable()))
     }
 }
 
@@ -363,7 +366,7 @@ pub struct Conditions<'a> {
     /// The suppressions of the recipients.
     pub suppressions: Vec<Suppression>,
     /// The deployed configuration.
-    pub program: Program<'a>,
+    pub settings: SendSettings<'a>,
     /// Whether the mail was received from the queue. For a bulk mail, this proves that its turn under the rate limit
     /// has come.
     pub is_dequeued: bool,
@@ -409,7 +412,7 @@ impl Conditions<'_> {
 
     /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.
     pub fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let is_requested = || self.program.family_has(mail, |family| family.requested);
+        let is_requested = || self.settings.family_has(mail, |family| family.requested);
         let stopping = self.suppressions.iter().filter(|suppression| {
             suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)
         });

@@ -58,7 +58,7 @@ pub fn has_our_shape(id: &str) -> bool {
 }
 
 /// Normalises an id for a look-up. UUIDs are stored in lower case, but some databases and languages print upper case.
-pub fn as_stored(id: &str) -> String {
+pub fn normalise_id(id: &str) -> String {
     if is_uuid(id) {
         id.to_ascii_lowercase()
     } else {
@@ -120,7 +120,7 @@ pub(crate) fn is_ascii_word(text: &str, punctuation: &[u8]) -> bool {
 }
 
 /// Whether a text can be the provider's id of a mail, safe to store, look up and show.
-pub fn is_message_id(text: &str) -> bool {
+pub fn is_provider_message_id(text: &str) -> bool {
     // An id of only dots would change the meaning of a URL path.
     let has_alphanumeric = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
     text.len() <= MESSAGE_ID_CHARS_MAX && is_ascii_word(text, b"_-.") && has_alphanumeric
@@ -134,7 +134,7 @@ pub fn stored_message_id(text: &str) -> Option<String> {
         |character: char| !character.is_ascii_alphanumeric() && !"-.".contains(character),
         "_",
     );
-    is_message_id(&id).then_some(id)
+    is_provider_message_id(&id).then_some(id)
 }
 
 /// Parses the outbox id and the environment from a `Message-ID` of ours, `<{outbox id}.{environment}@{host}>`.
@@ -142,7 +142,7 @@ pub fn stored_message_id(text: &str) -> Option<String> {
 /// The header alone proves nothing: a copy of a database has the same ids, and a recipient can write the same header.
 ///
 /// `None` for a header that is not of this form. The angle brackets may be left out; the host is not looked at.
-pub fn parse_message_id(header: &str) -> Option<(&str, &str)> {
+pub fn parse_message_id_header(header: &str) -> Option<(&str, &str)> {
     let text = header.trim();
     let text = match text.strip_prefix('<') {
         Some(rest) => rest.strip_suffix('>')?,
@@ -249,7 +249,7 @@ mod tests {
                 format!(" <{id}.{environment}@mail.example>\r\n"),
                 format!("{id}.{environment}@x"),
             ] {
-                let names = parse_message_id(&header);
+                let names = parse_message_id_header(&header);
                 assert_eq!(names, Some((id.as_str(), environment)), "{header:?}");
             }
         }
@@ -273,10 +273,10 @@ mod tests {
             "inv_12345678.test@x>",
             "<inv_12345678@x.test>",
         ] {
-            assert_eq!(parse_message_id(header), None, "{header:?}");
+            assert_eq!(parse_message_id_header(header), None, "{header:?}");
         }
-        assert_eq!(parse_message_id("<<inv_12345678.test@x>>"), None);
+        assert_eq!(parse_message_id_header("<<inv_12345678.test@x>>"), None);
         let long = "x".repeat(OUTBOX_ID_BYTES_MAX + 1);
-        assert_eq!(parse_message_id(&format!("<{long}.test@x>")), None);
+        assert_eq!(parse_message_id_header(&format!("<{long}.test@x>")), None);
     }
 }

@@ -146,7 +146,7 @@ impl Problems {
     }
 
     /// Returns the value, or adds its error and returns `None`.
-    pub(crate) fn keep<T>(&mut self, place: &Pointer, result: Result<T, Fault>) -> Option<T> {
+    pub(crate) fn ok_or_record<T>(&mut self, place: &Pointer, result: Result<T, Fault>) -> Option<T> {
         result.map_err(|fault| self.refuse(place, fault)).ok()
     }
 

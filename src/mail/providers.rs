@@ -25,9 +25,9 @@ pub struct Account {
     /// Its name, as the database has it.
     pub provider: &'static str,
     /// Whether it is configured, so that mails can go out through it.
-    pub is_open: bool,
+    pub is_configured: bool,
     /// How long the provider remembers an idempotency key, and so deduplicates a retry.
-    pub window: ProviderWindow,
+    pub key_lifetime: ProviderWindow,
     /// Whether it takes batch requests of up to a hundred mails.
     pub takes_batches: bool,
     /// Whether it reports deliveries and bounces as events.
@@ -110,16 +110,18 @@ impl Providers {
     }
 
     /// The providers that are configured.
-    pub fn open(&self) -> impl Iterator<Item = &'static str> {
+    pub fn configured(&self) -> impl Iterator<Item = &'static str> {
         self.accounts
             .iter()
-            .filter(|account| account.is_open)
+            .filter(|account| account.is_configured)
             .map(|account| account.provider)
     }
 
     /// How long a provider recognises a repeated request; zero for an unknown provider.
-    pub fn window(&self, provider: &str) -> ProviderWindow {
-        self.account(provider).map(|account| account.window).unwrap_or_default()
+    pub fn key_lifetime(&self, provider: &str) -> ProviderWindow {
+        self.account(provider)
+            .map(|account| account.key_lifetime)
+            .unwrap_or_default()
     }
 
     /// Whether the family's provider takes batch requests.

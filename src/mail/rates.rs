@@ -88,7 +88,7 @@ const PERIODS_DAYS: [i64; 2] = [2, 7];
 pub const PAUSED_FOR_RATE: &str = "Too many of the family's recent mails have bounced or were marked as spam, so it is paused until an admin lifts the pause. Find out where the addresses came from, purge the waiting mails that should not go out, and then lift the family's pause.";
 
 /// Whether a pause with this reason was begun by `pause_on_bounces`.
-pub fn is_rate_reason(reason: &str) -> bool {
+pub fn is_bounce_or_complaint_reason(reason: &str) -> bool {
     [BOUNCES, COMPLAINTS].iter().any(|limit| limit.alarm.as_str() == reason)
 }
 

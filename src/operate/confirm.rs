@@ -63,7 +63,7 @@ pub(crate) async fn step<W: World>(
     let call = operation.call(arguments)?;
     // Refuse a token that has been used. If this read fails, carry on, because a repetition is harmless (see below).
     if let Some(token) = token.filter(|token| is_operation_id(token))
-        && once::is_over(world.database(), token).await == Ok(true)
+        && once::is_used(world.database(), token).await == Ok(true)
     {
         return Ok(Step::Refused(already_applied()));
     }
@@ -104,7 +104,7 @@ pub(crate) async fn step<W: World>(
             if done.is_ok() {
                 // Mark the token as used. A failure can be ignored: a single-transaction operation has already stored
                 // its id, and any other operation is safe to repeat.
-                let _ = once::end(world.database(), token, now).await;
+                let _ = once::mark_used(world.database(), token, now).await;
             }
             Ok(done.map_or_else(Step::Refused, Step::Done))
         }

@@ -37,7 +37,7 @@ pub(crate) async fn retry<W: World>(
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
         // Load the mails, and the pauses, suppressions and settings that apply to them.
-        let (mails, conditions) = facts::about(world.database(), &ids, config.program()).await?;
+        let (mails, conditions) = facts::read_for_mails(world.database(), &ids, config.send_settings()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
             .map(|mail| decide(mail, expected, unsendable, conditions.clone(), attribution.now))

@@ -8,7 +8,7 @@ use crate::db::operate::inspect::{AttemptRow, effective_row};
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;
-use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
+use crate::mail::explain::{Remedy, SOME_LIMITED, Why, explain};
 use crate::mail::facts::Mail;
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::content::MailContent;
@@ -28,7 +28,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
     let Context { world, config, .. } = context;
     let id = context.mail_id()?;
     let now = world.now();
-    let stored = explanation_data(world.database(), id, config.program())
+    let stored = explanation_data(world.database(), id, config.send_settings())
         .await?
         .ok_or_else(no_such_intent)?;
     let (mail, conditions, row) = (stored.mail, stored.conditions, stored.row);
@@ -70,7 +70,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: row.doubts,
-        deduplicated_until: conditions.program.deduplicated_until(&mail).map(Time),
+        deduplicated_until: conditions.settings.deduplicated_until(&mail).map(Time),
         recipient_hash: mail.recipient_hash.clone(),
         suppressed_for: conditions
             .suppression_of(&mail, now)
@@ -153,7 +153,7 @@ responses! {
         // The family for which the recipient is blocked, or `*` for all.
         suppressed_for: Option<String>,
         // The actions that an operator can take.
-        may: Vec<May>,
+        may: Vec<Remedy>,
         attempts: Vec<ExplainedAttempt>,
         errors: Vec<FieldError>,
     }

@@ -46,7 +46,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         (Some(address), None) => parse_address(address)?,
         // After a successful run no address can be found for the hash, so first check whether this request's
         // idempotency key (`operation_id`) has been used.
-        (None, Some(_)) if once::is_over(world.database(), context.operation_id.unwrap_or_default()).await? => {
+        (None, Some(_)) if once::is_used(world.database(), context.operation_id.unwrap_or_default()).await? => {
             return Err(already_applied().into());
         }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {

@@ -3,7 +3,7 @@
 use super::failure::database_failed;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::http::auth::Operator;
 use crate::http::lists;
 use crate::http::message::{Request, Response};
@@ -87,9 +87,9 @@ pub(crate) struct Done<T> {
     pub(crate) response: T,
     pub(crate) status: u16,
     /// The mails to queue after the response is sent.
-    pub(crate) to_publish: Vec<Reservation>,
+    pub(crate) to_publish: Vec<MailToPublish>,
     /// Whether to queue all due mails after the response, instead of waiting for the job that runs every minute.
-    pub(crate) sweeps: bool,
+    pub(crate) publishes_due: bool,
     /// Whether the operation was only a trial that changed nothing. The response is then marked as such.
     pub(crate) is_dry_run: bool,
 }
@@ -100,7 +100,7 @@ impl<T> From<T> for Done<T> {
             response,
             status: 200,
             to_publish: Vec::new(),
-            sweeps: false,
+            publishes_due: false,
             is_dry_run: false,
         }
     }
@@ -112,14 +112,17 @@ impl<T> Done<T> {
             response: wrap(self.response),
             status: self.status,
             to_publish: self.to_publish,
-            sweeps: self.sweeps,
+            publishes_due: self.publishes_due,
             is_dry_run: self.is_dry_run,
         }
     }
 
     /// Requests that all due mails be queued after the response.
-    pub(crate) fn then_sweep(self) -> Self {
-        Self { sweeps: true, ..self }
+    pub(crate) fn then_publish_due(self) -> Self {
+        Self {
+            publishes_due: true,
+            ..self
+        }
     }
 }
 

@@ -98,7 +98,7 @@ fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Mi
             config.alarm_url.is_some() && stored.alarms_unheard > 0,
         ),
         // No app is configured, so nobody can submit mail.
-        (Trouble::AppEndpointClosed, config.producers.names().next().is_none()),
+        (Trouble::AppEndpointClosed, config.app_tokens.names().next().is_none()),
         (Trouble::AppWithoutToken, config.names_an_app_without_token()),
         (
             Trouble::OperatorRuleWithoutToken,

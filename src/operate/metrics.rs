@@ -22,7 +22,7 @@ const MS_PER_SECOND: i64 = 1_000;
 /// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.now();
-    let metrics = metrics(world.database(), now, config.policy.held_families()).await?;
+    let metrics = metrics(world.database(), now, config.policy.is_held_by_family()).await?;
     Ok(Response {
         content_type: CONTENT_TYPE,
         content: Some(RawBody::Text(text(&metrics, now) + &rates_text(&metrics.rates)).into()),

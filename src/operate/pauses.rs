@@ -132,7 +132,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
         remaining: lifted.remaining,
     };
     // Queue the released mails right after the response.
-    Ok(Done::from(response).then_sweep())
+    Ok(Done::from(response).then_publish_due())
 }
 
 /// Formats the pauses, leaving out any that expired while waiting behind a longer one.

@@ -69,7 +69,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         ));
     }
     // An app's mails are stored under its name or the id of one of its tokens.
-    let names = app.map(|app| config.producers.names_of(app));
+    let names = app.map(|app| config.app_tokens.names_of(app));
     let criteria = Purge {
         scope,
         family,
@@ -95,7 +95,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     // at all, the family (kind of mail) or the app may be misspelt.
     let matched_count = purged.ids.len().max(purged.passed_over.saturating_as());
     refuse_unknown_family(config, family, matched_count)?;
-    let is_unknown_app = matched_count == 0 && app.is_some_and(|app| !config.producers.has_name(app));
+    let is_unknown_app = matched_count == 0 && app.is_some_and(|app| !config.app_tokens.has_name(app));
     // Build the command that undoes this purge. All its mails ended at the same instant, so that time selects them.
     let flag = |flag, name: Option<&str>| name.map(|name| format!(" --{flag} {name}")).unwrap_or_default();
     let (filter_flags, at) = (flag("family", family) + &flag("app", app), attribution.now);

@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::config::Config;
 use crate::db::stored_mail::named_by;
 use crate::mail::envelope::Envelope;
-use crate::mail::id::is_message_id;
+use crate::mail::id::is_provider_message_id;
 use crate::mail::message::content::SECRET;
 use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, values_in};
 use crate::pipeline::view::MailView;
@@ -46,7 +46,7 @@ pub(super) async fn without_secrets(
     // The event could not be parsed, so any string in it may be the id of its mail. Message ids are stored with `_` in
     // place of `@`.
     let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
-    let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
+    let ids: Vec<String> = ids.filter(|text| is_provider_message_id(text)).take(IDS_MAX).collect();
     // If the event's mail is found and may be read, mask that mail's secrets. If there is no mail and no sensitive
     // family, only the Worker's own secrets need masking.
     Ok(match named_by(database, &ids).await? {

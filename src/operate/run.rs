@@ -36,10 +36,10 @@ impl Done<OperationResponse> {
         {
             members.insert(DRY_RUN.to_owned(), true.into());
         }
-        // Pass on the follow-up work: queueing specific mails (`to_publish`) or all due mails (`sweeps`).
+        // Pass on the follow-up work: queueing specific mails (`to_publish`) or all due mails (`publishes_due`).
         Response {
             to_publish: self.to_publish.clone(),
-            sweeps: self.sweeps,
+            publishes_due: self.publishes_due,
             ..response
         }
     }
@@ -65,9 +65,9 @@ pub(crate) async fn run_for_app<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
-    // `owner` is set if the calling app is restricted to its own mails. `origin` then finds only a mail of that app,
-    // and any other is reported as not found.
-    if let Some(names) = &config.owner()
+    // `isolated_caller` is set if the calling app is restricted to its own mails. `origin` then finds only a mail of
+    // that app, and any other is reported as not found.
+    if let Some(names) = &config.isolated_caller()
         && origin(world.database(), id, names).await?.is_none()
     {
         return Ok(no_such_intent());

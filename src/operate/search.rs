@@ -11,7 +11,7 @@ use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
-use crate::mail::id::{as_stored, stored_message_id};
+use crate::mail::id::{normalise_id, stored_message_id};
 use crate::mail::proof::identity::KEY_TEXT_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::search::query::{bare, ids_in, recipient_in};
@@ -77,7 +77,7 @@ impl SearchArguments {
 
     /// The names under which the mails of `app` are stored.
     pub(super) fn apps(&self, config: &Config) -> Option<Vec<String>> {
-        self.app.as_ref().map(|app| config.producers.names_of(app))
+        self.app.as_ref().map(|app| config.app_tokens.names_of(app))
     }
 
     /// Refuses an unknown family or app, so that a typo does not look like an empty result.
@@ -89,7 +89,7 @@ impl SearchArguments {
         if rows_found == 0
             && covers_all_mails
             && let Some(app) = &self.app
-            && config.producers.names().all(|name| name != app)
+            && config.app_tokens.names().all(|name| name != app)
         {
             let detail = "Nothing of this app was found, and no app's token has that name.";
             return Err(Failure::refused(RefusalCode::QueryInvalid, detail));
@@ -173,10 +173,11 @@ pub(super) async fn exact_matches<W: World>(
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
     // (`outcomes.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
-    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
+    let is_provider_message_id =
+        !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
     Ok(Matches {
         rows,
-        recipient_hash: if is_message_id { None } else { hash },
+        recipient_hash: if is_provider_message_id { None } else { hash },
     })
 }
 
@@ -190,7 +191,7 @@ fn provider_ids(text: &str, spellings: &[&str]) -> Vec<String> {
         .chain(spellings.clone())
         .filter(|id| id.contains('@'));
     spellings
-        .map(as_stored)
+        .map(normalise_id)
         .chain(message_ids.filter_map(stored_message_id))
         .collect()
 }

@@ -27,9 +27,9 @@ pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>)
     // the first mail of a batch.
     let resend_key = Identity::Caller(format!("0 key {text}"));
     let apps = config
-        .producers
+        .app_tokens
         .names()
-        .flat_map(|name| config.producers.names_of(name));
+        .flat_map(|name| config.app_tokens.names_of(name));
     let resend_keys = Vec::from_iter(apps.map(|app| (format!("{app}/"), resend_key.clone())));
     let family_keys = family_keys(config, text, only_family);
     let mut hashes = Vec::new();

@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::handler::{Context, Done, Failure, no_such_intent};
 use crate::config::Config;
-use crate::db::facts::about;
+use crate::db::facts::read_for_mails;
 use crate::db::intake::record::NewIntent;
 use crate::db::operate::message::{CopyRow, Original};
 use crate::db::operate::send_again::{
@@ -332,7 +332,7 @@ async fn predict_recipients<W: World>(
     // Load the suppressions (part of `conditions`). A single recipient needs no query here, because `record_copy`
     // refuses the copy if they are suppressed.
     let mails_and_conditions = if content.recipients.are_several() {
-        Some(about(world.database(), &[id], config.program()).await?)
+        Some(read_for_mails(world.database(), &[id], config.send_settings()).await?)
     } else {
         None
     };
@@ -350,7 +350,10 @@ async fn predict_recipients<W: World>(
         });
     }
     // `select` returns `None` if the mail can go to nobody, and everybody then stays marked as left out.
-    if let Some((_, left_out)) = content.recipients.select(&suppressed, config.allowed.as_ref()) {
+    if let Some((_, left_out)) = content
+        .recipients
+        .select(&suppressed, config.allowed_recipients.as_ref())
+    {
         for (position, entry) in predictions.iter_mut().enumerate() {
             entry.left_out = left_out.contains(&position);
         }
@@ -390,7 +393,7 @@ fn copy_intent(
         // The next two fields serve to compare an app's repeated request with its first, so a copy needs neither.
         fingerprint_body: None,
         optional_members_json: None,
-        emails_request: None,
+        emails_request_hash: None,
         // `record_copy` copies the attachments within the database.
         attachments: Vec::new(),
         not_before: window.opens,

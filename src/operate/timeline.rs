@@ -137,7 +137,7 @@ fn about_recipient(position: usize, text: &str) -> String {
 ///
 /// `tokens` are the token hashes stored with the mail. They identify an app that has since been renamed.
 fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
-    let is_renamed = config.producers.names().all(|name| Some(name) != app);
+    let is_renamed = config.app_tokens.names().all(|name| Some(name) != app);
     let names_this_app = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
     let is_isolated = config.isolated_app_names().iter().any(names_this_app);
     let endpoint_named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);

@@ -20,7 +20,7 @@ pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> 
     // Leave out event handlers, which are called through a service binding instead of a webhook URL.
     let webhooks = config.app_endpoints.iter().filter(|endpoint| !endpoint.is_handler);
     let endpoints = Vec::from_iter(webhooks.map(|endpoint| endpoint.name.as_str()));
-    Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
+    Ok(listing(&config.app_tokens, &config.apps, &endpoints, &config.operators))
 }
 
 /// Parses Worker settings locally for the `sealpost` command. The parser calls `listing` to build the result's `tokens`
@@ -80,7 +80,7 @@ fn listed_token(kind: &'static str, token: &Token, rules: String) -> ListedToken
         own_rules: token.own_rules().to_owned(),
         dropped: Vec::new(),
         // This is the name of the Worker secret that holds the hash, not a secret value.
-        secret: token.secret.clone(),
+        secret: token.secret_name.clone(),
         named_in: Vec::new(),
     }
 }

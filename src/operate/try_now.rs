@@ -41,5 +41,5 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
     // If no mail matched and the family (kind of mail) is not configured, report a probable typo.
     refuse_unknown_family(context.config, family.as_deref(), response.woken)?;
     // Queue all due mails after the response.
-    Ok(Done::from(response).then_sweep())
+    Ok(Done::from(response).then_publish_due())
 }

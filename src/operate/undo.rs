@@ -55,7 +55,7 @@ pub(super) async fn retry_ended<W: World>(
         return Err(invalid());
     }
     // An app's mails are stored under its name or the id of one of its tokens.
-    let names = app.map(|app| config.producers.names_of(app));
+    let names = app.map(|app| config.app_tokens.names_of(app));
     let filter = Ended {
         status,
         family,

@@ -11,12 +11,12 @@ use serde::Deserialize;
 use super::handler::{Context, Done, Failure, no_such_intent, time};
 use super::run::NoArguments;
 use crate::db::provider_events::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
-use crate::db::publish::{InlineSend, Reservation};
+use crate::db::publish::{InlineSend, MailToPublish};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::Request;
 use crate::http::responses::{Paged, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::{UUID, is_message_id, outbox_id, parse_message_id, stored_message_id};
+use crate::mail::id::{UUID, is_provider_message_id, outbox_id, parse_message_id_header, stored_message_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::World;
@@ -75,12 +75,12 @@ impl Verdict {
     fn parse(request: &Request<'_>) -> Result<Self, Failure> {
         let mut verdict: Self = request.json_body()?;
         // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
-        // form. `parse_message_id` recognises a `Message-ID` that Sealpost generated. That is not a provider's id, so
-        // it is left to fail the check below.
+        // form. `parse_message_id_header` recognises a `Message-ID` that Sealpost generated. That is not a provider's
+        // id, so it is left to fail the check below.
         if let Some(id) = &mut verdict.message_id
             && id.starts_with('<')
             && id.contains('@')
-            && parse_message_id(id).is_none()
+            && parse_message_id_header(id).is_none()
         {
             *id = stored_message_id(id).unwrap_or_default();
         }
@@ -92,7 +92,7 @@ impl Verdict {
         }
         let is_sent = verdict.verdict == VerdictWord::Sent;
         let is_id_valid = match &verdict.message_id {
-            Some(id) => is_sent && is_message_id(id),
+            Some(id) => is_sent && is_provider_message_id(id),
             None => !is_sent,
         };
         if is_id_valid {
@@ -193,9 +193,9 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
-    // A `Reservation` in `to_publish` makes the caller queue the new mail after responding. `publish_count` already
+    // A `MailToPublish` in `to_publish` makes the caller queue the new mail after responding. `publish_count` already
     // includes that first queueing. It is 0 only for a bulk mail, which is queued later as the rate limit allows.
-    let reservation = (!duplicate && resend.publish_count != 0).then_some(Reservation {
+    let reservation = (!duplicate && resend.publish_count != 0).then_some(MailToPublish {
         id: resend.id,
         publish_count: 1,
         claim_count: 0,

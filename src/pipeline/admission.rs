@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use az::SaturatingAs;
 
 use crate::config::{Config, Timing};
-use crate::db::publish::{InlineSend, Page, Reservation, Waiting};
+use crate::db::publish::{InlineSend, MailToPublish, Page, Waiting};
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
 use crate::mail::sorting::StableSort;
@@ -45,7 +45,7 @@ const BATCH_BURST_MS_MAX: i64 = 5_000;
 
 /// The bulk mails that are admitted now.
 pub(super) struct Admission {
-    pub(super) mails: Vec<Reservation>,
+    pub(super) mails: Vec<MailToPublish>,
     /// Whether `ADMITTED_MAX` held mails back, so that more can be admitted once earlier ones are finished.
     pub(super) waits_for_capacity: bool,
 }
@@ -78,7 +78,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .saturating_add(wait_ms)
                 .div_euclid(burst)
                 .saturating_mul(burst);
-            Reservation {
+            MailToPublish {
                 id: mail.id.clone(),
                 publish_count: mail.publish_count,
                 claim_count: mail.claim_count,
@@ -106,7 +106,7 @@ impl<'a> Planner<'a> {
         let conditions = Conditions {
             pauses: page.pauses.clone(),
             suppressions: Vec::new(),
-            program: config.program(),
+            settings: config.send_settings(),
             is_dequeued: false,
         };
         let mut routes = BTreeMap::new();

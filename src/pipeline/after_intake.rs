@@ -9,11 +9,11 @@ use futures_util::future::join;
 use super::consume::send_inline;
 use super::publish::{Publisher, publish, publish_again};
 use crate::config::Config;
-use crate::db::publish::{InlineSend, Reservation};
+use crate::db::publish::{InlineSend, MailToPublish};
 use crate::ports::{Broker, World};
 
 /// Publishes all the mails, and concurrently sends those that are marked for an inline send.
-pub async fn publish_and_send(world: &impl World, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
+pub async fn publish_and_send(world: &impl World, broker: &impl Broker, config: &Config, mails: &[MailToPublish]) {
     let publication = publish(world, broker, config, mails, Publisher::Intake);
     // The database is a Durable Object, and has agreed to do the inline send itself (`send_offered` below).
     if world
@@ -32,7 +32,7 @@ pub async fn publish_and_send(world: &impl World, broker: &impl Broker, config: 
 /// this id and nothing is sent.
 pub async fn send_offered(world: &impl World, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
     // The counts of a mail that was just recorded: queued once, never leased by a consumer, due now, and not bulk.
-    let mail = Reservation {
+    let mail = MailToPublish {
         id,
         publish_count: 1,
         claim_count: 0,
@@ -49,6 +49,6 @@ pub async fn send_offered(world: &impl World, broker: &impl Broker, config: &Con
 
 /// Whether there are mails, and none is a candidate for an inline send. The API then need not start delivering events
 /// to the app's webhook, because the queue consumer will.
-pub fn are_all_left_to_queue(mails: &[Reservation]) -> bool {
+pub fn are_all_left_to_queue(mails: &[MailToPublish]) -> bool {
     !mails.is_empty() && mails.iter().all(|mail| mail.inline_send == InlineSend::None)
 }

@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
-use crate::db::publish::{InlineSend, Reservation};
+use crate::db::publish::{InlineSend, MailToPublish};
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
@@ -30,7 +30,7 @@ pub(super) fn is_urgent(intent: &NewIntent, config: &Config) -> bool {
 
 /// Turns inline sending off if too many concurrent API `requests` shared the transaction that recorded these mails.
 /// Urgent mails are not affected, because `db::intake::request` never shares their transaction.
-pub(super) fn disable_inline_send_if_busy(mails: &mut [Reservation], requests: usize) {
+pub(super) fn disable_inline_send_if_busy(mails: &mut [MailToPublish], requests: usize) {
     if requests > REQUESTS_MAX {
         mails.iter_mut().for_each(|mail| mail.inline_send = InlineSend::None);
     }

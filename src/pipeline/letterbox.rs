@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
 use crate::db::letterbox::{LetterboxRow, Refused, ValidRow, adopt, named, waiting};
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::{FieldCode, LogCode};
 use crate::mail::intent::{FamilyLookup, Intent, parse_intent};
 use crate::mail::json;
@@ -54,7 +54,7 @@ pub struct Adopted {
     /// The ids of the rows that were adopted.
     pub adopted: Vec<String>,
     /// To be published now.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
 }
 
 /// Validates the selected rows and records their mails.

@@ -19,7 +19,7 @@ use az::SaturatingAs;
 
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
-use crate::db::publish::{Reservation, mark_published};
+use crate::db::publish::{MailToPublish, mark_published};
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::Millis;
@@ -67,7 +67,7 @@ pub(super) async fn publish(
     world: &impl World,
     broker: &impl Broker,
     config: &Config,
-    reservations: &[Reservation],
+    reservations: &[MailToPublish],
     publisher: Publisher,
 ) -> Published {
     // `may_share` lets concurrent invocations mark their mails in one transaction. The relay opts out, because it
@@ -100,7 +100,7 @@ pub(super) async fn publish(
 async fn send(
     world: &impl World,
     broker: &impl Broker,
-    chunk: &[Reservation],
+    chunk: &[MailToPublish],
     attempts_max: u32,
 ) -> Result<(), BrokerError> {
     let mut pause = INTAKE_PAUSE;
@@ -120,7 +120,7 @@ async fn send(
 
 /// Builds a mail's queue message. It has about 90 bytes, so a hundred stay far below the queue's limit of 256 kB.
 fn message(id: &str, delay_seconds: u32) -> QueueMessage {
-    let body = Envelope::to_row(id).to_body();
+    let body = Envelope::for_mail(id).to_body();
     QueueMessage { body, delay_seconds }
 }
 

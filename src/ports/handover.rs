@@ -6,10 +6,10 @@
 
 use core::time::Duration;
 
-/// The number of deferrals that reaches [`Waited::Tries`], which takes about a minute.
+/// The number of deferrals that reaches [`RetryStage::SeveralAttempts`], which takes about a minute.
 const TRIES: u32 = 3;
-/// The waits that reach [`Waited::Minutes`] and [`Waited::ToTheEnd`], in multiples of `BACKOFF_BASE_MS`: by default 8
-/// and 80 minutes.
+/// The waits that reach [`RetryStage::PastGreylisting`] and [`RetryStage::LastChance`], in multiples of
+/// `BACKOFF_BASE_MS`: by default 8 and 80 minutes.
 const MINUTES_BACKOFFS: u32 = 48;
 const END_BACKOFFS: u32 = 480;
 
@@ -17,31 +17,31 @@ const END_BACKOFFS: u32 = 480;
 ///
 /// The levels ascend. `provider/smtp/recipients.rs` defines the level from which each kind of recipient is left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Waited {
+pub enum RetryStage {
     /// For fewer than three attempts.
-    Briefly,
+    JustStarted,
     /// For at least three attempts.
-    Tries,
+    SeveralAttempts,
     /// For longer than most greylisting lasts, or up to the last attempt that the retry limit allows.
-    Minutes,
+    PastGreylisting,
     /// For longer than a server's hourly sending limit lasts, or as long as the mail's deadline allows.
-    ToTheEnd,
+    LastChance,
 }
 
-impl Waited {
+impl RetryStage {
     /// Classifies a mail that was deferred `tries` times in a row over `time`, and has `left` until its deadline.
     pub fn of(tries: u32, time: Duration, left: Option<Duration>, is_last_try: bool, backoff_base: Duration) -> Self {
         // Back-offs double, so the next one is at most this long. The mail must not expire during it.
         let next_wait_max = time.saturating_mul(2).saturating_add(backoff_base);
         let would_expire = tries > 0 && left.is_some_and(|left| left <= next_wait_max);
         if would_expire || time >= backoff_base.saturating_mul(END_BACKOFFS) {
-            Self::ToTheEnd
+            Self::LastChance
         } else if is_last_try || time >= backoff_base.saturating_mul(MINUTES_BACKOFFS) {
-            Self::Minutes
+            Self::PastGreylisting
         } else if tries >= TRIES {
-            Self::Tries
+            Self::SeveralAttempts
         } else {
-            Self::Briefly
+            Self::JustStarted
         }
     }
 }
@@ -49,7 +49,7 @@ impl Waited {
 /// The consumer's side of one dialogue.
 pub trait Handover {
     /// How long the mail has waited for all its recipients.
-    fn waited(&self) -> Waited;
+    fn waited(&self) -> RetryStage;
 
     /// Records that the server may accept the mail from now on, and returns the timeout for its final reply.
     ///
@@ -66,17 +66,17 @@ mod tests {
     fn a_wait_is_classified_by_attempts_duration_and_deadline() {
         // Times are in seconds, with a back-off base of 10 s.
         for (tries, time, left, is_last_try, wanted) in [
-            (0, 0, Some(5), false, Waited::Briefly),
-            (2, 30, None, false, Waited::Briefly),
+            (0, 0, Some(5), false, RetryStage::JustStarted),
+            (2, 30, None, false, RetryStage::JustStarted),
             // After 70 s the next wait may be 2 * 70 + 10 = 150 s, so the deadline must be further away than that.
-            (3, 70, Some(151), false, Waited::Tries),
-            (3, 70, Some(150), false, Waited::ToTheEnd),
-            (2, 30, None, true, Waited::Minutes),
-            (6, 480, None, false, Waited::Minutes),
-            (8, 4_800, None, false, Waited::ToTheEnd),
+            (3, 70, Some(151), false, RetryStage::SeveralAttempts),
+            (3, 70, Some(150), false, RetryStage::LastChance),
+            (2, 30, None, true, RetryStage::PastGreylisting),
+            (6, 480, None, false, RetryStage::PastGreylisting),
+            (8, 4_800, None, false, RetryStage::LastChance),
         ] {
             let seconds = Duration::from_secs;
-            let waited = Waited::of(tries, seconds(time), left.map(seconds), is_last_try, seconds(10));
+            let waited = RetryStage::of(tries, seconds(time), left.map(seconds), is_last_try, seconds(10));
             assert_eq!(waited, wanted, "{tries} {time} {left:?}");
         }
     }

@@ -59,7 +59,7 @@ impl CallResult {
 /// A query for the provider's records of sent mails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LookUp<'a> {
-    /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_message_id`].
+    /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_provider_message_id`].
     Mail(&'a str),
     /// A page of the account's sent mails, newest first, of the largest size that the provider allows.
     Page {

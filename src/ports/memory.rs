@@ -191,10 +191,10 @@ pub struct Usage {
 
 impl Memory {
     /// A holder for a request of this app. It has no share yet.
-    pub fn holder(&self, app: &str) -> Holder {
+    pub fn holder(&self, app: &str) -> MemoryReservation {
         let mut ledger = self.0.borrow_mut();
         ledger.last_holder = ledger.last_holder.saturating_add(1);
-        Holder {
+        MemoryReservation {
             memory: self.clone(),
             id: ledger.last_holder,
             app: app.to_owned(),
@@ -205,7 +205,7 @@ impl Memory {
     ///
     /// A consumer never waits, since that would delay its other mails. Its place in the line is kept for a few seconds,
     /// for the retry.
-    pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<Holder> {
+    pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<MemoryReservation> {
         // Dropping the holder borrows the ledger, so the holder is declared first and dropped last.
         let holder = self.holder("");
         let mut ledger = self.0.borrow_mut();
@@ -243,13 +243,13 @@ impl Memory {
 }
 
 /// The shares of one invocation. Dropping it gives them back.
-pub struct Holder {
+pub struct MemoryReservation {
     memory: Memory,
     id: u64,
     app: String,
 }
 
-impl Holder {
+impl MemoryReservation {
     /// Requests a share, and returns whether it is granted. If not, the holder has a place in the line, and must call
     /// this again soon.
     pub fn ask(&self, budget: Budget, bytes: usize, now: Millis) -> bool {
@@ -306,7 +306,7 @@ impl Holder {
     }
 }
 
-impl Drop for Holder {
+impl Drop for MemoryReservation {
     fn drop(&mut self) {
         let mut ledger = self.memory.0.borrow_mut();
         ledger.entries.retain(|entry| entry.holder != self.id);
@@ -314,7 +314,7 @@ impl Drop for Holder {
 }
 
 /// Does `work`, and renews the holder's shares meanwhile.
-pub async fn holding<T>(holder: Option<&Holder>, clock: &impl Clock, work: impl Future<Output = T>) -> T {
+pub async fn holding<T>(holder: Option<&MemoryReservation>, clock: &impl Clock, work: impl Future<Output = T>) -> T {
     let renewals = async {
         let Some(holder) = holder else {
             return core::future::pending().await;
@@ -336,7 +336,7 @@ mod tests {
     const NOW: Millis = Millis::new(0);
 
     /// Requests `mib` MiB of the budget for files, which has 24 MiB. Returns the holder, and whether it was granted.
-    fn request_share(memory: &Memory, app: &str, mib: usize) -> (Holder, bool) {
+    fn request_share(memory: &Memory, app: &str, mib: usize) -> (MemoryReservation, bool) {
         let holder = memory.holder(app);
         let is_granted = holder.ask(Budget::Files, mib * MIB, NOW);
         (holder, is_granted)

@@ -6,7 +6,7 @@
 
 use core::time::Duration;
 
-use crate::mail::id::parse_message_id;
+use crate::mail::id::parse_message_id_header;
 use crate::mail::message::address;
 use crate::mail::message::tags::restore;
 use crate::mail::time::Millis;
@@ -99,13 +99,12 @@ impl ProviderRecord {
     /// For a list entry, a match is only a reason to fetch the full record: anybody who has the mail, or a copy of the
     /// database, could send the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
-        self.message_id.as_deref().and_then(parse_message_id) == Some((outbox_id, environment))
+        self.message_id.as_deref().and_then(parse_message_id_header) == Some((outbox_id, environment))
     }
 
     /// Whether the record has this recipient and subject. Display names and the case of addresses are ignored.
     pub fn looks_like(&self, to: &str, subject: &str) -> bool {
-        let normalise =
-            |text: &str| address::parse(text).map_or_else(|_| text.to_owned(), |parsed| parsed.hash_input());
+        let normalise = |text: &str| address::parse(text).map_or_else(|_| text.to_owned(), |parsed| parsed.lowercase());
         let wanted = normalise(to);
         self.subject.as_deref().map(str::trim) == Some(subject.trim())
             && self.to.iter().any(|recipient| normalise(recipient) == wanted)

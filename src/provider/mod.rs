@@ -28,12 +28,12 @@ use core::time::Duration;
 use self::look_up::{LookUpResult, Page, ProviderRecord};
 use self::outline::Outline;
 use self::response::{ProviderResponse, RefusedRecipient};
-pub use self::settings::Access;
+pub use self::settings::ProviderSettings;
 use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
 use self::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use crate::mail::codes::RefusalCode;
-use crate::mail::delivery::{Details, EventKind, Reading, details_in};
+use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
@@ -59,7 +59,7 @@ pub trait Provider: Debug + Sync {
     ///
     /// # Errors
     /// The first missing or invalid setting. The provider cannot be used until that is fixed.
-    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting>;
+    fn access(&self, settings: &dyn Settings) -> Result<ProviderSettings, BadSetting>;
 
     /// The name of the setting that overrides the general rate limit (`PACE_PER_SECOND`) for this provider.
     fn rate_limit_setting(&self) -> &'static str;
@@ -114,7 +114,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Whether the deployment is set up to receive this provider's events.
-    fn has_events_configured(&self, access: &Access, channels: EventChannels) -> bool;
+    fn has_events_configured(&self, access: &ProviderSettings, channels: EventChannels) -> bool;
 
     /// Whether every event identifies which of a mail's recipients it is about.
     fn events_name_their_recipient(&self) -> bool {
@@ -145,7 +145,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Describes the call that sends a frozen request. Returns `None` if the body is not in this provider's format.
-    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
+    fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
     /// Classifies the response for each mail in the request `body`. `batch_size` is `None` for a single mail.
     fn classify(
@@ -189,7 +189,7 @@ pub trait Provider: Debug + Sync {
     /// provider's.
     fn certificate_url(
         &self,
-        _access: Option<&Access>,
+        _access: Option<&ProviderSettings>,
         _webhook: Webhook<'_>,
     ) -> Result<Option<String>, WebhookRefusal> {
         Ok(None)
@@ -217,8 +217,8 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
-    fn parse_event(&self, _body: &[u8], _environment: &str) -> Reading {
-        Reading::NotAboutAMail
+    fn parse_event(&self, _body: &[u8], _environment: &str) -> ParsedEvent {
+        ParsedEvent::NotAboutAMail
     }
 
     /// Extracts an event's details, such as a bounce message, for the app and for support.
@@ -232,7 +232,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Describes the call that queries sent mails. Returns `None` if the provider has no such API.
-    fn look_up_call(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call<'static>> {
+    fn look_up_call(&self, _access: &ProviderSettings, _query: &LookUp<'_>) -> Option<Call<'static>> {
         None
     }
 
@@ -307,13 +307,16 @@ pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tol
 /// format, or else Resend.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
     // A provider's parser returns one of these two results for an event in another provider's format.
-    let unrecognised = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
+    let unrecognised = [
+        ParsedEvent::NotAboutAMail,
+        ParsedEvent::NotUnderstood("receipt_unreadable"),
+    ];
     let recognises_event = |provider: &&dyn Provider| !unrecognised.contains(&provider.parse_event(event, environment));
     ALL.into_iter().find(recognises_event).unwrap_or(&resend::Resend)
 }
 
 /// The names of the providers that have no events about deliveries.
-pub fn without_reports() -> Vec<&'static str> {
+pub fn providers_without_events() -> Vec<&'static str> {
     let silent = ALL.into_iter().filter(|provider| !provider.reports_delivery());
     silent.map(Provider::name).collect()
 }

@@ -8,7 +8,7 @@ use core::time::Duration;
 
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
-use crate::mail::id::is_message_id;
+use crate::mail::id::is_provider_message_id;
 use crate::mail::message::address::Address;
 
 /// How long to wait after a daily or monthly quota is exceeded.
@@ -134,7 +134,7 @@ impl ProviderResponse {
     /// Classifies a successful response by its message id. Without a valid one, the outcome is ambiguous.
     pub(super) fn from_message_id(id: Option<&str>) -> Self {
         match id {
-            Some(id) if is_message_id(id) => Self::Accepted {
+            Some(id) if is_provider_message_id(id) => Self::Accepted {
                 message_id: id.to_owned(),
             },
             _ => ambiguous(ProviderCode::ResponseWithoutId),

@@ -34,7 +34,7 @@ pub enum BadSetting {
 
 /// The values of a provider's settings.
 #[derive(Clone, Default)]
-pub struct Access {
+pub struct ProviderSettings {
     /// The provider's URL, without a trailing slash.
     pub url: String,
     /// The credential for sending: Resend's API key, the AWS secret key for SES, or the whole server URL for SMTP.
@@ -46,14 +46,14 @@ pub struct Access {
     pub others: BTreeMap<&'static str, String>,
 }
 
-impl Access {
+impl ProviderSettings {
     /// Returns a provider-specific setting.
     pub fn other(&self, name: &str) -> Option<&str> {
         self.others.get(name).map(String::as_str)
     }
 }
 
-impl core::fmt::Debug for Access {
+impl core::fmt::Debug for ProviderSettings {
     fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         out.write_str("Access(..)")
     }

@@ -36,7 +36,7 @@ impl Settings for FixedSettings<'_> {
     }
 }
 
-pub(super) fn access(provider: &dyn Provider) -> Access {
+pub(super) fn access(provider: &dyn Provider) -> ProviderSettings {
     provider.access(&FixedSettings(&SETTINGS)).unwrap()
 }
 

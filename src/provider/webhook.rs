@@ -1,6 +1,6 @@
 //! The types with which the webhook endpoint has a provider's code verify and parse an incoming event.
 
-use super::Access;
+use super::ProviderSettings;
 use super::webhook_secrets::WebhookSecrets;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
@@ -30,7 +30,7 @@ pub struct Trust<'a> {
     /// `WEBHOOK_SECRETS`.
     pub secrets: &'a WebhookSecrets,
     /// The provider's settings, if it is configured.
-    pub access: Option<&'a Access>,
+    pub access: Option<&'a ProviderSettings>,
     /// The certificate fetched from the provider's `certificate_url`; empty if none is needed.
     pub certificate: &'a [u8],
 }

@@ -53,14 +53,14 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
             search.missing_value(different_name.unwrap_or(checked_name))
         }
         // `{% for a, b in list %}` failed on the item that was read last.
-        (None, _) if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
+        (None, _) if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::path),
         (None, Some(name)) => search.missing_value(name),
         // The engine failed on an operation, such as `"a" - 1`.
         (None, None) => search.faulty_operands(),
     };
     InvalidData {
         error: code,
-        place: place.unwrap_or_default(),
+        path: place.unwrap_or_default(),
         source: error
             .name()
             .zip(error.line())
@@ -148,7 +148,7 @@ impl Search<'_> {
             .split('.')
             .skip_while(|step| Some(*step) != failed.key.as_str())
             .skip(1);
-        let mut place = failed.place();
+        let mut place = failed.path();
         place.extend(steps_after_failure.map(str::to_owned));
         Some(place)
     }
@@ -167,8 +167,8 @@ impl Search<'_> {
         };
         let candidates = self.trace.look_ups.iter().filter(is_same_value);
         match candidates.clone().rfind(|look_up| is_mentioned_in(look_up, source)) {
-            Some(look_up) => Some(look_up.place()),
-            None => common_prefix(candidates.map(LookUp::place)),
+            Some(look_up) => Some(look_up.path()),
+            None => common_prefix(candidates.map(LookUp::path)),
         }
     }
 
@@ -177,7 +177,7 @@ impl Search<'_> {
         let mut suspects = checked_operands(self.trace, self.expression);
         let Some(&latest) = suspects.first() else {
             let last_look_up = self.trace.look_ups.last()?;
-            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.place());
+            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.path());
         };
         let verdict = if self.code == RenderError::SubjectInvalid {
             subject_verdict

@@ -136,7 +136,7 @@ pub(super) struct LookUp {
 }
 
 impl LookUp {
-    pub(super) fn place(&self) -> Vec<String> {
+    pub(super) fn path(&self) -> Vec<String> {
         self.parent.iter().cloned().chain([self.key.to_string()]).collect()
     }
 }

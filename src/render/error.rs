@@ -59,7 +59,7 @@ pub struct InvalidData {
     /// What is wrong.
     pub error: RenderError,
     /// The value's path in the data, one name for each level. It is empty if no single value is at fault.
-    pub place: Vec<String>,
+    pub path: Vec<String>,
     /// The file below `templates/` and the line where rendering stopped, if it did.
     pub source: Option<(String, usize)>,
 }
@@ -68,7 +68,7 @@ impl From<RenderError> for InvalidData {
     fn from(error: RenderError) -> Self {
         Self {
             error,
-            place: Vec::new(),
+            path: Vec::new(),
             source: None,
         }
     }

@@ -100,7 +100,7 @@ fn assert_valid(address: &Address) -> Result<(), TestCaseError> {
         let has_bidi_override = name.contains('\u{202e}');
         prop_assert!(hostile::is_one_line(name) && !has_bidi_override);
     }
-    // Parsing the result again changes nothing, with either function. `hash_input`, the form by which recipients are
+    // Parsing the result again changes nothing, with either function. `lowercase`, the form by which recipients are
     // compared, ignores case.
     let again = address::parse(&address.mailbox());
     prop_assert!(
@@ -109,8 +109,8 @@ fn assert_valid(address: &Address) -> Result<(), TestCaseError> {
         address.mailbox()
     );
     prop_assert!(address::from_parts(email, address.name.as_deref()).as_ref() == Ok(address));
-    let upper = address::from_parts(&email.to_ascii_uppercase(), None).map(|upper| upper.hash_input());
-    prop_assert_eq!(upper, Ok(address.hash_input()));
+    let upper = address::from_parts(&email.to_ascii_uppercase(), None).map(|upper| upper.lowercase());
+    prop_assert_eq!(upper, Ok(address.lowercase()));
     Ok(())
 }
 

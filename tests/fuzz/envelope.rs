@@ -27,7 +27,7 @@ pub fn body() -> impl Strategy<Value = Option<String>> {
         1 => hostile::text().prop_map(|text| Some(format!("{NOT_TEXT_MARK}{text}"))),
         // A valid envelope, padded to a length around the size limit.
         1 => (4_000_usize..5_000).prop_map(|length| {
-            Some(format!("{}{}", Envelope::to_row("inv_0123456789").to_body(), " ".repeat(length)))
+            Some(format!("{}{}", Envelope::for_mail("inv_0123456789").to_body(), " ".repeat(length)))
         }),
         1 => Just(None),
     ]
@@ -63,7 +63,7 @@ proptest! {
         if is_outbox_id(&id) {
             prop_assert!((8..=OUTBOX_ID_BYTES_MAX).contains(&id.len()));
             prop_assert!(sealpost::mail::message::tags::clean(&id).is_ok());
-            let body = Envelope::to_row(&id).to_body();
+            let body = Envelope::for_mail(&id).to_body();
             prop_assert_eq!(Envelope::read(Some(&body)).unwrap().outbox_id, id);
         }
     }

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::TestRunner;
 use sealpost::db::hrana::read_response;
-use sealpost::mail::delivery::{Named, Reading};
+use sealpost::mail::delivery::{EventRecipients, ParsedEvent};
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::intent::parse_intents;
 use sealpost::mail::message::address;
@@ -130,10 +130,10 @@ fn configured_addresses_and_tokens() {
 fn events() {
     // Some bodies must parse as an event about a mail, and some as one that could concern several recipients.
     assert_mixed_results(webhooks::body(), |body| {
-        matches!(Resend.parse_event(&body, "production"), Reading::About(_))
+        matches!(Resend.parse_event(&body, "production"), ParsedEvent::Delivery(_))
     });
     assert_mixed_results(webhooks::body(), |body| match Resend.parse_event(&body, "production") {
-        Reading::About(provider_event) => matches!(provider_event.named, Named::Several),
-        Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_) => false,
+        ParsedEvent::Delivery(provider_event) => matches!(provider_event.recipients, EventRecipients::Unclear),
+        ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_) => false,
     });
 }

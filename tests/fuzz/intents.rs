@@ -290,7 +290,10 @@ proptest! {
             for (one, two) in intents.iter().zip(&again) {
                 // The key identifies the mail, and the fingerprint its content. Both use the ring's current secret.
                 let hashes = |intent: &Intent| {
-                    [business_key(ring.mint(), &intent.family, &intent.identity, intent.revision), fingerprint(ring.mint(), intent)]
+                    [
+                        business_key(ring.primary(), &intent.family, &intent.identity, intent.revision),
+                        fingerprint(ring.primary(), intent),
+                    ]
                 };
                 prop_assert_eq!(hashes(one), hashes(two));
                 prop_assert!(hashes(one).iter().all(|hash| hash.len() == 64));

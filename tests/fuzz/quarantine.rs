@@ -129,7 +129,7 @@ proptest! {
 #[test]
 fn a_message_for_a_missing_mail_is_quarantined() {
     let world = with_engine();
-    let body = Envelope::to_row("inv_0123456789").to_body();
+    let body = Envelope::for_mail("inv_0123456789").to_body();
     let deliveries = [ReceivedMessage {
         body: Some(body.clone()),
         attempts: 1,

@@ -217,9 +217,12 @@ proptest! {
         prop_assert_eq!(outcome.is_ok(), legal, "{}", list);
         if let Ok(config) = outcome {
             // `producers` holds the apps' tokens. An empty list closes the API to all apps.
-            prop_assert_eq!(config.producers.is_closed(), list.trim().is_empty());
-            prop_assert!(!config.producers.admits(&token) || token == "test");
-            prop_assert_eq!(config.producers.admits("test"), entries.iter().any(|hash| hash.eq_ignore_ascii_case(TOKEN_HASH)));
+            prop_assert_eq!(config.app_tokens.is_closed(), list.trim().is_empty());
+            prop_assert!(!config.app_tokens.admits(&token) || token == "test");
+            prop_assert_eq!(
+                config.app_tokens.admits("test"),
+                entries.iter().any(|hash| hash.eq_ignore_ascii_case(TOKEN_HASH))
+            );
         }
     }
 
@@ -233,7 +236,7 @@ proptest! {
                 unique.dedup();
                 prop_assert!(unique.len() == ids.len() && ids.len() <= SECRETS_MAX);
                 // `mint` returns the primary secret, which must be the first in the setting.
-                prop_assert_eq!(ring.mint().id(), ids[0]);
+                prop_assert_eq!(ring.primary().id(), ids[0]);
             }
             Err(error) => prop_assert!(hostile::hides_input(&error)),
         }

@@ -1,7 +1,7 @@
 //! Fuzzes the signature verification and the parsing of Resend's webhook events, such as "delivered" and "bounced".
 //!
-//! The parser returns `Reading::About` for a valid event about a mail. Its field `named` is the affected recipient, or
-//! `Several` if the event does not show which one it concerns.
+//! The parser returns `ParsedEvent::Delivery` for a valid event about a mail. Its field `recipients` is the affected
+//! recipient, or `Unclear` if the event does not show which one it concerns.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +9,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use proptest::prelude::*;
 use proptest::sample::Index;
-use sealpost::mail::delivery::{DeliveryEvent, EventKind, Named, Reading};
-use sealpost::mail::id::{is_message_id, is_outbox_id};
+use sealpost::mail::delivery::{DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
+use sealpost::mail::id::{is_outbox_id, is_provider_message_id};
 use sealpost::mail::message::address;
 use sealpost::mail::time::Millis;
 use sealpost::provider::Provider as _;
@@ -94,8 +94,8 @@ fn kind() -> impl Strategy<Value = (&'static str, EventKind)> {
 
 fn provider_event(event: &Value) -> DeliveryEvent {
     match Resend.parse_event(event.to_string().as_bytes(), ENVIRONMENT) {
-        Reading::About(provider_event) => provider_event,
-        other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
+        ParsedEvent::Delivery(provider_event) => provider_event,
+        other @ (ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_)) => {
             panic!("{event} is {other:?}")
         }
     }
@@ -272,10 +272,12 @@ proptest! {
         prop_assert_eq!(provider_event.at, Millis::new(1_000));
         prop_assert_eq!(provider_event.message_id.as_str(), MESSAGE_ID);
         prop_assert_eq!(provider_event.tagged_id.as_deref(), Some(OUTBOX_ID));
-        let named = match provider_event.named {
-            Named::One(address) => Some(address.email),
-            Named::Several => None,
-            Named::Each(_) | Named::Nobody => panic!("somebody is on it, and not everybody is meant"),
+        let named = match provider_event.recipients {
+            EventRecipients::One(address) => Some(address.email),
+            EventRecipients::Unclear => None,
+            EventRecipients::Each(_) | EventRecipients::Nobody => {
+                panic!("somebody is on it, and not everybody is meant")
+            }
         };
         prop_assert_eq!(named, (!several).then(|| "A@acme.test".to_owned()));
     }
@@ -313,32 +315,32 @@ proptest! {
     #[test]
     fn a_parsed_event_is_valid_and_its_recipient_is_never_guessed(body in body()) {
         match Resend.parse_event(&body, ENVIRONMENT) {
-            Reading::About(provider_event) => {
-                prop_assert!(is_message_id(&provider_event.message_id));
+            ParsedEvent::Delivery(provider_event) => {
+                prop_assert!(is_provider_message_id(&provider_event.message_id));
                 prop_assert!(provider_event.tagged_id.as_deref().is_none_or(is_outbox_id));
                 prop_assert!(provider_event.at.get() >= 0);
                 prop_assert_eq!(provider_event.bounce.is_some(), provider_event.event_type == EventKind::Bounced);
-                if let Named::One(one) = provider_event.named {
+                if let EventRecipients::One(one) = provider_event.recipients {
                     let event: Value = serde_json::from_slice(&body).unwrap();
                     let data = &event["data"];
                     let entries = match &data["to"] {
                         Value::Array(entries) => entries.clone(),
                         entry @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => vec![entry.clone()],
                     };
-                    // The distinct recipients. `hash_input` is the normalised address, and `None` is an unreadable one.
+                    // The distinct recipients. `lowercase` is the normalised address, and `None` is an unreadable one.
                     let people: BTreeSet<Option<String>> = entries
                         .iter()
                         .filter(|entry| !entry.is_null())
-                        .map(|entry| Some(address::parse(entry.as_str()?).ok()?.hash_input()))
+                        .map(|entry| Some(address::parse(entry.as_str()?).ok()?.lowercase()))
                         .collect();
-                    prop_assert!(people.contains(&Some(one.hash_input())));
+                    prop_assert!(people.contains(&Some(one.lowercase())));
                     let details = format!("{} {} {}", data["bounce"], data["complaint"], data["suppressed"]);
                     // Among several recipients, one may be singled out only if the event's details name that address.
-                    prop_assert!(people.len() == 1 || details.to_lowercase().contains(&one.hash_input()));
+                    prop_assert!(people.len() == 1 || details.to_lowercase().contains(&one.lowercase()));
                 }
             }
-            Reading::NotUnderstood(code) => prop_assert!(code.starts_with("receipt_")),
-            Reading::OtherEnvironment | Reading::NotAboutAMail => {}
+            ParsedEvent::NotUnderstood(code) => prop_assert!(code.starts_with("receipt_")),
+            ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail => {}
         }
     }
 }

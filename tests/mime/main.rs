@@ -24,7 +24,7 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::MailRequest;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost::provider::ses::Ses;
-use sealpost::provider::{ALL, Access, Call, Provider, build_request};
+use sealpost::provider::{ALL, Call, Provider, ProviderSettings, build_request};
 use sealpost::render::{Draft, Sender};
 use serde_json::{Value as Json, json};
 
@@ -75,9 +75,9 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
 
 /// Returns the MIME message that SES would receive for a frozen body. No call is made.
 fn assemble_mime((body, files): (String, Vec<Bytes>)) -> String {
-    let mut access = Access {
+    let mut access = ProviderSettings {
         url: "https://ses.example".to_owned(),
-        ..Access::default()
+        ..ProviderSettings::default()
     };
     access
         .others

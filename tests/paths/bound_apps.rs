@@ -111,7 +111,7 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
             // Submit mails through every endpoint with the token, and note their ids and their number.
             let first = submit_all(&world).await;
             let count = mail_count(&world).await;
-            let app = world.config.producers.all()[0].name.clone();
+            let app = world.config.app_tokens.all()[0].name.clone();
             let rules = format!("{app}: {after}");
             world.config = config_with(&[
                 ("BINDING_APPS", &app),

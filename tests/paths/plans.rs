@@ -657,8 +657,8 @@ impl Tour {
         let database = self.world.database();
         let now = self.world.clock.now();
         samples::since(database, now).await.expect("read");
-        once::end(database, "over", now).await.expect("written");
-        assert_eq!(once::is_over(database, "over").await, Ok(true));
+        once::mark_used(database, "over", now).await.expect("written");
+        assert_eq!(once::is_used(database, "over").await, Ok(true));
         // Only a Durable Object prunes early, so call it directly, with a cut-off older than every mail.
         assert_eq!(
             prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,

@@ -7,7 +7,7 @@ use comfy_table::presets::NOTHING;
 use comfy_table::{ContentArrangement, Table};
 
 use super::show::printable;
-use sealpost::operate::catalogue::{self, place};
+use sealpost::operate::catalogue::{self, sort_key};
 
 /// A name and its value as text.
 pub(super) type Field = (String, String);
@@ -49,7 +49,7 @@ fn table(entries: &[Vec<Field>]) -> Table {
     let all = entries.iter().flatten().map(|(name, _)| name.as_str());
     let mut names: Vec<&str> = all.filter(|name| seen.insert(*name)).collect();
     // `place` gives a field's rank in the standard column order.
-    names.sort_unstable_by_key(|name| place(name));
+    names.sort_unstable_by_key(|name| sort_key(name));
     let mut table = Table::new();
     table
         .load_style(NOTHING)

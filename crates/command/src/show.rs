@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use serde_json::{Map, Value};
 
 use super::layout::{self, Field, label};
-use sealpost::operate::catalogue::{is_identifying, place};
+use sealpost::operate::catalogue::{is_identifying, sort_key};
 
 /// A response's main list, which is printed without a heading.
 const ITEMS: &str = "items";
@@ -77,7 +77,7 @@ impl<'a> Object<'a> {
         // `place` is a field's rank in the display order, in which identifying fields come first.
         object
             .fields
-            .sort_by(|(one, _), (other, _)| place(one).cmp(&place(other)));
+            .sort_by(|(one, _), (other, _)| sort_key(one).cmp(&sort_key(other)));
         object
     }
 

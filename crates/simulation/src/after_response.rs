@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use sealpost::config::Config;
-use sealpost::db::publish::{InlineSend, Reservation};
+use sealpost::db::publish::{InlineSend, MailToPublish};
 use sealpost::pipeline::after_intake::publish_and_send;
 
 use super::choices::Subject;
@@ -16,7 +16,7 @@ const AFTER_THE_RESPONSE_MS: i64 = 30_000;
 /// About how long sending one mail takes, including its database writes, in ms.
 const SENDING_MS: u32 = 200;
 
-pub async fn send_or_queue(worker: &Worker, config: &Config, mails: &[Reservation]) {
+pub async fn send_or_queue(worker: &Worker, config: &Config, mails: &[MailToPublish]) {
     let sends_inline = mails.iter().any(|mail| mail.inline_send != InlineSend::None);
     let _timer = sends_inline.then(|| start_kill_timer(&worker.sim));
     publish_and_send(worker, &worker.broker(), config, mails).await;

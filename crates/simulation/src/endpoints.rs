@@ -9,7 +9,7 @@ use std::rc::Rc;
 use sealpost::http::Request;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::provider_events::consume_events;
-use sealpost::pipeline::relay::sweep;
+use sealpost::pipeline::relay::publish_due;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_in_memory::respond_whole;
 use serde_json::Value as Json;
@@ -169,10 +169,10 @@ async fn handle_http(worker: &Worker, instance: Instance, sim_request: &SimReque
     if starts_webhook {
         apps::start_webhook(&worker.sim);
     }
-    if response.sweeps {
+    if response.publishes_due {
         // A sweep queues the mails that are due. That is normally done by the relay (the cron job), so it runs in that
         // role and the relay's invariants apply.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);
-        sweep(&relay, &relay.broker(), &relay.config()).await;
+        publish_due(&relay, &relay.broker(), &relay.config()).await;
     }
 }

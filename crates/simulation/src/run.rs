@@ -234,7 +234,7 @@ fn after_retention(sim: &Rc<Sim>) {
     run_one_tick(sim);
     for id in sim.oracle.rows().keys() {
         // No delay, and no earlier deliveries.
-        sim.main.put(sim, Envelope::to_row(id).to_body(), 0, 0);
+        sim.main.put(sim, Envelope::for_mail(id).to_body(), 0, 0);
     }
     callers::repeat_everything(sim);
     run_until(sim, sim.now() + 10 * schedule::TICK_MS);

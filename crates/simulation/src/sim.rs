@@ -328,7 +328,7 @@ fn oracle_for(setting: &Setting) -> Oracle {
             .providers
             .accounts
             .iter()
-            .map(|one| (one.provider, ms(one.window.usable())))
+            .map(|one| (one.provider, ms(one.key_lifetime.usable())))
             .collect(),
         at_least_once_families: setting.fallback.routes.at_least_once_families(),
         skew_ms: ms(timing.skew),

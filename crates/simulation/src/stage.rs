@@ -114,7 +114,7 @@ impl Stage {
     fn messages(&self, numbers: &[usize], others: &[&str]) -> Vec<Message> {
         let envelopes = numbers
             .iter()
-            .map(|number| Envelope::to_row(&self.row(*number).id).to_body());
+            .map(|number| Envelope::for_mail(&self.row(*number).id).to_body());
         envelopes
             .chain(others.iter().map(|body| (*body).to_owned()))
             .map(|body| Message::new(body, Millis::new(self.sim.now())))

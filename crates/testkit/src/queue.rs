@@ -15,7 +15,7 @@ use super::world::TestWorld;
 
 /// The body of the queue message for the mail with this id.
 pub fn queue_message_for(id: &str) -> String {
-    Envelope::to_row(id).to_body()
+    Envelope::for_mail(id).to_body()
 }
 
 #[derive(Default)]

@@ -6,7 +6,7 @@ use std::time::Duration;
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::after_intake::publish_and_send;
-use sealpost::pipeline::relay::sweep;
+use sealpost::pipeline::relay::publish_due;
 use sealpost_in_memory::respond_whole;
 use serde_json::{Value as Json, json};
 
@@ -38,8 +38,8 @@ impl TestWorld {
             publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
         }
         // The request made waiting mails due, for example by ending a pause. The sweep queues them.
-        if response.sweeps {
-            sweep(self, &self.broker, &self.config).await;
+        if response.publishes_due {
+            publish_due(self, &self.broker, &self.config).await;
         }
     }
 

@@ -31,7 +31,7 @@ impl TestWorld {
             alone: false,
             batch_families: &self.config.batch_families(),
         };
-        let claimed = claim(self.database(), &request, self.config.program()).await;
+        let claimed = claim(self.database(), &request, self.config.send_settings()).await;
         let mails = claimed.expect("the claim has an answer").mails;
         mails.into_iter().map(|mail| mail.id).collect()
     }

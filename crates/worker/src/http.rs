@@ -16,7 +16,7 @@ use sealpost::api::{Body, file_key, not_configured, respond, with_body};
 use sealpost::http::{RawBody, Request, Response};
 use sealpost::mail::message::attachment::FileContent;
 use sealpost::pipeline::after_intake::publish_and_send;
-use sealpost::pipeline::relay::sweep;
+use sealpost::pipeline::relay::publish_due;
 
 /// Responds to a request. New mails are queued or sent in the background, after the response. `bound_app` is the app's
 /// name if the request came through a service binding.
@@ -103,18 +103,18 @@ pub(super) async fn handle(
     }
 
     // The work after the response: queue or send the new mails, deliver events to the app, and queue the existing mails
-    // that this request made due (a sweep).
-    let (starts_webhook, sweeps) = (response.starts_webhook(&method), response.sweeps);
+    // that this request made due.
+    let (starts_webhook, publishes_due) = (response.starts_webhook(&method), response.publishes_due);
     let to_publish = core::mem::take(&mut response.to_publish);
-    if sweeps || starts_webhook || !to_publish.is_empty() {
+    if publishes_due || starts_webhook || !to_publish.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::new(&env);
             publish_and_send(&world, &broker, &config, &to_publish).await;
             if starts_webhook {
                 webhook::start(&config, &env, &context_handle).await;
             }
-            if sweeps {
-                sweep(&world, &broker, &config).await;
+            if publishes_due {
+                publish_due(&world, &broker, &config).await;
             }
         });
     }

@@ -19,7 +19,7 @@ use sealpost::mail::proof::frozen::Assembled;
 use sealpost::ports::handover::Handover;
 use sealpost::ports::proxy::{Proxy, ProxyRequest, ProxyResponse};
 use sealpost::ports::{CallResult, Clock as _, LookUp, MailRequest, Mailer};
-use sealpost::provider::{self, Access, Call, smtp};
+use sealpost::provider::{self, Call, ProviderSettings, smtp};
 
 /// The size limit for a provider's response. A real one has a few hundred bytes.
 const PROVIDER_RESPONSE_BYTES_MAX: usize = 64 * 1024;
@@ -43,7 +43,7 @@ pub(super) struct DatabaseServer {
 /// Calls the mail providers: over HTTP, by SMTP, or through a binding of this Worker.
 pub(super) struct ProviderMailer {
     /// Each provider's credentials, by its name.
-    pub(super) access: BTreeMap<&'static str, Access>,
+    pub(super) access: BTreeMap<&'static str, ProviderSettings>,
     pub(super) bindings: Env,
     pub(super) smtp: smtp::Client<EdgeSockets>,
     pub(super) timeout: Duration,

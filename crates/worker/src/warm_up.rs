@@ -71,7 +71,7 @@ pub(super) fn run() {
     }
     // The same for the queue consumer, the cron handler, and the parsing of a response to one SQL statement.
     let message = ReceivedMessage {
-        body: Some(Envelope::to_row("em_000000000000000000000000").to_body()),
+        body: Some(Envelope::for_mail("em_000000000000000000000000").to_body()),
         attempts: 1,
     };
     black_box(consume(&world, &config, &[message]).now_or_never());

@@ -195,7 +195,7 @@ pub(super) async fn respond<W: World>(
     let mut response = Response::json(200, ()).uncached();
     response.body = result.map_err(explain_guard)?;
     // If the step has opened the database, a *sweep* after the response queues the mails that became due meanwhile.
-    response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
+    response.publishes_due = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
 }
 

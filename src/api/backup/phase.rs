@@ -16,7 +16,7 @@
 //! - `any_…`, after the old database was lost: some backup must be restored first.
 //! - `none_…`, after `deploy --leave-mails`: nothing is restored. Such an id is called a *marker*.
 //!
-//! The variable stays set afterwards, so the database lists the ids that it has handled in `State::outdated_backups`.
+//! The variable stays set afterwards, so the database lists the ids that it has handled in `State::open_since_ids`.
 
 use serde::Serialize;
 
@@ -98,7 +98,7 @@ impl DatabaseView<'_> {
 
     /// Whether the database is open, and was last opened with this backup.
     pub(super) fn has_finished_restore_of(&self, backup_id: &String) -> bool {
-        !self.is_restoring() && !self.state.is_closed && self.state.outdated_backups.last() == Some(backup_id)
+        !self.is_restoring() && !self.state.is_closed && self.state.open_since_ids.last() == Some(backup_id)
     }
 
     /// Whether the database has no data, and no restore is running or awaited.
@@ -117,7 +117,7 @@ impl DatabaseView<'_> {
 
     /// Whether the database has been open since this backup or marker, which is then outdated.
     pub(super) fn was_open_since(&self, id: &String) -> bool {
-        self.state.outdated_backups.contains(id)
+        self.state.open_since_ids.contains(id)
     }
 
     /// The backup that must still be restored before this version accepts mail.

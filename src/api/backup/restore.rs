@@ -127,7 +127,7 @@ impl<D: Database> Step<'_, D> {
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
         // Once mail is accepted again, every backup known so far is outdated. Store their ids, including the id in the
         // setting `AWAITED_BACKUP` (a backup's, or a marker for "no backup"), so that the setting counts as fulfilled.
-        let mut outdated_ids = view.state.outdated_backups.clone();
+        let mut outdated_ids = view.state.open_since_ids.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
         outdated_ids.extend(view.unstored_marker().cloned());
         outdated_ids.extend(view.state.closed_by.clone());

@@ -74,7 +74,7 @@ impl KeyedRequest {
         let recorded_count = mails.len();
         let intents = mails.into_iter().enumerate().map(|(number, mail)| Intent {
             identity: self.numbered_key(number),
-            emails_request: Some(self.hash.clone() + &self.position_suffix(mail.position, recorded_count)),
+            emails_request_hash: Some(self.hash.clone() + &self.position_suffix(mail.position, recorded_count)),
             ..mail.value
         });
         intents.collect()

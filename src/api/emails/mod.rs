@@ -18,7 +18,7 @@ pub(super) use send::BODY_BYTES_MAX;
 
 use crate::config::{App, Config};
 use crate::http::message::{Request, Response};
-use crate::mail::id::as_stored;
+use crate::mail::id::normalise_id;
 use crate::operate::handler::Failure;
 use crate::ports::World;
 
@@ -41,14 +41,15 @@ pub(super) async fn respond<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
-    // The app's mails may be stored under its own name or those of its tokens. `as_stored` puts a UUID in lower case.
+    // The app's mails may be stored under its own name or those of its tokens. `normalise_id` puts a UUID in lower
+    // case.
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
     let response = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
-        Emails::Get(id) => stored::get(world, config, request, names, &as_stored(id)).await,
-        Emails::Update(id) => stored::update(world, config, request, names, &as_stored(id)).await,
-        Emails::Cancel(id) => stored::cancel(world, names, &as_stored(id)).await,
+        Emails::Get(id) => stored::get(world, config, request, names, &normalise_id(id)).await,
+        Emails::Update(id) => stored::update(world, config, request, names, &normalise_id(id)).await,
+        Emails::Cancel(id) => stored::cancel(world, names, &normalise_id(id)).await,
     };
     Ok(response?.uncached())
 }

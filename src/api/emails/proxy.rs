@@ -23,7 +23,7 @@ use crate::ports::proxy::{Proxy as _, ProxyRequest, ProxyResponse};
 use crate::ports::{Clock as _, Log as _, World};
 use crate::provider::resend::Resend;
 use crate::provider::resend::areas::Target;
-use crate::provider::{Access, Provider as _};
+use crate::provider::{Provider as _, ProviderSettings};
 
 /// The methods that are passed on.
 const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
@@ -71,7 +71,7 @@ fn allowed<'a>(
     config: &'a Config,
     request: &Request<'_>,
     target: Target<'a>,
-) -> Result<(&'a Access, &'a str), Response> {
+) -> Result<(&'a ProviderSettings, &'a str), Response> {
     // `Target` classifies the path: it is either never proxied, or lies in an *area* of Resend's API, such as
     // `contacts`, that an app can be granted.
     let api_path = match target {
@@ -95,9 +95,9 @@ fn allowed<'a>(
         let detail = "Set Sealpost's secret RESEND_ACCOUNT_KEY to a key of Resend with full access.";
         return Err(Response::problem(RefusalCode::ResendKeyMissing, detail));
     };
-    // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list (`config.allowed`)
+    // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list
     // and the app's daily limit (`per_day`).
-    if config.allowed.is_some() && api_path.may_send(request.method) {
+    if config.allowed_recipients.is_some() && api_path.may_send(request.method) {
         let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
     }

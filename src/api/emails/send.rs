@@ -15,7 +15,7 @@ use super::translate::outline::family_of;
 use super::translate::{intent_of, with_resend_field_names};
 use crate::api::refusals::{BodyLayout, code_of, count_refused_mails};
 use crate::config::Config;
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
 use crate::mail::codes::FieldCode;
@@ -156,7 +156,7 @@ fn translate<W: World>(
     let checks = Checks {
         families: &Families::of(world, config),
         uploads: request.uploads,
-        emails_request: Some(&keyed_request.hash),
+        emails_request_hash: Some(&keyed_request.hash),
     };
     let mut translated = Translated::default();
     for (position, mail) in mails.into_iter().enumerate() {
@@ -197,7 +197,7 @@ async fn record_or_find_earlier<W: World>(
     keyed_request: &KeyedRequest,
     mails: &mut Translated,
     mode: Mode,
-) -> Result<(Vec<AtPosition<EmailId>>, Vec<Reservation>), IntakeError> {
+) -> Result<(Vec<AtPosition<EmailId>>, Vec<MailToPublish>), IntakeError> {
     let is_permissive = mode == Mode::PermissiveBatch;
     // An earlier request's mails may have to be matched to their positions by recipient. Accepted mails come first, so
     // they are preferred if several have the same recipient.

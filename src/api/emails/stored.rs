@@ -15,7 +15,7 @@ use crate::db::intake::origin::{Origin, origin};
 use crate::http::message::{Request, Response};
 use crate::http::responses::{Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::as_stored;
+use crate::mail::id::normalise_id;
 use crate::mail::sorting::Gather as _;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -70,7 +70,7 @@ pub(super) async fn list<W: World>(
         Some(Ok(limit @ 1..=LIMIT_MAX)) => limit,
         Some(_) => return Err(invalid_query().into()),
     };
-    let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| as_stored(&id)));
+    let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| normalise_id(&id)));
     let cursor = match (&after, &before) {
         (after, None) => Cursor::OlderThan(after.as_deref()),
         (None, Some(before)) => Cursor::NewerThan(before),
@@ -120,7 +120,7 @@ pub(super) async fn update<W: World>(
     Ok(match rescheduled {
         Ok(true) => Response {
             // If the mail is due now, a sweep queues it right after the response, instead of at the next scheduled run.
-            sweeps: at <= now,
+            publishes_due: at <= now,
             ..Response::json(200, ChangedEmail { object: "email", id })
         },
         Ok(false) => Response::problem(
@@ -177,8 +177,8 @@ fn to_resend_email<'a>(
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,
-        // `told_id` is the mail's own id, or that of a copy that an operator sent in its place.
-        message_id: view.message_id(&email.told_id),
+        // `reported_id` is the mail's own id, or that of a copy that an operator sent in its place.
+        message_id: view.message_id(&email.reported_id),
         from,
         to: Some(to),
         cc: or_null(cc),

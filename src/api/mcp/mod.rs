@@ -252,7 +252,7 @@ fn tool_result(response: Response) -> Response {
     });
     Response {
         to_publish: response.to_publish,
-        sweeps: response.sweeps,
+        publishes_due: response.publishes_due,
         ..Response::json(200, result)
     }
 }

@@ -100,8 +100,8 @@ pub async fn lease(
         window = WINDOW_ROWS,
         endpoints = json(&endpoint_names),
         // The events of isolated apps never go to the endpoint that the other apps share.
-        kept_apart = json(&config.isolated_app_names()),
-        apps = json(&Vec::from_iter(config.producers.names()))
+        isolated_apps = json(&config.isolated_app_names()),
+        apps = json(&Vec::from_iter(config.app_tokens.names()))
     ));
     let has_more_events = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
@@ -210,7 +210,7 @@ pub async fn retry(
     ));
     // Record the operation in the operator log.
     transaction.add(query!(
-        "app_events/retry_line",
+        "app_events/log_retry",
         now = by.now,
         operator = by.operator,
         subject = outbox_id.unwrap_or("*"),

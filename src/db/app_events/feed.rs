@@ -23,13 +23,13 @@ pub struct FeedRequest<'a> {
     /// The maximum number of events to return.
     pub limit: usize,
     /// Set if the calling app may see only its own mails: the names under which those are stored.
-    pub owner: Option<&'a [String]>,
+    pub isolated_caller: Option<&'a [String]>,
     /// Set if the calling app is restricted to some families (kinds of mail).
     pub families: Option<&'a [String]>,
     /// The names and token ids of the isolated apps, whose events are hidden from all other callers.
-    pub kept_apart: &'a [String],
+    pub isolated_apps: &'a [String],
     /// The current names of all apps. A mail stored under any other name may belong to an isolated app that was
-    /// renamed, so its token ids are checked against `kept_apart`.
+    /// renamed, so its token ids are checked against `isolated_apps`.
     pub apps: &'a [&'a str],
     /// Events before this time are past their retention period.
     pub kept_since: Millis,
@@ -91,9 +91,9 @@ async fn read_in(
         "app_events/feed",
         after = request.after,
         window = WINDOW_ROWS,
-        owner = json(&request.owner),
+        isolated_caller = json(&request.isolated_caller),
         families = json(&request.families.unwrap_or_default()),
-        kept_apart = json(&request.kept_apart),
+        isolated_apps = json(&request.isolated_apps),
         apps = json(&request.apps),
         rows_max = request.limit,
         content_bytes_max = CONTENT_BYTES_MAX,

@@ -20,7 +20,7 @@ use serde_json::Value as Json;
 use super::read::drop_change_triggers;
 use super::{CLOSED, Job, State, TABLES, Table, serve_from, while_running, while_unchanged};
 use crate::db::lists::{CONTENT_PARAMETERS, lists};
-use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
 use crate::db::relay::delete::create_deletion_index;
@@ -257,7 +257,7 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
 }
 
 /// Opens the database, and writes `backup` and `result` to the operator log. `outdated` is the new list of backups that
-/// are outdated because the database has been open since ([`State::outdated_backups`]).
+/// are outdated because the database has been open since ([`State::open_since_ids`]).
 pub async fn open(
     database: &impl Database,
     state: &State,
@@ -269,6 +269,6 @@ pub async fn open(
     let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.add(serve_from(OPEN));
     transaction.add(query!("backup/opened", restored = json(&outdated)));
-    transaction.add(line(by, "restored", backup, result));
+    transaction.add(log_entry(by, "restored", backup, result));
     transaction.run(database).await.map(drop)
 }

@@ -15,7 +15,7 @@ mod tables;
 
 pub use tables::{TABLES, Table};
 
-use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{FromRow, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
@@ -61,7 +61,7 @@ pub struct State {
     /// An id stands for a backup that was taken or restored, for a deployment that awaited a backup (`AWAITED_BACKUP`),
     /// or for one that started without a backup (see `store_marker`). They share a list because the same test applies
     /// to each: if it is listed, the database has been in use since, so the backup is outdated or the wait is over.
-    pub outdated_backups: Vec<String>,
+    pub open_since_ids: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
     /// The definitions of the triggers that a restore has dropped.
@@ -70,7 +70,7 @@ pub struct State {
 // Reads each field from the column of the same name, or from the one that is given.
 row!(State {
     version, created_at, holds_data, holds_files, is_closed, is_paused, closed_by,
-    restoring_from = "loading", outdated_backups = "restored", moves, triggers,
+    restoring_from = "loading", open_since_ids = "restored", moves, triggers,
 });
 
 /// Reads the database's state.
@@ -131,7 +131,7 @@ fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
             "backup/is_as_read",
             closed_by = state.closed_by.as_ref(),
             loading = state.restoring_from.as_ref(),
-            restored = json(&state.outdated_backups),
+            restored = json(&state.open_since_ids),
             moves = json(&state.moves)
         ),
     );
@@ -142,7 +142,7 @@ fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
 fn close_database(transaction: &mut TransactionBuilder, backup: &str, by: &Attribution<'_>) {
     transaction.add(serve_from(CLOSED));
     transaction.add(query!("backup/closed_by", backup));
-    transaction.add(line(by, "backed_up", backup, "closed"));
+    transaction.add(log_entry(by, "backed_up", backup, "closed"));
 }
 
 /// The statement that opens or closes the database, by setting the lowest schema version that may write to it.
@@ -150,7 +150,7 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Records that the database was open under this deployment, by adding `marker` to `outdated_backups`. Call it before
+/// Records that the database was open under this deployment, by adding `marker` to `open_since_ids`. Call it before
 /// closing the database, so that the deployment may reopen it.
 ///
 /// The marker is a random id that a Worker gets from `deploy --leave-mails`, which switches databases without a backup.
@@ -160,7 +160,7 @@ fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Opt
     if let Some(marker) = marker
         && !state.is_closed
     {
-        let outdated = Vec::from_iter(state.outdated_backups.iter().chain([marker]));
+        let outdated = Vec::from_iter(state.open_since_ids.iter().chain([marker]));
         transaction.add(query!("backup/opened", restored = json(&outdated)));
     }
 }

@@ -15,7 +15,7 @@ use libsql::Value;
 use super::{
     Job, REPLACED, State, TABLES, Table, close_database, read_as_stored, store_marker, while_running, while_unchanged,
 };
-use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_rows};
@@ -50,7 +50,7 @@ pub async fn begin(
     store_marker(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup, now = by.now));
-    transaction.add(line(by, "backed_up", backup, "begun"));
+    transaction.add(log_entry(by, "backed_up", backup, "begun"));
     for table in Table::of_schema(state.version) {
         for (event, row_prefixes) in EVENTS {
             transaction.add(change_trigger(table, event, row_prefixes));
@@ -252,7 +252,7 @@ pub async fn end(
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_running(Job::Backup, backup);
     if let Some(by) = saved_by {
-        transaction.add(line(by, "backed_up", backup, "saved"));
+        transaction.add(log_entry(by, "backed_up", backup, "saved"));
     }
     drop_change_triggers(&mut transaction);
     // NULL records that no backup is running. The guard `REPLACED` fails if this one had already ended, which is fine.

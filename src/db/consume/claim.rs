@@ -15,8 +15,8 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::daily::DailyLimit;
-use crate::mail::facts::{Conditions, Mail, Program};
-use crate::mail::findings::Streak;
+use crate::mail::facts::{Conditions, Mail, SendSettings};
+use crate::mail::pause_changes::Streak;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
@@ -131,14 +131,14 @@ pub struct Claimed<'a> {
 
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
 ///
-/// `program` is the deployed configuration. Its `isolated_crashes_max` is how often a mail may crash a consumer on its
+/// `settings` is the deployed configuration. Its `isolated_crashes_max` is how often a mail may crash a consumer on its
 /// own before it is set aside.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
 pub async fn claim<'a>(
     database: &impl Database,
     request: &ClaimRequest<'_>,
-    program: Program<'a>,
+    settings: SendSettings<'a>,
 ) -> Result<Claimed<'a>, DatabaseError> {
     let ClaimRequest {
         ids,
@@ -154,10 +154,10 @@ pub async fn claim<'a>(
         slot_by,
         daily_limits,
     } = *request;
-    let isolated_crashes_max = program.isolated_crashes_max;
+    let isolated_crashes_max = settings.isolated_crashes_max;
     // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
-    let lanes: Vec<String> = program.providers.open().flat_map(buckets_of_provider).collect();
+    let lanes: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
@@ -187,7 +187,7 @@ pub async fn claim<'a>(
     // Read the claimed mails with their pauses and suppressions. The token selects them, so the list of ids is empty.
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
-    let (mails, mut conditions) = facts.read(&results, program)?;
+    let (mails, mut conditions) = facts.read(&results, settings)?;
     // For a bulk mail, arriving from the queue proves that its turn under the rate limit has come.
     conditions.is_dequeued = true;
     let buckets = results.all(&buckets)?;

@@ -20,8 +20,8 @@ use crate::db::lists::lists;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::daily::{DailyLimit, Place};
-use crate::mail::findings::Findings;
+use crate::mail::daily::{DailyLimit, QuotaPosition};
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
@@ -69,7 +69,7 @@ pub struct OpeningMail<'a> {
     pub left_out: &'a [usize],
     /// Its position in its app's daily quota (`per_day`), if it has to be counted.
     #[serde(skip)]
-    pub place: Option<Place>,
+    pub quota_position: Option<QuotaPosition>,
     /// How many recipients it counts as towards `per_day`.
     #[serde(skip)]
     pub recipients: i64,
@@ -100,7 +100,7 @@ pub struct OpenRequest<'a> {
     /// The state changes to write for mails that are not in `openings`, including the outcomes of earlier calls.
     pub changes: &'a [Change],
     /// The changes to pauses and to counts of refusals that those calls have led to.
-    pub findings: &'a Findings,
+    pub pause_changes: &'a PauseChanges,
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
     /// The apps that have `per_day`.
@@ -125,7 +125,7 @@ pub struct OpenedAttempt {
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// The result of writing `OpenRequest::changes` and `OpenRequest::findings`.
+    /// The result of writing `OpenRequest::changes` and `OpenRequest::pause_changes`.
     pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
     pub states: Vec<MailState>,
@@ -168,7 +168,7 @@ impl OpenRequest<'_> {
         json(&items)
     }
 
-    /// The slots that the calls take, as JSON for the SQL parameter `:takes`. Each identifies its call by the attempt
+    /// The slots that the calls take, as JSON for the SQL parameter `:slots`. Each identifies its call by the attempt
     /// of the call's first mail.
     fn slots_as_json(&self) -> Value {
         #[derive(Serialize)]
@@ -211,7 +211,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         probe_ends,
         provider_scope,
         changes,
-        findings,
+        pause_changes,
         openings,
         daily_limits,
         probed_pauses,
@@ -231,7 +231,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
-    let mut outcomes = SettleStatements::add(&mut transaction, token, now, changes, findings);
+    let mut outcomes = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
     transaction.add(query!("consume/freeze", mails = &mails, token, now, provider_scope));
     for bodies in bodies {
         transaction.add(query!(
@@ -254,13 +254,13 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     transaction.add(query!(
         "consume/open_attempts",
         mails = &mails,
-        takes = &slots,
+        slots = &slots,
         token,
         now,
         latest
     ));
     if openings.iter().any(|opening| !opening.slots.is_empty()) {
-        transaction.add(query!("consume/take_slots", takes = slots));
+        transaction.add(query!("consume/take_slots", slots));
     }
     daily::count(&mut transaction, daily_limits, all_mails);
     let attempts = transaction.fetch(query!("consume/opened", mails, token));

@@ -15,7 +15,7 @@ use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::db::waits::doubling_waits;
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
-use crate::mail::findings::{Findings, NewPause};
+use crate::mail::pause_changes::{NewPause, PauseChanges};
 use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
@@ -32,7 +32,7 @@ pub struct Settled {
     pub alarms: Vec<ActiveAlarm>,
 }
 
-/// Writes the mails' new states, and the `findings`: the pauses and runs of refusals that the responses led to.
+/// Writes the mails' new states, and the `pause_changes`: the pauses and runs of refusals that the responses led to.
 ///
 /// `token` identifies the caller's lock on its mails and probes.
 ///
@@ -45,10 +45,10 @@ pub async fn settle(
     token: &str,
     now: Millis,
     changes: &[Change],
-    findings: &Findings,
+    pause_changes: &PauseChanges,
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::EvenIfOverloaded);
-    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, findings);
+    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
     settlement.wake(&mut transaction, now);
     settlement.read(&transaction.run(database).await?, now)
 }
@@ -71,14 +71,14 @@ impl SettleStatements {
         token: &str,
         now: Millis,
         changes: &[Change],
-        findings: &Findings,
+        pause_changes: &PauseChanges,
     ) -> Self {
-        let Findings {
+        let PauseChanges {
             probed,
             ended,
             pauses,
             streaks,
-        } = findings;
+        } = pause_changes;
         let states = change::add(transaction, token, now, changes);
         // A streak counts a provider's unexplained refusals in a row. `None` ends it.
         for (provider, streak) in streaks {
@@ -173,7 +173,7 @@ pub struct HealthCheck {
     /// Its scope.
     pub scope: String,
     /// Whether a successful check proves that the cause of the pause is gone.
-    pub is_proof: bool,
+    pub can_end_pause: bool,
 }
 
 /// Reserves the right to check each provider whose pause has expired. Safe to repeat: a second run finds the

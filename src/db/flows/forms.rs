@@ -107,7 +107,7 @@ pub async fn submit(
     // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // Variants of one address, such as `Ada+news@example.com` and `ada@example.com`, share one limit.
-    let person = submission.email.counted_as();
+    let person = submission.email.without_tag_and_dots();
     // `Recording` begins the transaction, adds the statements that insert the mails, and commits.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
@@ -175,7 +175,7 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
 }
 
 /// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
-/// `hash_input` is the address in lower case.
+/// `lowercase` is the address in lower case.
 fn insert_lead(submission: &Submission<'_>) -> Statement {
     let (is_lead, organisation, phone) = match submission.record {
         BusinessRecord::Lead { organisation, phone } => (true, organisation, phone),
@@ -183,7 +183,7 @@ fn insert_lead(submission: &Submission<'_>) -> Statement {
     };
     query!(
         "flows/lead",
-        email = submission.email.hash_input(),
+        email = submission.email.lowercase(),
         name = submission.name,
         organisation,
         phone,
@@ -196,7 +196,7 @@ fn insert_lead(submission: &Submission<'_>) -> Statement {
 /// The statement that stores the form's application or pledge. A pledge finds its mail by the deduplication key.
 fn insert_application_or_pledge(submission: &Submission<'_>, intents: &[NewIntent]) -> Option<Statement> {
     let Submission { id, name, now, .. } = *submission;
-    let email = submission.email.hash_input();
+    let email = submission.email.lowercase();
     match submission.record {
         BusinessRecord::Lead { .. } => None,
         BusinessRecord::Application { programme, message } => {

@@ -155,13 +155,13 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// Reads one invitation, for the page behind its link. If `owner` lists an app's names, other apps' invitations are not
-/// found.
+/// Reads one invitation, for the page behind its link. If `isolated_caller` lists an app's names, other apps'
+/// invitations are not found.
 pub async fn invitation(
     database: &impl Database,
     id: &str,
-    owner: Option<&[String]>,
+    isolated_caller: Option<&[String]>,
 ) -> Result<Option<Invitation>, DatabaseError> {
-    let statement = query!("flows/invitation", id, owner = json(&owner));
+    let statement = query!("flows/invitation", id, isolated_caller = json(&isolated_caller));
     read_first(database, statement).await
 }

@@ -16,9 +16,9 @@ WHERE id IN (
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
   WHERE
-    -- Several mails can share one batch request to the provider. {may_end_alone} is false if such a request may have
-    -- been accepted. Otherwise this mail can be canceled, and the others get a new request.
-    {may_end_alone}
+    -- Several mails can share one batch request to the provider. {is_in_no_batch_in_doubt} is false if such a request
+    -- may have been accepted. Otherwise this mail can be canceled, and the others get a new request.
+    {is_in_no_batch_in_doubt}
     -- An unfinished mail (`relay_at` is set) is canceled only if no Worker has it locked for sending.
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
 )

@@ -17,6 +17,6 @@ o.id, reported.family, reported.template, reported.template_version, reported.re
     WHERE addressee.outbox_id = reported.id AND addressee.position = j.value
   )
 ) AS left_out,
-reported.status, reported.cause, reported.delivery, o.created_at, o.not_before, reported.id AS told_id,
+reported.status, reported.cause, reported.delivery, o.created_at, o.not_before, reported.id AS reported_id,
 -- min() prefers 'clicked' to 'opened'.
 (SELECT min(r.news) FROM receipts r WHERE r.outbox_id = reported.id AND r.news IN ('clicked', 'opened')) AS engagement

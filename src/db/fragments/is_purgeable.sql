@@ -4,6 +4,6 @@
   status IN ('pending', 'enqueued', 'retry', 'dead_letter')
   -- `doubts` counts the attempts that the provider may have accepted.
   AND doubts = 0
-  -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
-  AND {may_end_alone}
+  -- {is_in_no_batch_in_doubt} is true unless the mail is in a batch request that the provider may have accepted.
+  AND {is_in_no_batch_in_doubt}
 )

@@ -9,8 +9,8 @@ mail (id) AS (
   UNION
   SELECT related.id
   FROM outbox o
-  -- {belongs_to_id} is true if `related` is `o` or one of its replacements.
-  CROSS JOIN outbox related ON {belongs_to_id}
+  -- {is_self_or_replacement} is true if `related` is `o` or one of its replacements.
+  CROSS JOIN outbox related ON {is_self_or_replacement}
   WHERE o.id = :id
     AND (
       -- The app (the "producer") is canceling, which always covers B.

@@ -1,13 +1,13 @@
 -- A SELECT from its FROM on: the next mails that `sealpost try-now` makes due. They wait for their next attempt, and
 -- pass the operator's filters by :family (kind of mail) and :ids.
 --
--- Mails scheduled for later (`not_before`) are skipped. So are those whose reason for waiting is in :kept_back, because
--- they would only have to wait again.
+-- Mails scheduled for later (`not_before`) are skipped. So are those whose reason for waiting is in
+-- :deliberate_wait_causes, because they would only have to wait again.
 FROM outbox INDEXED BY outbox_tries
 WHERE status = 'retry'
   AND next_attempt_at > :now
   AND coalesce(not_before, 0) <= :now
-  AND cause NOT IN (SELECT value FROM json_each(:kept_back))
+  AND cause NOT IN (SELECT value FROM json_each(:deliberate_wait_causes))
   AND (:family IS NULL OR family = :family)
   AND (:ids IS NULL OR id IN (SELECT value FROM json_each(:ids)))
 ORDER BY next_attempt_at

@@ -3,8 +3,9 @@
 -- Example: an app sends Ann the code 1234 under the deduplication key `signup-7`, and then submits a correction `j`
 -- under that key. If Ann has got or may still get the first mail, the correction must have the same code.
 --
--- `facts` lists the hashes of the key, `letter_secrets` maps them to mails, and `letters` holds each mail's content.
-FROM json_each(j.value, '$.facts') h
+-- `secret_lookup_keys` lists the hashes of the key, `letter_secrets` maps them to mails, and `letters` holds each
+-- mail's content.
+FROM json_each(j.value, '$.secret_lookup_keys') h
 JOIN letter_secrets secret_link ON secret_link.fact = h.value
 JOIN letters l ON l.outbox_id = secret_link.outbox_id
 JOIN outbox o ON o.id = secret_link.outbox_id

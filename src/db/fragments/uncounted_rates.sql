@@ -27,9 +27,9 @@ FROM (
     iif(e.cause = 'accepted', max(0, o.settled_at - max(o.created_at, coalesce(o.not_before, 0))), NULL) AS ms
   FROM events e
   CROSS JOIN outbox o ON o.id = e.outbox_id
-  -- {counted_events} is the `seq` of the last event that has been counted.
-  WHERE e.seq > {counted_events}
-    AND e.seq <= {counted_events} + :window
+  -- {last_counted_event_seq} is the `seq` of the last event that has been counted.
+  WHERE e.seq > {last_counted_event_seq}
+    AND e.seq <= {last_counted_event_seq} + :window
     AND e.to_status = 'sent'
     AND (
       -- Either the mail has just become `sent`, or the provider has reported on its delivery.

@@ -15,8 +15,8 @@ CASE
   -- Its content, in `letters`, has been deleted.
   WHEN NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id) THEN 'letter_gone'
   -- The provider may have accepted it after all: it failed only by an operator's judgement, or it is part of a batch
-  -- request that may have been accepted (NOT {may_end_alone}).
-  WHEN o.cause = 'verdict_not_sent' OR NOT {may_end_alone} THEN 'was_unknown'
+  -- request that may have been accepted (NOT {is_in_no_batch_in_doubt}).
+  WHEN o.cause = 'verdict_not_sent' OR NOT {is_in_no_batch_in_doubt} THEN 'was_unknown'
   -- Another mail has taken its place. Either an operator made a copy, and no operator has canceled that.
   WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND +cause <> 'canceled_by_operator')
     -- Or a mail with the same label is waiting or being sent (`relay_at` is set).

@@ -27,7 +27,7 @@ pub struct Former {
     /// For an app with private keys: the keys that the intent would have in the shared space.
     pub shared_keys: Vec<String>,
     /// The earlier values of [`NewIntent::secret_lookup_keys`].
-    pub former_facts: Vec<String>,
+    pub former_secret_lookup_keys: Vec<String>,
     /// The earlier values of [`NewIntent::send_id`], the hash of the `id` that the app gave the intent.
     pub former_send_ids: Vec<String>,
 }
@@ -42,7 +42,6 @@ struct LookupFields<'a> {
     fingerprint_version: u32,
     recipient_hash: &'a str,
     /// The hashes by which a corrected mail finds the one-time codes to repeat.
-    #[serde(rename = "facts")]
     secret_lookup_keys: &'a [String],
     /// The hash of the `id` that the app gave the intent.
     send_id: Option<&'a str>,
@@ -94,9 +93,9 @@ pub(super) fn link_earlier_mails(intents: &[NewIntent]) -> Vec<Statement> {
             owners = owners(intents)
         ));
     }
-    if any_intent_has(|former| &former.former_facts) {
+    if any_intent_has(|former| &former.former_secret_lookup_keys) {
         statements.push(query!(
-            "intake/link_former_facts",
+            "intake/link_former_secret_keys",
             intents = lookup_json(intents),
             owners = owners(intents)
         ));

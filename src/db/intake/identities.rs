@@ -52,7 +52,6 @@ struct WithSendId<'a> {
 #[derive(Serialize)]
 struct WithSecret<'a> {
     /// The hashes by which a corrected version of the mail finds this code or link, in order to repeat it.
-    #[serde(rename = "facts")]
     secret_lookup_keys: &'a [String],
     recipient_hash: &'a str,
     /// The mail's one-time codes and links, as JSON.
@@ -77,7 +76,7 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
         secret: (!intent.secret_lookup_keys.is_empty()).then(|| WithSecret {
             secret_lookup_keys: &intent.secret_lookup_keys,
             recipient_hash: &intent.recipient_hash,
-            secret: intent.secret.as_deref(),
+            secret: intent.secret_content.as_deref(),
         }),
         shadowed: (intent.status == Status::Shadowed).then(|| Shadowed {
             to_hashes: &intent.to_hashes,

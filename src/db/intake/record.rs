@@ -116,11 +116,11 @@ pub struct NewIntent {
     pub send_id: Option<String>,
     /// Hashes of the key without the revision, by which later revisions reuse this mail's one-time codes and links.
     /// Empty if the mail can have none.
-    #[serde(rename = "facts")]
     pub secret_lookup_keys: Vec<String>,
     /// The confidential part of its content (one-time codes and links), as canonical JSON. It is unrelated to the
     /// hashing secrets.
-    pub secret: Option<String>,
+    #[serde(rename = "secret")]
+    pub secret_content: Option<String>,
     /// How many exact copies of this intent follow in the request.
     pub copies: u32,
     /// Whether it is only looked up and never inserted, because an earlier intent of the request has the same key or

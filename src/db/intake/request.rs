@@ -6,7 +6,7 @@ use super::record::{NewIntent, Options, RecordedIntent, Recording};
 use super::revisions::RevisionKey;
 use crate::db::facts::{Holds, HoldsHandle};
 use crate::db::row::text_of;
-use crate::db::shared::{Item, share};
+use crate::db::shared::{Item, run_batched};
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{DatabaseError, Guard};
@@ -65,7 +65,7 @@ impl Item for NewIntent {
         let lists = [
             &self.secret_lookup_keys,
             &former.shared_keys,
-            &former.former_facts,
+            &former.former_secret_lookup_keys,
             &former.former_send_ids,
         ];
         keys.chain(lists.into_iter().flatten())
@@ -88,7 +88,7 @@ impl Item for NewIntent {
 /// If a key is reused for a different mail, [`OTHER_FINGERPRINT`] refuses the transaction.
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
-    // `share` calls this with `intents` alone, or with the joined intents of several requests.
+    // `run_batched` calls this with `intents` alone, or with the joined intents of several requests.
     let run_transaction = async |all_intents: &[NewIntent], now| {
         let options = Options {
             revisions,
@@ -123,7 +123,7 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         let (rows, results) = recording.commit(transaction, world.database()).await?;
         Ok((rows, holds.map(|holds| holds.read(&results)).transpose()?))
     };
-    let shared = share(world, intake.sharing_group(), intents, now, run_transaction).await?;
+    let shared = run_batched(world, intake.sharing_group(), intents, now, run_transaction).await?;
     let (rows, holds) = &*shared.result;
     Ok(Recorded {
         rows: rows_of_request(rows, shared.first, intents.len()),

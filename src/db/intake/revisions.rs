@@ -18,7 +18,7 @@ use crate::ports::database::Statement;
 #[derive(Clone, Debug, Serialize)]
 pub struct RevisionKey {
     /// A number that groups the keys of one fact within a request.
-    pub fact: usize,
+    pub key_group: usize,
     /// The business key of one revision, or a fact key.
     pub key: String,
     /// The id of the HMAC secret with which `key` was hashed. It is set only for a fact key that is to be stored.

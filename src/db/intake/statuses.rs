@@ -30,12 +30,16 @@ pub struct KnownStatus {
 }
 
 /// Reads the states in the order of `ids`, omitting ids that do not exist. If the calling app may see only its own
-/// mails, `owner` lists the names under which those are recorded.
+/// mails, `isolated_caller` lists the names under which those are recorded.
 pub async fn states(
     database: &impl Database,
     ids: &[&str],
-    owner: Option<&[String]>,
+    isolated_caller: Option<&[String]>,
 ) -> Result<Vec<KnownStatus>, DatabaseError> {
-    let statement = query!("intake/statuses", ids = json(&ids), owner = json(&owner));
+    let statement = query!(
+        "intake/statuses",
+        ids = json(&ids),
+        isolated_caller = json(&isolated_caller)
+    );
     read_all(database, statement).await
 }

@@ -64,7 +64,7 @@ pub async fn metrics(database: &impl Database, now: Millis, held: &str) -> Resul
         "monitoring/metrics",
         rows_max = METRIC_ROWS_MAX,
         now,
-        held_families = held
+        is_held_by_family = held
     ));
     let counters = transaction.fetch(query!("monitoring/counters", rows_max = METRIC_ROWS_MAX));
     let rates = transaction.fetch(rates::of_all_days());

@@ -64,7 +64,7 @@ pub async fn cancel_with_copies(
     let canceled = transaction.fetch(query!("operate/canceled", id, now, cause));
     if let Some(by) = by {
         transaction.add(query!(
-            "operate/cancel_line",
+            "operate/log_cancel",
             id,
             now,
             cause,

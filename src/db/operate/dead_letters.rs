@@ -197,7 +197,7 @@ pub async fn retry_dead(
     let list = json(&decisions);
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/retry_dead_lines",
+        "operate/log_retry_dead",
         decisions = &list,
         now = by.now,
         operator = by.operator,

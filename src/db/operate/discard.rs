@@ -26,7 +26,7 @@ pub async fn discard(
     let mut transaction = TransactionBuilder::write();
     // Write the operator log first, while the entry is still open. `parking` is the stored name of the quarantine.
     transaction.add(query!(
-        "operate/discard_line",
+        "operate/log_discard",
         hash,
         now = by.now,
         operator = by.operator,
@@ -76,7 +76,7 @@ pub async fn discard_many(
 ) -> Result<Discarded, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/discard_lines",
+        "operate/log_discard_many",
         source = filter.source,
         reason = filter.reason,
         rows_max,

@@ -4,7 +4,7 @@ use super::inspect::{AttemptRow, IntentRow, attempts_of, intent_of};
 use crate::db::facts::Facts;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::facts::{Conditions, Mail, Program};
+use crate::mail::facts::{Conditions, Mail, SendSettings};
 use crate::mail::wait::Wait;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -25,12 +25,12 @@ pub struct ExplanationData<'a> {
     pub last_wait: Option<String>,
 }
 
-/// Reads all of that data in one transaction. `program` holds the Worker's settings. Returns `None` if there is no such
-/// mail.
+/// Reads all of that data in one transaction. `settings` holds the Worker's settings. Returns `None` if there is no
+/// such mail.
 pub async fn explanation_data<'a>(
     database: &impl Database,
     id: &str,
-    program: Program<'a>,
+    settings: SendSettings<'a>,
 ) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     // `Facts` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
@@ -45,7 +45,7 @@ pub async fn explanation_data<'a>(
         causes = json(&Wait::causes(|_| true))
     ));
     let results = transaction.run(database).await?;
-    let (mails, conditions) = facts.read(&results, program)?;
+    let (mails, conditions) = facts.read(&results, settings)?;
     let Some(mail) = mails.into_iter().next() else {
         return Ok(None);
     };

@@ -6,7 +6,7 @@
 
 use serde_json::Map;
 
-use super::operator_log::{Attribution, line};
+use super::operator_log::{Attribution, log_entry};
 use super::reveal::LISTED_DATA_BYTES_MAX;
 use super::search::{Filter, FoundRow, WINDOW_ROWS};
 use crate::db::query::json;
@@ -34,7 +34,7 @@ pub async fn log_and_bound_scan(
     by: &Attribution<'_>,
 ) -> Result<i64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(line(by, "mails_searched", "mails", "shown"));
+    transaction.add(log_entry(by, "mails_searched", "mails", "shown"));
     let end = transaction.fetch(query!("operate/window_end", before, window = WINDOW_ROWS));
     transaction.run(database).await?.one(&end)
 }

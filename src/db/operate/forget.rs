@@ -12,7 +12,7 @@
 use serde::Serialize;
 
 use super::cancel::BY_OPERATOR;
-use super::operator_log::{Attribution, line};
+use super::operator_log::{Attribution, log_entry};
 use super::reveal::LISTED_DATA_BYTES_MAX;
 use crate::config::policy::Policy;
 use crate::db::query::json;
@@ -159,8 +159,9 @@ pub async fn forget(
     let has_searched_all = search_other_mails(database, person, &mut found).await?;
     let recipient_hash = person.recipient_hash;
     let other_mail_ids = json(&found.mails_to_erase);
-    // `email` is the address in lower case. `counted_as` also drops dots and a `+tag`; forms are stored under it.
-    let (email, counted_as) = (&person.address.hash_input(), &person.address.counted_as());
+    // `email` is the address in lower case. `without_tag_and_dots` also drops dots and a `+tag`; forms are stored under
+    // it.
+    let (email, without_tag_and_dots) = (&person.address.lowercase(), &person.address.without_tag_and_dots());
     let mut transaction = TransactionBuilder::write();
     let stopped = person.cancels_waiting.then(|| {
         transaction.fetch(query!(
@@ -219,17 +220,17 @@ pub async fn forget(
     // Erase the records of web forms and invitations.
     let leads = transaction.fetch(query!("operate/forget_lead", email));
     let invitations = transaction.fetch(query!("operate/forget_invitations", email));
-    let applications = transaction.fetch(query!("operate/forget_applications", email, counted_as));
+    let applications = transaction.fetch(query!("operate/forget_applications", email, without_tag_and_dots));
     let pledges = transaction.fetch(query!(
         "operate/forget_pledges",
         email,
-        counted_as,
+        without_tag_and_dots,
         keeps_pledges = person.keeps_pledges
     ));
     let form_submissions = transaction.fetch(query!(
         "operate/forget_forms",
         email,
-        counted_as,
+        without_tag_and_dots,
         keeps_pledges = person.keeps_pledges
     ));
 
@@ -239,7 +240,7 @@ pub async fn forget(
         naming_mails = &other_mail_ids
     ));
     // Record the operation in the operator log.
-    transaction.add(line(by, "person_forgotten", recipient_hash, "forgotten"));
+    transaction.add(log_entry(by, "person_forgotten", recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
 
     let attachments: Vec<String> = results.all(&attachments)?;
@@ -353,7 +354,7 @@ async fn search_other_mails(
         family: String,
         body: String,
     }
-    let email = person.address.hash_input();
+    let email = person.address.lowercase();
     // SQL looks only for the part before a Punycode label, because the text may spell that domain in Unicode.
     let literal = email.split("xn--").next().unwrap_or_default();
     let mut page_start = i64::MAX;

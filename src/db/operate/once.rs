@@ -47,14 +47,14 @@ pub async fn run_once(
 }
 
 /// Marks an id as used. Safe to retry.
-pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
+pub async fn mark_used(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     TransactionBuilder::repeatable_write()
-        .execute(database, query!("operate/end_once", id, now))
+        .execute(database, query!("operate/mark_id_used", id, now))
         .await
 }
 
 /// Whether this id has been marked as used.
-pub async fn is_over(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
+pub async fn is_used(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
     Ok(read_first::<()>(database, query!("operate/is_over", id))
         .await?
         .is_some())

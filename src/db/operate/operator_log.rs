@@ -54,9 +54,9 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 
 /// The statement that logs an operation. It must run after the operation's change. `subject` is an id or a hash, never
 /// personal data, and `result` is a code.
-pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
+pub(in crate::db) fn log_entry(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
-        "operate/log_line",
+        "operate/log_entry",
         now = by.now,
         operator = by.operator,
         action,
@@ -81,7 +81,7 @@ pub struct Linked {
 
 /// The statement that reads the last linked line and the unlinked ones after it.
 pub(in crate::db) fn unlinked() -> Statement {
-    query!("operate/unlinked_lines", rows_max = LINKS_MAX)
+    query!("operate/unlinked_log_entries", rows_max = LINKS_MAX)
 }
 
 /// Adds these lines to the hash chain. Retries and concurrent ticks are harmless, because they compute the same hashes.
@@ -105,7 +105,7 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
         return Ok(());
     }
     TransactionBuilder::repeatable_write()
-        .execute(database, query!("operate/link_lines", links = json(&links)))
+        .execute(database, query!("operate/link_log_entries", links = json(&links)))
         .await
 }
 
@@ -136,8 +136,18 @@ pub async fn lines(
 ) -> Result<Vec<Linked>, DatabaseError> {
     let without = json(&without);
     let list = match start {
-        Start::Before(seq) => query!("operate/newest_lines", after_seq = seq, without = &without, rows_max),
-        Start::After(seq) => query!("operate/oldest_lines", after_seq = seq, without = &without, rows_max),
+        Start::Before(seq) => query!(
+            "operate/newest_log_entries",
+            after_seq = seq,
+            without = &without,
+            rows_max
+        ),
+        Start::After(seq) => query!(
+            "operate/oldest_log_entries",
+            after_seq = seq,
+            without = &without,
+            rows_max
+        ),
     };
     read_all(database, list).await
 }

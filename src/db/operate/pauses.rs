@@ -99,7 +99,7 @@ pub async fn set(
     let mut transaction = TransactionBuilder::write();
     // Statements whose names end in `_line` write the operator log.
     transaction.add(query!(
-        "operate/pause_line",
+        "operate/log_pause",
         now = by.now,
         operator = by.operator,
         action = "pause_set",
@@ -153,7 +153,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     }
     transaction.add(query!("operate/end_pause", scope, now));
     transaction.add(query!(
-        "operate/lift_line",
+        "operate/log_lift",
         now,
         operator = by.operator,
         action = "pause_lifted",
@@ -168,7 +168,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let woken = transaction.fetch(wake(Some(scope), now));
     // If there was no pause to end, `lift_line` logged nothing. This logs the lift if it has woken mails anyway.
     transaction.add(query!(
-        "operate/wake_line",
+        "operate/log_wake",
         now,
         operator = by.operator,
         action = "pause_lifted",

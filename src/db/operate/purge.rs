@@ -120,7 +120,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     // Count the mails and write the operator log first, while the mails still have their previous states.
     let kinds = transaction.fetch(query!("operate/purge_kinds", ids = &ids, waiting, dead));
     transaction.add(query!(
-        "operate/purge_lines",
+        "operate/log_purge",
         ids = &ids,
         waiting,
         dead,

@@ -153,7 +153,7 @@ pub async fn show(
 /// The statement that records an action on an entry in the operator log.
 fn entry_line(hash: &str, action: &str, result: &str, by: &Attribution<'_>) -> Statement {
     query!(
-        "operate/quarantine_line",
+        "operate/log_quarantine",
         hash,
         now = by.now,
         operator = by.operator,
@@ -191,7 +191,7 @@ pub async fn replay_envelope(
 ) -> Result<Option<Entry>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/replayed_line",
+        "operate/log_replayed",
         hash,
         now = by.now,
         operator = by.operator,
@@ -213,7 +213,7 @@ pub async fn mark_event_replayed(
 ) -> Result<Option<Entry>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/close_replayed_event_line",
+        "operate/log_close_replayed_event",
         hash,
         now = by.now,
         operator = by.operator,

@@ -27,7 +27,7 @@ pub async fn reveal(
 /// The statement that logs this action, if the mail's content is still stored.
 pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statement {
     query!(
-        "operate/reveal_line",
+        "operate/log_reveal",
         action,
         id,
         now = by.now,
@@ -53,7 +53,7 @@ pub async fn reveal_mails(
 ) -> Result<Vec<ListedContent>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/reveal_mails_line",
+        "operate/log_reveal_mails",
         ids = json(&ids),
         now = by.now,
         operator = by.operator,

@@ -4,7 +4,7 @@
 //! transaction if a precondition does not hold. The copy is inserted by the same statements as an app's mail.
 
 use super::message::{CopyRow, Original};
-use super::operator_log::{Attribution, line};
+use super::operator_log::{Attribution, log_entry};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
@@ -74,6 +74,6 @@ pub async fn record_copy(
     transaction.add(query!("provider_events/copy_secrets", id, new_id = &new.id));
     transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id = &new.id));
     transaction.add(query!("provider_events/copy_attachments", id, new_id = &new.id));
-    transaction.add(line(by, "mail_sent_again", id, result));
+    transaction.add(log_entry(by, "mail_sent_again", id, result));
     Ok(recording.commit(transaction, database).await?.0)
 }

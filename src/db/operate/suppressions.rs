@@ -138,7 +138,7 @@ pub async fn suppress(
 ) -> Result<Entry, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/suppress_line",
+        "operate/log_suppress",
         now = by.now,
         operator = by.operator,
         action = "recipient_suppressed",
@@ -233,7 +233,7 @@ pub async fn import(
         spares = list.spares_requested
     ));
     transaction.add(query!(
-        "operate/import_line",
+        "operate/log_import",
         hashes = &hashes,
         families = &families,
         spares = list.spares_requested,
@@ -270,7 +270,7 @@ pub async fn undo_import(
     let hashes = json(&hashes);
     let mut transaction = TransactionBuilder::write();
     let undone = transaction.fetch(query!(
-        "operate/undo_import_line",
+        "operate/log_undo_import",
         hashes = &hashes,
         import = id,
         now = by.now,
@@ -319,7 +319,7 @@ pub async fn lift(
 ) -> Result<Lifted, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "operate/lift_suppression_line",
+        "operate/log_lift_suppression",
         recipient_hash = subject.recipient_hash,
         family = subject.family,
         now = by.now,

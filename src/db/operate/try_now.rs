@@ -37,11 +37,11 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        kept_back = &skipped_causes
+        deliberate_wait_causes = &skipped_causes
     ));
     // Record the operation in the operator log.
     transaction.add(query!(
-        "operate/try_now_line",
+        "operate/log_try_now",
         now = by.now,
         operator = by.operator,
         subject = family.unwrap_or("*"),
@@ -54,7 +54,7 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family,
         ids = ids.as_ref(),
-        kept_back = &skipped_causes
+        deliberate_wait_causes = &skipped_causes
     ));
     let results = transaction.run(database).await?;
     Ok(Woken {

@@ -7,7 +7,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError};
-use crate::provider::without_reports;
+use crate::provider::providers_without_events;
 
 /// A range of sequence numbers whose mails were recorded but are missing from the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub async fn differences(
     let without_events = transaction.fetch(query!(
         "provider_events/mails_without_events",
         // Providers that never send events are exempt.
-        without_reports = json(&without_reports()),
+        providers_without_events = json(&providers_without_events()),
         day,
         end,
         rows_max

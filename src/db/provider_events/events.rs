@@ -15,7 +15,7 @@ use serde::Serialize;
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::shared::{Item, share};
+use crate::db::shared::{Item, run_batched};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{Details, EventKind};
 use crate::mail::sorting::Gather;
@@ -130,12 +130,12 @@ pub async fn store_event(
     mut event: NewProviderEvent,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
-    // At most two rounds: the fast path, then the full one. `share` batches concurrent events that have the same lane
-    // name, and `shared.first` is this event's position in its batch.
+    // At most two rounds: the fast path, then the full one. `run_batched` batches concurrent events that have the same
+    // lane name, and `shared.first` is this event's position in its batch.
     loop {
         let lane = if event.is_ordinary { "ordinary events" } else { "events" };
         let store = async |list: &[NewProviderEvent], now| store_list(world.database(), list, now).await;
-        let shared = share(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
+        let shared = run_batched(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
         match shared.result.iter().find(|stored| stored.position == shared.first) {
             Some(stored) => return Ok(stored.clone()),
             None if event.is_ordinary => event.is_ordinary = false,

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::events::match_early_events;
 use crate::config::Timing;
-use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
@@ -292,7 +292,7 @@ pub async fn finish(
     if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
         // The log statement finds the mail's previous state by the time of the change, so both must use the same `now`.
         let by = Attribution { now, ..*by };
-        transaction.add(line(&by, "unknown_look_up", &finding.id, result));
+        transaction.add(log_entry(&by, "unknown_look_up", &finding.id, result));
     }
     transaction.run(database).await?.all(&looked_up)
 }

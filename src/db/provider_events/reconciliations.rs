@@ -7,7 +7,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError, Statement};
-use crate::provider::without_reports;
+use crate::provider::providers_without_events;
 
 /// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
@@ -62,7 +62,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
     let count_day = query!(
         "provider_events/count_day",
         // The providers that never send events.
-        without_reports = json(&without_reports()),
+        providers_without_events = json(&providers_without_events()),
         day,
         end,
         now
@@ -104,7 +104,7 @@ pub async fn accept(
 ) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
-        "provider_events/accept_missing_line",
+        "provider_events/log_accept_missing",
         now = by.now,
         operator = by.operator,
         action = "missing_accepted",
@@ -152,7 +152,7 @@ pub async fn undelivered(
         database,
         query!(
             "provider_events/undelivered",
-            without_reports = json(&without_reports()),
+            providers_without_events = json(&providers_without_events()),
             taken_until,
             after_at,
             after_seq,

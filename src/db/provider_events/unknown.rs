@@ -5,7 +5,7 @@
 //! not retried if the database's response is lost. The operator repeats the request, and sees whether it was applied.
 
 use super::events::{delivery, match_early_events};
-use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
@@ -107,7 +107,7 @@ pub async fn record_sent(
             provider_scope = account.scope
         ),
     );
-    transaction.add(line(by, "unknown_resolve", id, "sent"));
+    transaction.add(log_entry(by, "unknown_resolve", id, "sent"));
     // Events about this mail may have arrived while its message id was not known.
     let sent_mails = serde_json::json!([{ "id": id, "message_id": message_id }]);
     transaction.add_all(match_early_events(&json(&sent_mails), by.now));
@@ -130,7 +130,7 @@ pub async fn record_not_sent(
     transaction.guard(NO_PROOF, query!("provider_events/no_proof", id));
     transaction.add(query!("provider_events/rule_out", id, now = by.now));
     transaction.add(query!("provider_events/verdict_not_sent", id, now = by.now));
-    transaction.add(line(by, "unknown_resolve", id, "not_sent"));
+    transaction.add(log_entry(by, "unknown_resolve", id, "not_sent"));
     transaction
         .run(database)
         .await
@@ -172,7 +172,7 @@ pub async fn record_send_again(
     transaction.add(query!("provider_events/copy_secrets", id, new_id));
     transaction.add(query!("provider_events/copy_attachments", id, new_id));
     transaction.add(query!("provider_events/resolve", id, now = by.now));
-    transaction.add(line(by, "unknown_resolve", id, "send_again"));
+    transaction.add(log_entry(by, "unknown_resolve", id, "send_again"));
     let resend = transaction.fetch(resend_of(id));
     match transaction.run(database).await {
         Ok(results) => Ok((VerdictResult::Done, Some(results.one(&resend)?))),

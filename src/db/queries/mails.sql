@@ -18,7 +18,7 @@ SELECT
   o.attempt_count,
   -- Earlier claims that ended without a counted attempt, which lengthen the backoff. `claims_before` is the number of
   -- claims to ignore, and the 1 is the current claim.
-  max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
+  max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS uncounted_attempts,
   o.claim_count, o.last_error,
   -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
   {ambiguous_attempts} AS doubts,

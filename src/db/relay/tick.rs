@@ -115,8 +115,8 @@ pub async fn record_tick(
     // deployment has changed that, the mail need not wait out the hour.
     transaction.add(query!(
         "relay/release",
-        held_families = config.policy.held_families(),
-        providers = json(&Vec::from_iter(config.providers.open())),
+        is_held_by_family = config.policy.is_held_by_family(),
+        providers = json(&Vec::from_iter(config.providers.configured())),
         provider_scope = config.provider_scope.as_str(),
         now,
         rows_max = pauses::WAKE_ROWS_MAX

@@ -15,7 +15,7 @@ use super::codes::Cause;
 use super::delivery::EventKind;
 use super::facts::{Conditions, Mail, Pause};
 use super::next_step::{NextStep, if_future, next_step};
-use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
+use super::rates::{PAUSED_FOR_RATE, is_bounce_or_complaint_reason};
 use super::route::route;
 use super::status::Status;
 use super::time::Millis;
@@ -24,9 +24,9 @@ pub use why::Why;
 
 /// An operation that applies to the mail now. The values are serialised as the names of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "May"))]
 #[serde(rename_all = "snake_case")]
-pub enum May {
+pub enum Remedy {
     /// Cancel the mail.
     Cancel,
     /// Skip the wait for the next attempt.
@@ -57,7 +57,7 @@ pub struct Explanation<'a> {
     /// The pause that blocks the mail.
     pub pause: Option<&'a Pause>,
     /// The operations that apply to the mail.
-    pub may: Vec<May>,
+    pub may: Vec<Remedy>,
 }
 
 /// The advice for a pause after refusals that do not show whether the mails or the account are at fault.
@@ -71,7 +71,7 @@ impl Explanation<'_> {
     /// Returns advice if the mail waits because of a high bounce or complaint rate, or an unexplained refusal.
     pub fn advice(&self, mail: &Mail) -> Option<&'static str> {
         let (code, advice) = match self.pause {
-            Some(pause) if is_rate_reason(&pause.reason) => return Some(PAUSED_FOR_RATE),
+            Some(pause) if is_bounce_or_complaint_reason(&pause.reason) => return Some(PAUSED_FOR_RATE),
             Some(pause) => (&pause.reason, REFUSES_ALL),
             None if mail.status == Status::Retry => (mail.last_error.as_ref()?, REFUSES_ONE),
             None => return None,
@@ -117,10 +117,10 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
         Status::Unknown => Why::Unknown,
     };
     let may = match (why, conditions.suppression_of(mail, now)) {
-        (Why::NotDelivered | Why::RecipientLimit | Why::Suppressed, Some(_)) => vec![May::LiftSuppression],
-        (Why::Incomplete, _) => vec![May::Cancel],
-        (Why::Dead, _) => vec![May::RetryDead, May::Cancel],
-        (Why::Unknown, _) => vec![May::LookUp, May::Resolve],
+        (Why::NotDelivered | Why::RecipientLimit | Why::Suppressed, Some(_)) => vec![Remedy::LiftSuppression],
+        (Why::Incomplete, _) => vec![Remedy::Cancel],
+        (Why::Dead, _) => vec![Remedy::RetryDead, Remedy::Cancel],
+        (Why::Unknown, _) => vec![Remedy::LookUp, Remedy::Resolve],
         _ => Vec::new(),
     };
     Explanation {
@@ -140,7 +140,7 @@ fn explain_delivery(mail: &Mail, conditions: &Conditions<'_>) -> Why {
         Some(EventKind::Complained) => Why::Unwanted,
         Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => Why::NotDelivered,
         // SMTP reports no deliveries, so acceptance (`Taken`) is the last thing that will be known.
-        None if !conditions.program.providers.reports_delivery(provider) => Why::TakenWithoutReports,
+        None if !conditions.settings.providers.reports_delivery(provider) => Why::TakenWithoutReports,
         None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => Why::Taken,
     }
 }
@@ -166,17 +166,17 @@ fn explain_unfinished<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Mill
     };
     let mut may = Vec::new();
     if pause.is_some() {
-        may.push(May::LiftPause);
+        may.push(Remedy::LiftPause);
     }
     if why == Why::WaitsForTry && can_be_tried_now(&mail.cause) {
-        may.push(May::TryNow);
+        may.push(Remedy::TryNow);
     }
     if why == Why::Stopped && conditions.suppression_of(mail, now).is_some() {
-        may.push(May::LiftSuppression);
+        may.push(Remedy::LiftSuppression);
     }
     // A batch that the provider may have accepted must be retried unchanged, so no single mail can leave it.
     if why != Why::BeingSent && !(mail.is_in_a_batch() && mail.may_have_been_accepted()) {
-        may.push(May::Cancel);
+        may.push(Remedy::Cancel);
     }
     // If the wait outlasts the mail's deadline, report that the mail will expire.
     let (why, until) = match if_future(mail.not_after, now) {

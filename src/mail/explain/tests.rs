@@ -26,7 +26,7 @@ fn why(mail: &Mail, conditions: &Conditions<'_>) -> (Why, Option<i64>) {
 }
 
 /// Returns the operations that are offered for the mail.
-fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<May> {
+fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<Remedy> {
     explain(mail, conditions, Millis::new(NOW)).may
 }
 
@@ -93,11 +93,11 @@ fn cancel_is_offered_only_after_the_claim_expires() {
     assert_eq!(may(&row, &conditions()), []);
     row.claim_expires_at = Some(NOW);
     assert_eq!(why(&row, &conditions()), (Why::ClaimLost, None));
-    assert_eq!(may(&row, &conditions()), [May::Cancel]);
+    assert_eq!(may(&row, &conditions()), [Remedy::Cancel]);
     // A request id other than the mail's own key puts it in a batch. It can leave the batch only until the provider may
     // have accepted it.
     row.request_id = Some("a list".to_owned());
-    assert_eq!(may(&row, &conditions()), [May::Cancel]);
+    assert_eq!(may(&row, &conditions()), [Remedy::Cancel]);
     row.ambiguous_attempts = 1;
     assert_eq!(may(&row, &conditions()), []);
 }
@@ -165,7 +165,7 @@ fn an_undelivered_mail_is_never_explained_as_delivered() {
     );
     assert_eq!(
         reason_and_operations(Status::Sent, Some(EventKind::Bounced), Some("*")),
-        (Why::NotDelivered, vec![May::LiftSuppression])
+        (Why::NotDelivered, vec![Remedy::LiftSuppression])
     );
     assert_eq!(
         reason_and_operations(Status::Failed, None, None),
@@ -177,7 +177,7 @@ fn an_undelivered_mail_is_never_explained_as_delivered() {
     );
     assert_eq!(
         reason_and_operations(Status::Suppressed, None, Some("news")),
-        (Why::Suppressed, vec![May::LiftSuppression])
+        (Why::Suppressed, vec![Remedy::LiftSuppression])
     );
 }
 
@@ -188,10 +188,10 @@ fn no_retry_is_offered_for_invalid_template_data() {
         ..in_state(Status::DeadLetter)
     };
     assert_eq!(why(&row, &conditions()).0, Why::Incomplete);
-    assert_eq!(may(&row, &conditions()), [May::Cancel]);
+    assert_eq!(may(&row, &conditions()), [Remedy::Cancel]);
     assert_eq!(
         may(&in_state(Status::DeadLetter), &conditions()),
-        [May::RetryDead, May::Cancel]
+        [Remedy::RetryDead, Remedy::Cancel]
     );
 }
 
@@ -203,7 +203,7 @@ fn a_wait_beyond_the_deadline_is_reported_as_will_expire() {
     };
     let paused = paused_until(NOW + 10);
     assert_eq!(why(&row, &paused), (Why::WillExpire, Some(NOW + 5)));
-    assert_eq!(may(&row, &paused), [May::LiftPause, May::Cancel]);
+    assert_eq!(may(&row, &paused), [Remedy::LiftPause, Remedy::Cancel]);
     let later_deadline = Mail {
         not_after: Some(NOW + 20),
         ..row

@@ -9,7 +9,7 @@
 //!
 //! To tell 2 from 3, a rejected intent is validated again with a configuration that allows everything.
 //!
-//! Each field is a `Member`: unvalidated JSON with its path (`place`). Validators add their errors to `Problems` and go
+//! Each field is a `Member`: unvalidated JSON with its path. Validators add their errors to `Problems` and go
 //! on, so that the app gets all errors in one response.
 
 use serde_json::Value;
@@ -51,7 +51,7 @@ pub(crate) struct Checks<'a> {
     pub(crate) uploads: &'a [Upload],
     /// The request's hash, if it came through the Resend-compatible API. As at Resend, such mails may set their own
     /// `Message-ID`, and their tags are sent unchanged.
-    pub(crate) emails_request: Option<&'a str>,
+    pub(crate) emails_request_hash: Option<&'a str>,
 }
 
 impl<'a> Checks<'a> {
@@ -60,7 +60,7 @@ impl<'a> Checks<'a> {
         Self {
             families,
             uploads,
-            emails_request: None,
+            emails_request_hash: None,
         }
     }
 
@@ -79,13 +79,13 @@ impl<'a> Checks<'a> {
         let is_well_formed = current_errors.found() == 0;
         // The Resend-compatible API has no JSON in this format, and supplies the fields in `ready` instead.
         let request = sent.ready.as_ref().or(json_fields.as_ref());
-        let intent = request.and_then(|request| self.check_fields(request, &sent.place, &mut current_errors));
+        let intent = request.and_then(|request| self.check_fields(request, &sent.path, &mut current_errors));
         let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
         };
         if is_well_formed
             && let Some(request) = request
-            && let Some(mut intent) = self.check_permissively(request, &sent.place)
+            && let Some(mut intent) = self.check_permissively(request, &sent.path)
         {
             // `mention` lists these errors if the request fails for another reason, but does not fail it.
             for error in &refusal.errors {
@@ -109,10 +109,10 @@ impl<'a> Checks<'a> {
     /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
     fn check_fields(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
-        let is_resend_api = self.emails_request.is_some();
+        let is_resend_api = self.emails_request_hash.is_some();
 
-        // 1. The fields that identify the mail (`fact`), and its recipients.
-        let (family, identity, revision) = request.fact.check(families, problems);
+        // 1. The fields that identify the mail (`mail_key`), and its recipients.
+        let (family, identity, revision) = request.mail_key.check(families, problems);
         // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
         let has_unsubscribe_link = family.is_some_and(|family| family.has_unsubscribe_link);
         let limit = if has_unsubscribe_link {
@@ -176,7 +176,7 @@ impl<'a> Checks<'a> {
             let head_with_sender = head_in_content
                 .filter(|head| head.from.is_sent())
                 .unwrap_or(&request.head);
-            problems.refuse(&head_with_sender.from.place, SENDER_NOT_ALLOWED);
+            problems.refuse(&head_with_sender.from.path, SENDER_NOT_ALLOWED);
         }
         let content = MailContent {
             recipients: recipients?,
@@ -212,7 +212,7 @@ impl<'a> Checks<'a> {
             identity: identity?,
             revision,
             optional_members_json: (!optional_members.is_empty()).then(|| canonical(&optional_members.into())),
-            emails_request: self.emails_request.map(str::to_owned),
+            emails_request_hash: self.emails_request_hash.map(str::to_owned),
             content,
             fingerprint_body: None,
             attachments,

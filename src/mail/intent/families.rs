@@ -84,13 +84,13 @@ pub(super) struct PermissiveSettings(FamilyShape);
 impl PermissiveSettings {
     /// Derives the family from the intent; `None` if the intent has no valid family name.
     pub(super) fn for_intent(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
-        let name = intent.fact.family.get()?.as_str()?;
+        let name = intent.mail_key.family.get()?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
         if name.len() > NAME_BYTES_MAX || !name.bytes().all(is_legal) {
             return None;
         }
         // The family's key fields are taken to be the names in the request's `key` object.
-        let sent = intent.fact.identity.key.get().and_then(Value::as_object);
+        let sent = intent.mail_key.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
         // A key's hash depends on the order of its fields, so use the declared order if the family still exists.

@@ -33,8 +33,10 @@ mod tags;
 
 pub(crate) use checks::Checks;
 pub use families::{FamilyLookup, FamilyShape};
-pub use replay::{BATCH_CHARS_MAX, Fact, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay};
-pub(crate) use request::{FactRequest, IntentRequest, revision};
+pub use replay::{
+    BATCH_CHARS_MAX, BackfilledMail, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay,
+};
+pub(crate) use request::{IntentRequest, MailKeyRequest, revision};
 pub(crate) use schedule::ScheduleRequest;
 pub use schedule::{DELAY_MS_MAX, Window};
 pub(crate) use send::SendRequest;
@@ -90,7 +92,7 @@ pub struct Intent {
     pub optional_members_json: Option<String>,
     /// For a mail from the Resend-compatible API: the hash of the whole request, which alone determines the
     /// fingerprint.
-    pub emails_request: Option<String>,
+    pub emails_request_hash: Option<String>,
     /// The attached files.
     pub attachments: Vec<Attachment>,
     /// The earliest sending time that the app requested.

@@ -66,7 +66,7 @@ string_enum! {
 
 /// An intent without its content: all that is kept of a mail that another system sent.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Fact {
+pub struct BackfilledMail {
     /// The name of the mail's family: its configured kind, such as `invitation`.
     pub family: String,
     /// The prefix that this family gives to the ids of its mails.
@@ -85,7 +85,7 @@ pub enum Replayed {
     /// Mails to send.
     Intents(Vec<Intent>),
     /// Mails that another system sent.
-    Facts(Vec<Fact>),
+    Facts(Vec<BackfilledMail>),
 }
 
 /// One request of a replay.
@@ -128,7 +128,7 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
             checks.check(entry, problems)
         })),
         ReplayMode::Backfill => Replayed::Facts(validate_entries(entries, problems, |entry, problems| {
-            fact(entry, checks.families, problems)
+            backfilled_mail(entry, checks.families, problems)
         })),
     };
     Some(ReplayRequest {
@@ -146,13 +146,17 @@ fn batch(value: &Value) -> Result<String, Fault> {
 }
 
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.
-fn fact(entry: &Member<'_, IntentRequest<'_>>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
+fn backfilled_mail(
+    entry: &Member<'_, IntentRequest<'_>>,
+    families: &dyn FamilyLookup,
+    problems: &mut Problems,
+) -> Option<BackfilledMail> {
     let request = entry.open(problems, IntentRequest::take)?;
-    // `request.fact` groups the fields that identify a mail. `MANY` is the usual limit of 50 recipients.
-    let (family, identity, revision) = request.fact.check(families, problems);
+    // `request.mail_key` groups the fields that identify a mail. `MANY` is the usual limit of 50 recipients.
+    let (family, identity, revision) = request.mail_key.check(families, problems);
     let recipients = request.recipients.check(recipients::MANY, problems);
     let family = family?;
-    Some(Fact {
+    Some(BackfilledMail {
         family: family.name.clone(),
         prefix: family.prefix.clone(),
         identity: identity?,

@@ -1,7 +1,7 @@
 //! Declares the JSON fields of an intent (an app's request for one mail), and validates those that identify the mail
 //! and supply its body. A *family* is a configured kind of mail, with its template and key fields.
 //!
-//! Each field is a `Member`: an unvalidated JSON value with its path (`place`). Its methods `required` and `optional`
+//! Each field is a `Member`: an unvalidated JSON value with its path. Its methods `required` and `optional`
 //! run a validator and add any error to `Problems`, so that the app gets all errors in one response.
 
 use serde_json::Value;
@@ -36,10 +36,10 @@ const FAMILY_NOT_ALLOWED: Fault = Fault::new(
 );
 
 // Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and
-// `=> T` lets the Resend-compatible API supply an already parsed value. `FactRequest` groups the fields that identify a
-// mail: its deduplication key, family and revision.
+// `=> T` lets the Resend-compatible API supply an already parsed value. `MailKeyRequest` groups the fields that
+// identify a mail: its deduplication key, family and revision.
 request! {
-    struct FactRequest<'a> {
+    struct MailKeyRequest<'a> {
         ..identity: IdentityRequest,
         /// The kind of mail, as families.toml names it.
         family: String,
@@ -51,7 +51,7 @@ request! {
     /// A request for one mail. It has either `key` or `idempotencyKey`, and either `data` or `content`.
     #[schemars(rename = "Intent")]
     struct IntentRequest<'a> {
-        ..fact: FactRequest,
+        ..mail_key: MailKeyRequest,
         ..recipients: RecipientsRequest,
         ..head: HeadRequest,
         ..schedule: ScheduleRequest,
@@ -70,7 +70,7 @@ request! {
     }
 }
 
-impl FactRequest<'_> {
+impl MailKeyRequest<'_> {
     /// Returns the family, the key and the revision. The first two are `None` if they are invalid.
     pub(super) fn check<'f>(
         &self,
@@ -86,10 +86,10 @@ impl FactRequest<'_> {
     fn find_family<'f>(&self, families: &'f dyn FamilyLookup, problems: &mut Problems) -> Option<&'f FamilyShape> {
         let name = self.family.required(problems, fields::text)?;
         match families.shape(name) {
-            Some(family) if family.is_forbidden => problems.refuse(&self.family.place, FAMILY_NOT_ALLOWED),
+            Some(family) if family.is_forbidden => problems.refuse(&self.family.path, FAMILY_NOT_ALLOWED),
             Some(family) => return Some(family),
             None => {
-                let mut error = FAMILY_UNKNOWN.at(&self.family.place);
+                let mut error = FAMILY_UNKNOWN.at(&self.family.path);
                 let allowed = families.shapes().iter().filter(|family| !family.is_forbidden);
                 if let Some(suggestion) = suggest::nearest(name, allowed.map(|family| &*family.name)) {
                     error.detail = format!("{} The nearest is {suggestion}.", error.detail).into();
@@ -115,19 +115,19 @@ pub(super) fn check_body(
     problems: &mut Problems,
 ) -> Option<Body> {
     let data = intent.data.optional(problems, |value| fields::object(value).cloned());
-    let content = content.and_then(|content| content.check(&intent.content.place, problems));
+    let content = content.and_then(|content| content.check(&intent.content.path, problems));
     let mut refuse_if = |is_wrong, place, fault| {
         if is_wrong {
             problems.refuse(place, fault);
         }
     };
     if family?.has_template {
-        refuse_if(!intent.data.is_sent(), &intent.data.place, DATA_REQUIRED);
-        refuse_if(intent.content.is_sent(), &intent.content.place, CONTENT_UNEXPECTED);
+        refuse_if(!intent.data.is_sent(), &intent.data.path, DATA_REQUIRED);
+        refuse_if(intent.content.is_sent(), &intent.content.path, CONTENT_UNEXPECTED);
         data.map(Body::Data)
     } else {
-        refuse_if(!intent.content.is_sent(), &intent.content.place, CONTENT_REQUIRED);
-        refuse_if(intent.data.is_sent(), &intent.data.place, DATA_UNEXPECTED);
+        refuse_if(!intent.content.is_sent(), &intent.content.path, CONTENT_REQUIRED);
+        refuse_if(intent.data.is_sent(), &intent.data.path, DATA_UNEXPECTED);
         content.map(|content| Body::Ready(Box::new(content)))
     }
 }

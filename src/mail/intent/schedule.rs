@@ -120,9 +120,9 @@ pub(super) fn check(
     };
     let is_empty = |opens, closes| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
     if is_empty(requested.opens, requested.closes) || is_empty(family_window.opens, requested.closes) {
-        problems.refuse(&times.not_after.place, WINDOW_EMPTY);
+        problems.refuse(&times.not_after.path, WINDOW_EMPTY);
     } else if is_empty(requested.opens, family_window.closes) {
-        problems.refuse(&times.not_before.place, WINDOW_EMPTY);
+        problems.refuse(&times.not_before.path, WINDOW_EMPTY);
     }
     Schedule {
         requested,

@@ -46,7 +46,7 @@ const SECRET_IN_DATA: Fault = Fault::new(
     "Rename this member of the data; templates use this name for the field secret.",
 );
 
-// Declares the OpenAPI schema, and a struct of unvalidated fields, each with its JSON path (`place`).
+// Declares the OpenAPI schema, and a struct of unvalidated fields, each with its JSON path.
 request! {
     struct SendRequest<'a> {
         /// A collapse key. While a mail of the family with this `id` waits, another intent with it records nothing.
@@ -72,7 +72,7 @@ pub(super) fn check_secret(
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> BTreeMap<String, String> {
-    let (mut secrets, place) = (BTreeMap::new(), &intent.send.secret.place);
+    let (mut secrets, place) = (BTreeMap::new(), &intent.send.secret.path);
     let Some(members) = intent.send.secret.optional(problems, fields::object) else {
         return secrets;
     };
@@ -81,7 +81,7 @@ pub(super) fn check_secret(
         return secrets;
     }
     if intent.data.get().is_some_and(|data| data.get(SECRET).is_some()) {
-        problems.refuse(&intent.data.place.field(SECRET), SECRET_IN_DATA);
+        problems.refuse(&intent.data.path.field(SECRET), SECRET_IN_DATA);
     }
     for (name, value) in members {
         let checked = fields::text(value).and_then(|text| {
@@ -97,7 +97,7 @@ pub(super) fn check_secret(
             is_used.then_some(text).ok_or(SECRET_NOT_PRINTED)
         });
         // An invalid secret is reported at its path, and skipped.
-        if let Some(text) = problems.keep(&place.field(name), checked) {
+        if let Some(text) = problems.ok_or_record(&place.field(name), checked) {
             secrets.insert(name.clone(), text.to_owned());
         }
     }

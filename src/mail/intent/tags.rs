@@ -13,19 +13,19 @@ pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Proble
         return BTreeMap::new();
     };
     if members.len() > USER_TAGS_MAX {
-        problems.refuse(&sent.place, TAGS_TOO_MANY);
+        problems.refuse(&sent.path, TAGS_TOO_MANY);
         return BTreeMap::new();
     }
     let fits = |text: &str| (1..=TAG_CHARS_MAX).contains(&text.len());
     let mut tags = BTreeMap::new();
     for (name, value) in members {
         let checked = fields::valid_text(value, TAG_INVALID, |value| fits(name) && fits(value));
-        if let Some(value) = problems.keep(&sent.place.field(name), checked) {
+        if let Some(value) = problems.ok_or_record(&sent.path.field(name), checked) {
             tags.insert(name.clone(), value);
         }
     }
     // Escape the tags as a trial and discard the result, so that a reserved or overlong tag fails here and not when the
     // mail is sent.
-    problems.keep(&sent.place, tags::clean_user(&tags, spelling));
+    problems.ok_or_record(&sent.path, tags::clean_user(&tags, spelling));
     tags
 }

@@ -126,7 +126,7 @@ pub(crate) use documented;
 #[derive(Default)]
 pub(crate) struct Member<'a, T = ()> {
     /// The field's path, for error messages.
-    pub(crate) place: Pointer,
+    pub(crate) path: Pointer,
     pub(crate) value: Option<Cow<'a, Value>>,
     /// The field's parsed value, if it needs no parsing here. The Resend-compatible API sets this when it translates
     /// its own format into ours.
@@ -134,18 +134,18 @@ pub(crate) struct Member<'a, T = ()> {
 }
 
 impl<'a, T> Member<'a, T> {
-    pub(crate) fn new(place: Pointer, value: Option<&'a Value>) -> Self {
+    pub(crate) fn new(path: Pointer, value: Option<&'a Value>) -> Self {
         let value = value.map(Cow::Borrowed);
         Self {
-            place,
+            path,
             value,
             ready: None,
         }
     }
 
-    pub(crate) fn ready(place: Pointer, ready: Option<T>) -> Self {
+    pub(crate) fn ready(path: Pointer, ready: Option<T>) -> Self {
         Self {
-            place,
+            path,
             value: None,
             ready,
         }
@@ -172,7 +172,7 @@ impl<'a, T> Member<'a, T> {
         problems: &mut Problems,
         check: impl FnOnce(&'s Value) -> Result<V, Fault>,
     ) -> Option<V> {
-        problems.keep(&self.place, check(self.get()?))
+        problems.ok_or_record(&self.path, check(self.get()?))
     }
 
     /// Like `optional`, but an absent member is an error too.
@@ -181,7 +181,7 @@ impl<'a, T> Member<'a, T> {
         problems: &mut Problems,
         check: impl FnOnce(&'s Value) -> Result<V, Fault>,
     ) -> Option<V> {
-        problems.keep(&self.place, self.value.as_deref().ok_or(REQUIRED).and_then(check))
+        problems.ok_or_record(&self.path, self.value.as_deref().ok_or(REQUIRED).and_then(check))
     }
 
     /// Returns the entries of a required list of 1 to `count_max` entries. For any other value, reports `fault` and
@@ -195,13 +195,13 @@ impl<'a, T> Member<'a, T> {
         let fits = |list: &&Vec<Value>| (1..=count_max).contains(&list.len());
         let list = self.required(problems, |value| value.as_array().filter(fits).ok_or(fault));
         let entries = list.into_iter().flatten().enumerate();
-        entries.map(|(index, entry)| Member::new(self.place.index(index), Some(entry)))
+        entries.map(|(index, entry)| Member::new(self.path.index(index), Some(entry)))
     }
 
     /// Reads this value as an object, using `take`. Every member that `take` does not read is reported as unknown.
     pub(crate) fn open<'s, R>(&'s self, problems: &mut Problems, take: impl FnOnce(&mut Object<'s>) -> R) -> Option<R> {
         // Report a value that is not an object, and stop.
-        problems.keep(&self.place, object(self.value.as_deref()?))?;
+        problems.ok_or_record(&self.path, object(self.value.as_deref()?))?;
         let mut object = self.members(|_| false);
         let taken = take(&mut object);
         object.report_unknown_members(problems);
@@ -212,7 +212,7 @@ impl<'a, T> Member<'a, T> {
     pub(crate) fn members(&self, counts_as_absent: fn(&Value) -> bool) -> Object<'_> {
         Object {
             members: self.get().and_then(Value::as_object),
-            place: &self.place,
+            path: &self.path,
             counts_as_absent,
             taken: Vec::new(),
             declared: Vec::new(),
@@ -223,7 +223,7 @@ impl<'a, T> Member<'a, T> {
 /// Reads a JSON object's members by name, and tracks which were read, so that unknown ones can be reported.
 pub(crate) struct Object<'a> {
     members: Option<&'a Map<String, Value>>,
-    place: &'a Pointer,
+    path: &'a Pointer,
     counts_as_absent: fn(&Value) -> bool,
     taken: Vec<&'a String>,
     /// The names of all declared members in snake case, used to suggest a correction for an unknown name.
@@ -236,7 +236,7 @@ impl<'a> Object<'a> {
         let (key, value) = self.members.and_then(|members| members.get_key_value(name)).unzip();
         self.taken.extend(key);
         Member::new(
-            self.place.field(name),
+            self.path.field(name),
             value.filter(|value| !(self.counts_as_absent)(value)),
         )
     }
@@ -255,7 +255,7 @@ impl<'a> Object<'a> {
         let wanted = suggest::normalise(name);
         let mut members = self.members.into_iter().flatten();
         match members.find(|(other, value)| !(self.counts_as_absent)(value) && suggest::normalise(other) == wanted) {
-            Some((_, value)) => Member::new(exact.place, Some(value)),
+            Some((_, value)) => Member::new(exact.path, Some(value)),
             None => exact,
         }
     }
@@ -264,7 +264,7 @@ impl<'a> Object<'a> {
     fn report_unknown_members(&self, problems: &mut Problems) {
         let names = self.members.into_iter().flat_map(Map::keys);
         for name in names.filter(|name| !self.taken.contains(name)) {
-            let mut error = FIELD_UNKNOWN.at(&self.place.field(name));
+            let mut error = FIELD_UNKNOWN.at(&self.path.field(name));
             if !problems.is_full()
                 && let Some(suggestion) = suggest::field(name, &self.declared)
             {

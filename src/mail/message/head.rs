@@ -31,7 +31,7 @@ const HEADER_TWICE: Fault = Fault::new(
     "Send each header once; upper and lower case are the same name.",
 );
 
-// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path (`place`).
+// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path.
 request! {
     struct HeadRequest<'a> {
         from: Option<Address>,
@@ -90,7 +90,7 @@ impl<'a> HeadRequest<'a> {
         for (member, inner) in members.iter_mut().zip(content.into_iter().flat_map(Self::members)) {
             if inner.is_sent() {
                 if member.is_sent() {
-                    problems.refuse(&member.place, FIELD_TWICE);
+                    problems.refuse(&member.path, FIELD_TWICE);
                 }
                 *member = inner;
             }
@@ -125,21 +125,21 @@ fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Prob
     let bytes: usize = members.values().filter_map(Value::as_str).map(str::len).sum();
     // A single oversized header gets the more precise error of `check_value` below.
     if members.len() > allowance.count_max || (members.len() > 1 && bytes > VALUES_BYTES_MAX) {
-        problems.refuse(&headers.place, HEADERS_TOO_MANY);
+        problems.refuse(&headers.path, HEADERS_TOO_MANY);
         return BTreeMap::new();
     }
     let mut seen_names = BTreeSet::new();
     let mut checked_headers = BTreeMap::new();
     for (name, value) in members {
-        let place = headers.place.field(name);
-        // `keep` adds a result's error to `problems`, or else returns its value.
-        problems.keep(&place, headers::check_name(name, allowance.exempt));
+        let place = headers.path.field(name);
+        // `ok_or_record` adds a result's error to `problems`, or else returns its value.
+        problems.ok_or_record(&place, headers::check_name(name, allowance.exempt));
         if !seen_names.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);
         }
         let value = fields::text(value)
             .and_then(|value| headers::check_value(name, value, allowance.value_bytes_max).map(|()| value));
-        if let Some(value) = problems.keep(&place, value) {
+        if let Some(value) = problems.ok_or_record(&place, value) {
             checked_headers.insert(name.clone(), value.to_owned());
         }
     }

@@ -54,7 +54,7 @@ pub(crate) const fn is_right_to_left(character: char) -> bool {
 }
 
 /// Removes the invisible characters that no script needs at their position.
-pub(crate) fn without_needless(text: &str) -> String {
+pub(crate) fn strip_needless_invisibles(text: &str) -> String {
     let mut cleaned = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(character) = rest.chars().next() {
@@ -74,7 +74,7 @@ pub(crate) fn without_needless(text: &str) -> String {
 
 /// Whether the text has an invisible character that no script needs at its position.
 pub(crate) fn has_needless(text: &str) -> bool {
-    without_needless(text).len() < text.len()
+    strip_needless_invisibles(text).len() < text.len()
 }
 
 /// Whether a script needs this invisible character after the character `before`.
@@ -125,7 +125,7 @@ mod tests {
             "\u{2764}\u{fe0f}\u{200d}\u{1f525}",
             "\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f} Scotland",
         ] {
-            assert_eq!(without_needless(text), text);
+            assert_eq!(strip_needless_invisibles(text), text);
         }
     }
 
@@ -142,7 +142,7 @@ mod tests {
             ("\u{1f3f4}\u{e0067}\u{e0062}", "\u{1f3f4}"),
             (&format!("\u{1f3f4}{}\u{e007f}", "\u{e0061}".repeat(8)), "\u{1f3f4}"),
         ] {
-            assert_eq!(without_needless(text), cleaned);
+            assert_eq!(strip_needless_invisibles(text), cleaned);
         }
     }
 }

@@ -172,7 +172,7 @@ impl RecipientsRequest<'_> {
             let list = member.addresses(capacity, fault, problems);
             // `addresses` applies the limit only to a list, so a single address can still exceed it.
             if list.len() > capacity {
-                problems.refuse(&member.place, fault);
+                problems.refuse(&member.path, fault);
             }
             capacity = capacity.saturating_sub(list.len());
             list

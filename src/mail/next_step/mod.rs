@@ -91,7 +91,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     // If one of several recipients was suppressed after freezing, a new request has to leave them out.
     let may_mail_all_recipients = conditions.suppression_in_request(mail, now).is_none();
     NextStep::Send(
-        if conditions.program.keeps_request_of(mail) && may_mail_all_recipients {
+        if conditions.settings.keeps_request_of(mail) && may_mail_all_recipients {
             Payload::Frozen
         } else {
             Payload::New
@@ -102,10 +102,10 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
 /// Returns why the mail must not be sent any more, and its final state. If several reasons apply, the first below wins.
 /// The caller makes the state `Unknown` if a provider may have accepted the mail.
 fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<(Status, Cause)> {
-    let program = &conditions.program;
+    let settings = &conditions.settings;
     let is_due = if_future(mail.due_at(), now).is_none();
     // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
-    let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
+    let needs_a_request = mail.request_sha256.is_none() || (is_due && !settings.keeps_request_of(mail));
 
     // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.
     let can_be_stopped = !mail.must_be_repeated_for_others();
@@ -113,7 +113,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     // there is only one, so any copy then covers them all.
     let was_resent = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
-    if program.deduplicated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
+    if settings.deduplicated_until(mail).is_some_and(|end| end <= now) && !settings.may_go_twice(mail) {
         // The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
         Some((Status::Unknown, Cause::ProviderWindowClosed))
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
@@ -131,10 +131,10 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
     } else if was_resent {
         // Some of its recipients would get it twice.
         Some((Status::DeadLetter, Cause::PartlySentAgain))
-    } else if mail.isolated_crashes >= program.isolated_crashes_max {
+    } else if mail.isolated_crashes >= settings.isolated_crashes_max {
         // The Worker crashed too often while processing only this mail, so the mail is probably the cause.
         Some((Status::DeadLetter, Cause::ClaimsExhausted))
-    } else if needs_a_request && !program.can_render(mail) {
+    } else if needs_a_request && !settings.can_render(mail) {
         // The deployed version lacks the mail's family or template.
         Some((Status::DeadLetter, Cause::OutboxIdUnclaimed))
     } else {
@@ -145,7 +145,7 @@ fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Opti
 /// Whether an `at_least_once` mail that may have been accepted should now be sent under a new request: either its
 /// idempotency key has expired, or its provider is paused while another one is not.
 fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
-    let program = &conditions.program;
+    let settings = &conditions.settings;
     // A partial pause blocks only bulk mail and refused mails, so it does not count as an outage.
     let is_paused = |provider: &str| {
         conditions
@@ -154,12 +154,12 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
     };
     let should_switch = || {
         mail.provider.as_deref().is_some_and(is_paused)
-            && !program.providers.candidates_for(&mail.family).all(is_paused)
+            && !settings.providers.candidates_for(&mail.family).all(is_paused)
     };
-    program
+    settings
         .deduplicated_until(mail)
         .is_some_and(|end| end <= now || should_switch())
-        && program.may_go_twice(mail)
+        && settings.may_go_twice(mail)
 }
 
 /// Returns `at` if it is in the future.

@@ -15,7 +15,7 @@ use proptest::prelude::*;
 use super::super::family::families;
 use super::super::family::{Family, Mode};
 use super::*;
-use crate::mail::facts::{Pause, Program, Suppression};
+use crate::mail::facts::{Pause, SendSettings, Suppression};
 use crate::mail::family::FamilyVersion;
 use crate::mail::providers::Account;
 use crate::mail::providers::Providers;
@@ -48,8 +48,8 @@ static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
 static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
     let account = |provider, length| Account {
         provider,
-        is_open: true,
-        window: ProviderWindow {
+        is_configured: true,
+        key_lifetime: ProviderWindow {
             length,
             margin: Duration::ZERO,
         },
@@ -71,8 +71,8 @@ pub(crate) fn conditions() -> Conditions<'static> {
     Conditions {
         pauses: Vec::new(),
         suppressions: Vec::new(),
-        program: Program {
-            kinds: &*KINDS,
+        settings: SendSettings {
+            families: &*KINDS,
             providers: &PROVIDERS,
             provider_scope: "main",
             isolated_crashes_max: 3,
@@ -138,7 +138,7 @@ pub(crate) fn maybe_accepted(mail: Mail) -> Mail {
     Mail {
         ambiguous_attempts: 1,
         // The lifetime of the provider's idempotency key (`WINDOW`) is counted from this time.
-        window_anchor_at: PAST,
+        key_first_seen_at: PAST,
         ..frozen(mail)
     }
 }
@@ -287,7 +287,7 @@ fn each_reason_to_stop_a_mail_gives_its_final_state() {
     };
     let key_expired = Mail {
         // The attempt was a whole `WINDOW` ago.
-        window_anchor_at: Some(NOW - 1_000),
+        key_first_seen_at: Some(NOW - 1_000),
         ..maybe_accepted(mail())
     };
     let maybe_sent_to_eve = to("eve", maybe_accepted(mail()));
@@ -321,7 +321,7 @@ prop_compose! {
         family in prop::sample::select(vec!["news", "held", "gone"]),
         status in prop::sample::select(Status::ALL.to_vec()),
         [claim_expires_at, next_attempt_at, not_before, not_after] in [time(), time(), time(), time()],
-        [called_off_at, window_anchor_at] in [time(), time()],
+        [called_off_at, key_first_seen_at] in [time(), time()],
         [bulk, earlier_was_sent] in any::<[bool; 2]>(),
         [isolated_crashes, ambiguous_attempts] in [0u32..4, 0u32..2],
         is_frozen in any::<bool>(),
@@ -329,7 +329,7 @@ prop_compose! {
     ) -> Mail {
         let mail = of_family(family, mail());
         Mail {
-            status, claim_expires_at, next_attempt_at, not_before, not_after, called_off_at, window_anchor_at, bulk,
+            status, claim_expires_at, next_attempt_at, not_before, not_after, called_off_at, key_first_seen_at, bulk,
             earlier_was_sent, isolated_crashes, ambiguous_attempts,
             provider_scope: Some(scope.to_owned()),
             ..if is_frozen || ambiguous_attempts > 0 { frozen(mail) } else { mail }

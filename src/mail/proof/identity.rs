@@ -116,7 +116,7 @@ impl fmt::Debug for KeyValue {
     }
 }
 
-// `request!` turns each field into a `Member`: unvalidated JSON with its path (`place`). The types written here only
+// `request!` turns each field into a `Member`: unvalidated JSON with its path. The types written here only
 // describe the fields in OpenAPI.
 request! {
     struct IdentityRequest<'a> {
@@ -139,10 +139,10 @@ impl IdentityRequest<'_> {
     /// Validates that exactly one kind of key was sent. `key_fields` is `None` for an unknown family, whose tuple
     /// cannot be checked.
     ///
-    /// On an error, `keep`, `optional` and `required` add it to `problems` and return `None`.
+    /// On an error, `ok_or_record`, `optional` and `required` add it to `problems` and return `None`.
     pub(crate) fn check(&self, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
         match (self.key.is_sent(), self.idempotency_key.is_sent()) {
-            (true, true) | (false, false) => problems.keep(&self.key.place, Err(EXACTLY_ONE_KEY)),
+            (true, true) | (false, false) => problems.ok_or_record(&self.key.path, Err(EXACTLY_ONE_KEY)),
             (false, true) => self
                 .idempotency_key
                 .optional(problems, caller_key)
@@ -159,7 +159,7 @@ fn parse_key_fields(
 ) -> Option<Vec<(String, KeyValue)>> {
     if key_fields.is_empty() {
         // With an empty tuple, all mails of the family would be duplicates of each other.
-        return problems.keep(&key.place, Err(NOT_DECLARED));
+        return problems.ok_or_record(&key.path, Err(NOT_DECLARED));
     }
     // `open` reads the key as a JSON object, and reports every member that is not taken as unknown.
     let parts: Vec<Member<'_>> = key.open(problems, |key| key_fields.iter().map(|field| key.take(field)).collect())?;

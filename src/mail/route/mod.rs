@@ -120,11 +120,11 @@ impl<'a> Route<'_, 'a> {
     /// # Errors
     /// The wait that ends first, if every provider is blocked.
     pub fn choose(&self, may_switch: bool) -> Result<&'static str, Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.conditions.program);
+        let (mail, settings) = (self.mail, &self.conditions.settings);
         let stored_request_provider = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
-        let current_provider = program.providers.of_mail(&mail.family, stored_request_provider);
-        let providers = match may_switch && program.mode_of(&mail.family).is_some() {
-            true => providers_of(mail, program.providers),
+        let current_provider = settings.providers.of_mail(&mail.family, stored_request_provider);
+        let providers = match may_switch && settings.mode_of(&mail.family).is_some() {
+            true => providers_of(mail, settings.providers),
             false => vec![current_provider],
         };
         let mut waits = Vec::new();
@@ -146,7 +146,7 @@ impl<'a> Route<'_, 'a> {
     /// Returns how soon the mail could switch away from `provider`: zero if its other provider is available now, and
     /// `None` if there is no other provider or that one has refused the mail.
     pub fn other_provider_in(&self, provider: &str) -> Option<Duration> {
-        let providers = self.conditions.program.providers;
+        let providers = self.conditions.settings.providers;
         let mut all = providers.candidates_for(&self.mail.family);
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
         let Some(pause) = self.conditions.pause(&pause_scope(other)) else {
@@ -163,15 +163,15 @@ impl<'a> Route<'_, 'a> {
     /// Returns the wait caused by a pause of all mail or of the family, by the family's mode, or by a change of the
     /// provider account. `None` means that none of them blocks the mail.
     fn family_wait(&self, provider: &str) -> Option<Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.conditions.program);
+        let (mail, settings) = (self.mail, &self.conditions.settings);
         let waits = [mail.family.as_str(), "*"]
             .map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider));
         // In a tie, the last one wins: the pause of all mail.
         if let Some(longest) = waits.into_iter().flatten().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
-        let reuses_stored_request = program.keeps_request_of(mail);
-        let is_on_hold = match program.mode_of(&mail.family) {
+        let reuses_stored_request = settings.keeps_request_of(mail);
+        let is_on_hold = match settings.mode_of(&mail.family) {
             Some(mode) => mode != Mode::Live,
             // This version lacks the family, so its quiet hours and rate limit are unknown. A mail in doubt is retried
             // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
@@ -181,13 +181,13 @@ impl<'a> Route<'_, 'a> {
             return Some(Waiting::open_ended(Wait::OnHold));
         }
         // A stored request can be repeated only through the provider account for which it was built.
-        (reuses_stored_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
+        (reuses_stored_request && !settings.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
     /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
     fn pause_wait(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
-        let (mail, program) = (self.mail, &self.conditions.program);
-        if pause.is_partial() && program.passes_partial_pause(mail, provider) {
+        let (mail, settings) = (self.mail, &self.conditions.settings);
+        if pause.is_partial() && settings.passes_partial_pause(mail, provider) {
             return None;
         }
         if let Some(until) = self.in_force_until(pause) {
@@ -202,7 +202,7 @@ impl<'a> Route<'_, 'a> {
         // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal.
         let may_have_bad_address =
             pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
-        let extra_wait = program
+        let extra_wait = settings
             .pause
             .saturating_mul(mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX));
         let may_probe_at = Millis::new(pause.until).plus(extra_wait);
@@ -244,7 +244,7 @@ impl<'a> Route<'_, 'a> {
         }
         let failed_at = Millis::new(pause.mail_failed_at);
         let checks_trusted_for = probe_interval(
-            self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
+            self.conditions.settings.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
             failed_at.since(Millis::new(pause.created_at)),
         );
         failed_at.plus(checks_trusted_for) <= self.now
@@ -253,7 +253,7 @@ impl<'a> Route<'_, 'a> {
     /// Whether probing could leave the mail in doubt, as after a timeout, and can still be put off.
     fn is_probe_too_risky(&self, pause: &Pause) -> bool {
         let checks_detect_fault = pause.mail_probes_at.is_none();
-        self.conditions.program.providers.is_for_ambiguous_failure(pause)
+        self.conditions.settings.providers.is_for_ambiguous_failure(pause)
             && !self.needs_mail_as_probe(pause)
             && (checks_detect_fault || self.mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE)
     }

@@ -78,10 +78,10 @@ fn route_case(words: &str) -> (String, Option<u64>) {
         }
     }
     let mut conditions = Conditions { pauses, ..conditions() };
-    let mut providers = conditions.program.providers.clone();
+    let mut providers = conditions.settings.providers.clone();
     // Turn the fixture's second provider into the SMTP fallback.
     (providers.accounts[1].provider, providers.fallback) = ("smtp", Some("smtp"));
-    conditions.program.providers = &providers;
+    conditions.settings.providers = &providers;
     // The word `probe_taken` means that another mail has already been chosen as the probe.
     let probes = Vec::from_iter(
         ["news", "provider:resend"]

@@ -9,7 +9,7 @@
 use percent_encoding::percent_decode_str;
 
 use super::fold;
-use crate::mail::id::{as_stored, is_outbox_id};
+use crate::mail::id::{is_outbox_id, normalise_id};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::invisible::is_hidden;
 
@@ -114,7 +114,7 @@ pub fn bare(query: &str) -> String {
 pub fn ids_in(query: &str) -> Vec<String> {
     let text = visible_text(query);
     let runs = text.split(|character: char| !character.is_ascii_alphanumeric() && character != '_' && character != '-');
-    runs.filter(|run| is_outbox_id(run)).map(as_stored).collect()
+    runs.filter(|run| is_outbox_id(run)).map(normalise_id).collect()
 }
 
 /// Returns the address if the query is just one recipient, such as `Ada <ada@example.org>`. Words beside an address

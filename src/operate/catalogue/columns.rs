@@ -44,7 +44,7 @@ pub fn is_identifying(name: &str) -> bool {
 }
 
 /// Returns a member's sort key. Unlisted members come before `chain`, sorted by name.
-pub fn place(name: &str) -> (usize, &str) {
+pub fn sort_key(name: &str) -> (usize, &str) {
     let mut listed = IDENTIFYING.iter().chain(&DESCRIPTIVE);
     let unlisted_rank = if name == LAST { usize::MAX } else { usize::MAX - 1 };
     (listed.position(|other| *other == name).unwrap_or(unlisted_rank), name)
@@ -106,7 +106,7 @@ mod tests {
     #[test]
     fn identifying_fields_come_first_and_the_hash_last() {
         let mut members = ["chain", "zone", "status", "cause", "seq", "id", "at"];
-        members.sort_by_key(|name| place(name));
+        members.sort_by_key(|name| sort_key(name));
         assert_eq!(members, ["id", "seq", "at", "status", "cause", "zone", "chain"]);
     }
 }

@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 
 use crate::config::Role;
 
-pub use columns::{is_identifying, label, place};
+pub use columns::{is_identifying, label, sort_key};
 pub use list::OPERATIONS;
 #[cfg(feature = "schemas")]
 pub(crate) use list::response_schema;

@@ -1,5 +1,5 @@
 //! The texts that `GET /v1/causes` and the dashboard show operators for each reason why mails are held up: a title,
-//! advice, and the suggested actions (`May`).
+//! advice, and the suggested actions (`Remedy`).
 //!
 //! The database groups those mails by a broad *category*, which is matched first, and a specific code. For example, a
 //! group in the category `paused` with the reason `payment_required` gets the advice to pay the provider's bill, and
@@ -8,7 +8,7 @@
 use super::Class;
 use crate::db::monitoring::causes::HeldGroup;
 use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
-use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
+use crate::mail::explain::{INVALID_DATA_CAUSES, REFUSES_ALL, REFUSES_ONE, Remedy};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
 use crate::mail::rates::PAUSED_FOR_RATE;
 use crate::mail::wait::Wait;
@@ -28,14 +28,14 @@ pub(super) struct Explanation {
     /// What it means, and what to do next.
     pub(super) text: &'static str,
     /// The actions that are offered.
-    pub(super) may: &'static [May],
+    pub(super) may: &'static [Remedy],
 }
 
 pub(super) const fn explained_as(
     class: Class,
     title: &'static str,
     text: &'static str,
-    may: &'static [May],
+    may: &'static [Remedy],
 ) -> Explanation {
     Explanation {
         class,
@@ -64,13 +64,13 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             Class::Recovering,
             "The provider responds again",
             "It has responded to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         "failing" => explained_as(
             Class::Provider,
             "The provider fails",
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         // `has_run_out` means that the pause's end time has passed. If there is a `remedy`, the fault needs an operator
         // however much time passes, so the next arm shows that advice instead.
@@ -78,13 +78,13 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             Class::Provider,
             "A paused provider has yet to show that it works",
             "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
-            &[May::LiftPause],
+            &[Remedy::LiftPause],
         ),
         "paused" if paused_provider.is_some() => explained_as(
             Class::Provider,
             "A provider is paused, and the other one takes over",
             remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
-            &[May::LiftPause],
+            &[Remedy::LiftPause],
         ),
         "paused" => explain_pause(group, remedy),
         // A family's mode is `live` (send), `hold` (keep for later) or `shadow` (only record).
@@ -99,13 +99,13 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             Class::Unknown,
             "Nobody knows whether these mails went out",
             "Nothing sends them again by itself. Look each up at the provider, and decide.",
-            &[May::LookUp, May::Resolve],
+            &[Remedy::LookUp, Remedy::Resolve],
         ),
         "webhook" => explained_as(
             Class::App,
             "The app does not accept events",
             "The mails are not affected, but the app has not heard what became of them. Each event is tried for a day, with growing waits. Look at the undelivered events for the reason, and retry them when the endpoint works again.",
-            &[May::RetryEvents],
+            &[Remedy::RetryEvents],
         ),
         // The next three arms are dead letters, mails that were given up. `pipeline` is a fault on our side, and
         // `recipient` means that the provider declined the mail.
@@ -114,20 +114,20 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             Class::Ours,
             "The provider suppresses one of several recipients",
             "It does not say which, and nothing went out. Look for the mail's recipients in the provider's suppression list. Remove the address there, or suppress it here so that it is left out. Then retry the mails.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
         "recipient" => explained_as(
             Class::Ours,
             "The provider declined these mails",
             "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's response. Then retry or cancel them.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
         // The provider account is in test mode, and may send only to some addresses.
         _ if cause == "testing_recipient" => explained_as(
             Class::Ours,
             "The provider does not let us write to these recipients",
             remedy.unwrap_or(FIX_THE_SET_UP),
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         _ => explain_lateness(cause),
     }
@@ -193,7 +193,7 @@ fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation
             )
         }
     };
-    explained_as(class, title, text, &[May::LiftPause])
+    explained_as(class, title, text, &[Remedy::LiftPause])
 }
 
 /// Whether the cause is an account-wide refusal, such as an invalid key or an exhausted quota.
@@ -239,20 +239,20 @@ fn explain_lateness(cause: &str) -> Explanation {
                 Class::Provider,
                 "The provider does not take these mails",
                 "It has responded, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its responses.",
-                &[May::TryNow],
+                &[Remedy::TryNow],
             )
         }
         "provider_down" | "fallback_refused" => explained_as(
             Class::Provider,
             "Mails wait for a paused provider",
             "The fallback is paused too, or cannot take them. They go out when their own provider works again.",
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         "files_unavailable" => explained_as(
             Class::Ours,
             "The files of these mails cannot be read",
             "R2 fails, or the Worker has lost the binding FILES. Look at Cloudflare's status page and at wrangler.toml. When it works again, try them now.",
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         "worker_busy" => explained_as(
             Class::Ours,
@@ -271,7 +271,7 @@ fn explain_lateness(cause: &str) -> Explanation {
             Class::Ours,
             "The provider refuses the sender of these mails",
             "Look at one to see its sender and the response. Verify that domain at the provider and try them now, or cancel them.",
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         cause if is_account_refusal(cause) => explained_as(
             Class::Ours,
@@ -289,7 +289,7 @@ fn explain_lateness(cause: &str) -> Explanation {
             Class::Provider,
             "The provider refuses these mails",
             REFUSES_ONE,
-            &[May::TryNow],
+            &[Remedy::TryNow],
         ),
         _ => match Wait::entry_of(cause) {
             Some(entry) if entry.is_late => explained_as(
@@ -310,15 +310,15 @@ fn explain_lateness(cause: &str) -> Explanation {
 
 /// Explains dead letters (mails that were given up) whose fault is on our side, which is the class `pipeline`.
 fn explain_dead_letters(cause: &str) -> Explanation {
-    let (text, may): (_, &[May]) = match cause {
+    let (text, may): (_, &[Remedy]) = match cause {
         // `outbox_id_unclaimed` means that this version does not define the mail's family.
         "template_missing" | "template_failed" | "outbox_id_unclaimed" => (
             "This version lacks their family or template, or the template is broken. Deploy one that can write them: it sends them by itself.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
         "not_carried" => (
             "Since they were recorded, their family has got a provider that cannot carry them, or an unsubscribe link although they have several recipients. Undo that, and retry them.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
         "partly_sent_again" => (
             "Some of their recipients have got a copy, so a retry would mail those twice. Send them again to each of the others.",
@@ -326,7 +326,7 @@ fn explain_dead_letters(cause: &str) -> Explanation {
         ),
         "claims_exhausted" => (
             "Each crashed the Worker several times. Look for its last lines in the log before you retry it.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
         cause if INVALID_DATA_CAUSES.contains(&cause) => (
             "Their data do not fit their template, and no retry fixes that. Let the app send them again with a higher revision, and cancel these.",
@@ -334,7 +334,7 @@ fn explain_dead_letters(cause: &str) -> Explanation {
         ),
         _ => (
             "What is stored of them cannot be read, or lacks something. Look at one, fix what its cause says, and retry them.",
-            &[May::RetryDead],
+            &[Remedy::RetryDead],
         ),
     };
     explained_as(Class::Ours, "Mails cannot be sent as they are", text, may)

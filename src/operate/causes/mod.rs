@@ -16,7 +16,7 @@ use crate::db::monitoring::refusals::{self, Refused};
 use crate::http::responses::{Items, Time, responses};
 use crate::mail::alarm::{ALARM_URL_FAILS, ALARM_URL_FAILS_TEXT, mail_page};
 use crate::mail::codes::{PASSED_ON, RefusalCode};
-use crate::mail::explain::May;
+use crate::mail::explain::Remedy;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::sorting::StableSort;
 use crate::ports::World;
@@ -165,7 +165,7 @@ responses! {
         dead_class: Option<String>,
         title: &'static str,
         text: &'static str,
-        may: &'static [May],
+        may: &'static [Remedy],
         paused_for: Option<String>,
         pause_reason: Option<String>,
         until: Option<Time>,

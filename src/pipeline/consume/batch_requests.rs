@@ -32,9 +32,9 @@ pub(super) fn merge_into_batches(
             return None;
         }
         // Unless the family sets `batch`, only mails that the app submitted together share a call.
-        let app_batch_id = if family.batch { None } else { mail.batch_of.clone() };
+        let app_batch_id = if family.batch { None } else { mail.app_batch_id.clone() };
         // The window is how long the provider honours an idempotency key, and so how long retries may go on.
-        let window = config.providers.window(request.provider);
+        let window = config.providers.key_lifetime(request.provider);
         let (hours, retry_period) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));
         let offsets = hours.map(|hours| hours.utc_offsets(world.zones(), retry_period));
         let key_expires_at = now.plus(window.length).get();

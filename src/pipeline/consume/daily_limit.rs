@@ -11,7 +11,7 @@ use super::decide::SHORT_WAIT;
 use super::next_state::NotCalled;
 use super::request::ProviderRequest;
 use crate::db::daily::Allowance;
-use crate::mail::daily::{NEVER, Place};
+use crate::mail::daily::{NEVER, QuotaPosition};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
@@ -36,7 +36,7 @@ impl DailyQuota {
     ///
     /// A request that the provider may have accepted is exempt. It was counted before, and is safe to retry only for a
     /// limited time, after which its mails' outcome would stay unknown.
-    pub(super) fn place(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
+    pub(super) fn reserve_or_defer(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
         if self.allowances.is_empty() || request.is_in_doubt() {
             return None;
         }
@@ -57,7 +57,7 @@ impl DailyQuota {
                 let added = fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients());
                 allowance.used.saturating_add(added)
             });
-            claimed.place = Some(Place {
+            claimed.quota_position = Some(QuotaPosition {
                 app: allowance.app,
                 day: allowance.day,
                 used_before,
@@ -85,7 +85,7 @@ impl DailyQuota {
             let is_new = self
                 .allowance_of(&claimed.mail.id)
                 .is_some_and(|allowance| allowance.place.is_none());
-            if is_new && let Some(place) = claimed.place {
+            if is_new && let Some(place) = claimed.quota_position {
                 fetch_and_add(&mut self.added_by_app, place.app, claimed.recipients());
             }
         }

@@ -23,7 +23,7 @@ use crate::mail::time::backoff::doubled;
 use crate::mail::wait::Wait;
 use crate::pipeline::files::{CONNECTIONS_MAX, log_failure};
 use crate::ports::file_store::FileStore;
-use crate::ports::memory::{Holder, holding};
+use crate::ports::memory::{MemoryReservation, holding};
 use crate::ports::{Clock as _, World};
 
 /// The first wait of a mail whose files cannot be read. It doubles.
@@ -44,11 +44,11 @@ pub(super) async fn load_files(
     config: &Config,
     requests: &mut Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
-) -> Option<Holder> {
+) -> Option<MemoryReservation> {
     let with_files = || requests.iter().filter(|request| !request.stored_files().is_empty());
     let mails = with_files().flat_map(|request| &request.mails);
     // The `?` returns early if no request has files.
-    let times_rescheduled = mails.map(|claimed| claimed.mail.idle_claims).max()?;
+    let times_rescheduled = mails.map(|claimed| claimed.mail.uncounted_attempts).max()?;
     let files = with_files().flat_map(ProviderRequest::stored_files);
     let bytes = files.map(|file| file.bytes).sum();
     let clock = world.clock();

@@ -22,7 +22,7 @@ use crate::db::consume::change::Change;
 use crate::db::consume::open::hand_over;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
-use crate::ports::handover::{Handover, Waited};
+use crate::ports::handover::{Handover, RetryStage};
 use crate::ports::{Log as _, World};
 
 /// The last step needs at least the provider timeout divided by this. With less time for the server's reply, the mail
@@ -63,7 +63,7 @@ pub(super) struct Dialogue<'a, W> {
 impl<W: World> Handover for Dialogue<'_, W> {
     /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
     /// uses this to decide when to send without them.
-    fn waited(&self) -> Waited {
+    fn waited(&self) -> RetryStage {
         let mail = &self.claimed.mail;
         let now = self.world.now();
         let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
@@ -74,7 +74,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let time_left = mail
             .not_after
             .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
-        Waited::of(
+        RetryStage::of(
             attempts,
             time,
             time_left,

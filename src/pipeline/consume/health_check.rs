@@ -16,9 +16,9 @@ use crate::config::Config;
 use crate::db::consume::settle::{HealthCheck, settle, start_health_checks};
 use crate::mail::codes::LogCode;
 use crate::mail::codes::provider::ends_by_itself;
-use crate::mail::findings::Findings;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::ports::database::DatabaseError;
@@ -51,8 +51,8 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
     }
     let signals = join_all(checks.iter().map(|check| last_signal(world, config, check))).await;
     // Collects the pauses to renew (`pauses`), to end (`ended`), and to free for another probe (`probed`).
-    let mut findings = Findings::default();
-    for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
+    let mut pause_changes = PauseChanges::default();
+    for (HealthCheck { scope, can_end_pause }, signal) in checks.into_iter().zip(signals) {
         if let Some(Signal::Fails(mut failure)) = signal {
             // With each renewal, a pause's length doubles from `first` up to `max`. A fault that ends by itself, such
             // as an outage, stays at `first`, so that every run rechecks it. Other faults back off, since repeating a
@@ -62,18 +62,19 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
             }
             // The two `None`s mean that no mail caused this pause, and that no real mail needs to probe it: checks
             // detect this fault, so they will also detect its end.
-            findings.pauses.push(failure.pause(vec![scope], None, None));
+            pause_changes.pauses.push(failure.pause(vec![scope], None, None));
         } else {
-            // `is_proof` is false if a check might miss the fault that caused the pause. Passing then ends nothing.
-            if is_proof && passes(signal) {
-                findings.ended.insert(scope.clone());
+            // `can_end_pause` is false if a check might miss the fault that caused the pause. Passing then ends
+            // nothing.
+            if can_end_pause && passes(signal) {
+                pause_changes.ended.insert(scope.clone());
             }
-            findings.probed.push(scope);
+            pause_changes.probed.push(scope);
         }
     }
     // The empty list means that no mail changes its state.
-    let settled = settle(world.database(), &token, world.now(), &[], &findings).await?;
-    log_pauses(world, &findings, &settled);
+    let settled = settle(world.database(), &token, world.now(), &[], &pause_changes).await?;
+    log_pauses(world, &pause_changes, &settled);
     Ok(())
 }
 
@@ -87,7 +88,7 @@ const fn passes(signal: Option<Signal>) -> bool {
 async fn last_signal(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
     let mut signal = call(world, config, &check.scope).await;
     for _ in 1..PASSES {
-        if check.is_proof && passes(signal) {
+        if check.can_end_pause && passes(signal) {
             world.clock().sleep(CHECK_INTERVAL).await;
             signal = call(world, config, &check.scope).await;
         }

@@ -9,7 +9,7 @@ use core::time::Duration;
 use super::ack_or_retry::AckOrRetry;
 use super::run::{ClaimKind, MessageOutcome, Run};
 use crate::config::Config;
-use crate::db::publish::{InlineSend, Reservation};
+use crate::db::publish::{InlineSend, MailToPublish};
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
 use crate::ports::World;
 use crate::ports::subrequests::INTAKE;
@@ -25,7 +25,7 @@ const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
 pub(in crate::pipeline) async fn send_inline(
     world: &impl World,
     config: &Config,
-    mails: &[Reservation],
+    mails: &[MailToPublish],
 ) -> Vec<(String, u32)> {
     // This selects two variants: `Urgent` (always inline) and `IfSlotFree` (inline if the rate limit allows a call).
     let inline_mails = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);

@@ -203,7 +203,7 @@ fn case(
         sender: classify_sender(claimed, provider, sent, config),
         recipients: if addresses.len() < 2 {
             Recipients::One
-        } else if claimed.copies().all(|at| claimed.left_out.contains(&at)) {
+        } else if claimed.cc_and_bcc_positions().all(|at| claimed.left_out.contains(&at)) {
             // There are several `to` recipients, and no `cc` or `bcc` (copies) remain in the request.
             Recipients::Several
         } else {
@@ -216,7 +216,7 @@ fn case(
         others_accepted_since: breaker.has_accepted_others_since(mail, name),
         may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
         other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
-        may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
+        may_go_twice: config.send_settings().may_go_twice(mail) && !history.is_a_batch,
     }
 }
 
@@ -224,7 +224,7 @@ fn case(
 fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
     // The part of a sender that this provider verifies: the whole address, or only its domain.
     let identity = |mailbox: &str| {
-        let email = address::parse(mailbox).ok()?.hash_input();
+        let email = address::parse(mailbox).ok()?.lowercase();
         let domain = email.rsplit('@').next()?.to_owned();
         Some(if provider.authorises_each_sender() {
             email
@@ -254,7 +254,7 @@ fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailS
 /// redeliver the message, the relay is only a backstop and is scheduled one grace period later.
 fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
     let stays_in_doubt = history.is_in_doubt && decision.discards_request.is_none();
-    let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.window.usable()));
+    let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.key_lifetime.usable()));
     let (status, due_at) = match decision.next {
         Next::Ends(status) => (status, None),
         Next::Waits(wait) => {
@@ -285,7 +285,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         discards_request: decision.discards_request,
         refusals: None,
         omitted_from_retry: match decision.discards_request {
-            Some(DiscardReason::Copies) => claimed.copies().collect(),
+            Some(DiscardReason::Copies) => claimed.cc_and_bcc_positions().collect(),
             _ => Vec::new(),
         },
         unreached_recipients: Vec::new(),

@@ -115,7 +115,7 @@ fn build_body(
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
     let mut content =
         MailContent::from_json(&stored.content.ok_or(Cause::ContentMissing)?).map_err(|_| Cause::ContentUnreadable)?;
-    let selected = content.recipients.select(omitted, config.allowed.as_ref());
+    let selected = content.recipients.select(omitted, config.allowed_recipients.as_ref());
     // If no `to` recipient remains, select again without `ALLOWED_RECIPIENTS` to find out whether that is the cause.
     let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(omitted, None) {
         Some(_) => Cause::RecipientNotAllowed,
@@ -137,7 +137,7 @@ fn build_body(
     }
     // With `ALLOWED_RECIPIENTS`, as on a staging system, note in headers whom `REDIRECT_TO` has replaced, and drop the
     // headers that the setting forbids.
-    if let Some(allowed) = &config.allowed {
+    if let Some(allowed) = &config.allowed_recipients {
         let headers = &mut content.head.headers;
         if allowed.redirect_to.is_some() {
             let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !omitted.contains(at)));

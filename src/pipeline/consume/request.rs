@@ -13,7 +13,7 @@ use crate::config::Config;
 use crate::db::consume::claim::{Claimed, FrozenRequest, StoredContent};
 use crate::db::consume::open::{Opening, OpeningMail};
 use crate::mail::codes::Cause;
-use crate::mail::daily::Place;
+use crate::mail::daily::QuotaPosition;
 use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::attempt_id;
@@ -83,7 +83,7 @@ pub(super) struct ClaimedMail {
     /// database row to find the recipient.
     pub(super) link_needs_row: bool,
     /// The mail's position in its app's daily quota (`per_day`), if that applies.
-    pub(super) place: Option<Place>,
+    pub(super) quota_position: Option<QuotaPosition>,
 }
 
 /// Groups the claimed mails by their frozen requests. A mail without one gets a request of its own. The order of
@@ -112,7 +112,7 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             template_version: None,
             // Assume an old link, until `render.rs` renders the mail anew and clears this.
             link_needs_row: true,
-            place: None,
+            quota_position: None,
             mail,
         };
         if let Some(existing_request) = requests.iter_mut().find(|request| request.id == id) {
@@ -185,13 +185,13 @@ impl ProviderRequest {
 
     /// When the provider may first have seen the idempotency key. The key's lifetime counts from then.
     pub(super) fn key_first_seen_at(&self) -> Option<Millis> {
-        let of_mails = self.mails.iter().filter_map(|claimed| claimed.mail.window_anchor_at);
+        let of_mails = self.mails.iter().filter_map(|claimed| claimed.mail.key_first_seen_at);
         of_mails.chain(self.earlier.first_call_at).min().map(Millis::new)
     }
 
     /// Whether the idempotency key is still valid at `at`, so that a retry is safe. An unused key counts from `now`.
     pub(super) fn can_be_repeated(&self, config: &Config, now: Millis, at: Millis) -> bool {
-        let window = config.providers.window(self.provider);
+        let window = config.providers.key_lifetime(self.provider);
         window.repetition(self.key_first_seen_at().unwrap_or(now), at) != Repetition::Closed
     }
 
@@ -202,7 +202,7 @@ impl ProviderRequest {
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
         History {
             attempt_count: most(|mail| mail.attempt_count),
-            uncounted_attempts: most(|mail| mail.idle_claims),
+            uncounted_attempts: most(|mail| mail.uncounted_attempts),
             is_in_doubt: self.is_in_doubt(),
             // Whether a response or an event suggests that the provider has accepted the request.
             shows_acceptance: self.earlier.shows_acceptance,
@@ -261,7 +261,7 @@ impl PlannedCall<'_> {
                     template_version: claimed.template_version,
                     link_needs_row: claimed.link_needs_row,
                     left_out: &claimed.left_out,
-                    place: claimed.place,
+                    quota_position: claimed.quota_position,
                     recipients: claimed.recipients(),
                 })
                 .collect(),
@@ -283,7 +283,7 @@ impl ClaimedMail {
     }
 
     /// The positions of its recipients in `cc` and `bcc`.
-    pub(super) fn copies(&self) -> impl Iterator<Item = usize> {
+    pub(super) fn cc_and_bcc_positions(&self) -> impl Iterator<Item = usize> {
         let recipients = self.mail.recipients.iter().enumerate();
         recipients.filter(|(_, recipient)| !recipient.is_to).map(|(at, _)| at)
     }

@@ -167,7 +167,7 @@ impl<'a, W: World> Run<'a, W> {
             batch_families: &self.config.batch_families(),
         };
         self.subrequests.take(REQUEST);
-        match claim(self.world.database(), &request, self.config.program()).await {
+        match claim(self.world.database(), &request, self.config.send_settings()).await {
             Ok(claimed) => {
                 lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);
                 Some((claimed, lease))

@@ -53,12 +53,12 @@ impl<W: World> Run<'_, W> {
         let mut daily_quota = DailyQuota::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         // Three checks can hold a request back: its mails' own state (such as expired or suppressed), the app's daily
-        // quota (`place` returns the reasons to wait), and routing and rendering. Each adds the mails' new states to
-        // `changes`.
+        // quota (`reserve_or_defer` returns the reasons to wait), and routing and rendering. Each adds the mails' new
+        // states to `changes`.
         for mut request in requests {
             if let Some(next) = changes_if_withheld(&request, conditions, world, config) {
                 changes.extend(next);
-            } else if let Some(reasons) = daily_quota.place(&mut request, now) {
+            } else if let Some(reasons) = daily_quota.reserve_or_defer(&mut request, now) {
                 changes.extend(release_each(&request, reasons, world, config));
             } else if let Err(reason) = route_and_render(&mut request, &breaker, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
@@ -96,7 +96,7 @@ impl<W: World> Run<'_, W> {
         // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
         dispatch
             .run
-            .settle_halving(claim, dispatch.changes, dispatch.breaker.findings)
+            .settle_halving(claim, dispatch.changes, dispatch.breaker.pause_changes)
             .await;
         calls
     }
@@ -152,9 +152,9 @@ impl<W: World> Dispatch<'_, '_, W> {
         // The transaction has stored the pending changes and the circuit breaker's findings (such as new pauses), so
         // clear them. The next transaction must report which pauses this round has probed.
         let changes = core::mem::take(&mut self.changes);
-        let findings = core::mem::take(&mut self.breaker.findings);
-        self.breaker.findings.probed = probed;
-        self.run.report(&opened.settled, &changes, &findings, now);
+        let pause_changes = core::mem::take(&mut self.breaker.pause_changes);
+        self.breaker.pause_changes.probed = probed;
+        self.run.report(&opened.settled, &changes, &pause_changes, now);
         self.run.report_lost_claims(&opened.states);
         self.call_provider(&planned, &opened, now).await;
         Ok(())
@@ -216,7 +216,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             probe_ends: responded_at.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
             changes: &self.changes,
-            findings: &self.breaker.findings,
+            pause_changes: &self.breaker.pause_changes,
             openings: &openings,
             daily_limits: &config.daily_limits,
             probed_pauses,

@@ -107,9 +107,9 @@ pub(super) fn changes_if_withheld(
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
         return release_all(NotCalled::Waits(wait, until));
     }
-    // A mail's `place` is its position in one day's quota of its app. If the day has changed since that was assigned,
-    // retry shortly against the new day's quota.
-    let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
+    // A mail's `quota_position` is its position in one day's quota of its app. If the day has changed since that was
+    // assigned, retry shortly against the new day's quota.
+    let mut places = request.mails.iter().filter_map(|claimed| claimed.quota_position);
     if places.any(|place| place.day != day_of(now)) {
         return release_all(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT)));
     }
@@ -134,7 +134,11 @@ pub(super) fn changes_if_withheld(
 /// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
 /// come from a copy of the production database.
 fn has_forbidden_recipient(request: &ProviderRequest, config: &Config) -> bool {
-    let Some((allowed, provider)) = config.allowed.as_ref().zip(provider::named(request.provider)) else {
+    let Some((allowed, provider)) = config
+        .allowed_recipients
+        .as_ref()
+        .zip(provider::named(request.provider))
+    else {
         return false;
     };
     let mails = provider.summarize(request.body());

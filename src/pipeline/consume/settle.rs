@@ -7,7 +7,7 @@ use crate::db::consume::mail_states::MailState;
 use crate::db::consume::settle::{Settled, settle};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::{Cause, LogCode};
-use crate::mail::findings::Findings;
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -36,7 +36,12 @@ impl<W: World> Run<'_, W> {
     /// Changes that still cannot be written, or all of them if the database is down, are dropped. Their attempts keep
     /// no outcome, as after a crash, and the mails are picked up again once the claim has expired. A repeat of the
     /// provider call has the same bytes and idempotency key.
-    pub(super) async fn settle_halving(&mut self, claim: &Claim, changes: Vec<Change>, mut findings: Findings) {
+    pub(super) async fn settle_halving(
+        &mut self,
+        claim: &Claim,
+        changes: Vec<Change>,
+        mut pause_changes: PauseChanges,
+    ) {
         let (mut settles, mut raised) = (0u32, Vec::new());
         // Each entry is a list of changes, and how often it has been halved.
         let mut stack = Vec::from_iter((!changes.is_empty()).then_some((changes, 0u32)));
@@ -46,9 +51,9 @@ impl<W: World> Run<'_, W> {
             self.subrequests.take(REQUEST);
             // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
             // them until one succeeds.
-            match settle(self.world.database(), &claim.token, now, &changes, &findings).await {
+            match settle(self.world.database(), &claim.token, now, &changes, &pause_changes).await {
                 Ok(settled) => {
-                    self.report(&settled, &changes, &core::mem::take(&mut findings), now);
+                    self.report(&settled, &changes, &core::mem::take(&mut pause_changes), now);
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
@@ -67,7 +72,7 @@ impl<W: World> Run<'_, W> {
     }
 
     /// Logs what a transaction has written at the time `at`, and decides about the messages of its mails.
-    pub(super) fn report(&mut self, settled: &Settled, changes: &[Change], findings: &Findings, at: Millis) {
+    pub(super) fn report(&mut self, settled: &Settled, changes: &[Change], pause_changes: &PauseChanges, at: Millis) {
         let (now, log) = (self.world.now(), self.world.log());
         let mut sent = 0;
         for change in changes {
@@ -96,7 +101,7 @@ impl<W: World> Run<'_, W> {
             let fields = [("rows", Field::count(called)), ("sent", Field::Number(sent))];
             log.write(Level::Info, LogCode::BatchSettled, &fields);
         }
-        log_pauses(self.world, findings, settled);
+        log_pauses(self.world, pause_changes, settled);
     }
 }
 
@@ -132,14 +137,14 @@ fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, at: Mill
 }
 
 /// Logs the pauses of sending that have begun, been renewed or ended, and their alarms.
-pub(super) fn log_pauses(world: &impl World, findings: &Findings, settled: &Settled) {
+pub(super) fn log_pauses(world: &impl World, pause_changes: &PauseChanges, settled: &Settled) {
     let log = world.log();
     let provider_of = |scope: &String| {
         let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
         Some(("provider", Field::Code(provider.name())))
     };
     // `begun` has a flag for each pause: whether this transaction started it.
-    for (pause, is_new) in findings.pauses.iter().zip(&settled.begun) {
+    for (pause, is_new) in pause_changes.pauses.iter().zip(&settled.begun) {
         let reason = ("reason", Field::Code(pause.reason));
         // `Some` is the pause of one provider, which a fallback covers. `None` pauses all mail or some kinds of mail.
         match (pause.scopes.first().and_then(provider_of), is_new) {

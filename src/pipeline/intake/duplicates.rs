@@ -18,7 +18,9 @@ pub(crate) fn first_positions(new: &[NewIntent]) -> Vec<usize> {
 
 /// Whether both have the same key, fingerprint and secret.
 pub(crate) fn is_exact_copy(one: &NewIntent, other: &NewIntent) -> bool {
-    one.idempotency_key == other.idempotency_key && one.fingerprint == other.fingerprint && one.secret == other.secret
+    one.idempotency_key == other.idempotency_key
+        && one.fingerprint == other.fingerprint
+        && one.secret_content == other.secret_content
 }
 
 /// The first intent of the request with the same idempotency key, whatever its content.

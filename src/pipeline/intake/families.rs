@@ -122,11 +122,11 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         // Build the JSON pointer to the bad value. In the request, `secret` is at the top level, and all other template
         // values are under `data`.
         let root = Pointer::default();
-        let place = match invalid_data.place.first() {
+        let place = match invalid_data.path.first() {
             Some(first) if first == SECRET => root,
             _ => root.field("data"),
         };
-        Some(fault.at(&invalid_data.place.iter().fold(place, |place, name| place.field(name))))
+        Some(fault.at(&invalid_data.path.iter().fold(place, |place, name| place.field(name))))
     }
 }
 

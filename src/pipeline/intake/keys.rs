@@ -18,7 +18,7 @@ use crate::db::intake::record::NewKey;
 use crate::mail::family::Family;
 use crate::mail::intent::Intent;
 use crate::mail::proof::identity::Identity;
-use crate::mail::proof::keys::{Secret, business_keys, facts_for, fingerprint, send_id_hash};
+use crate::mail::proof::keys::{Secret, business_keys, fingerprint, revisionless_keys, send_id_hash};
 
 /// The hashes by which an intent finds earlier mails, and by which later intents find its mail.
 #[derive(Default)]
@@ -48,13 +48,13 @@ impl Hashes {
             hashes.also_look_up(reordered);
         }
         // Only mails from templates can share one-time codes and links among their revisions.
-        if family.is_some_and(|family| family.template.is_some()) && intent.emails_request.is_none() {
-            let hash_without_revision = |space| facts_for(&config.keys, space, &intent.identity);
+        if family.is_some_and(|family| family.template.is_some()) && intent.emails_request_hash.is_none() {
+            let hash_without_revision = |space| revisionless_keys(&config.keys, space, &intent.identity);
             hashes.secret_lookup_keys = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
             let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
             if may_have_codes {
-                // `former_facts` are the `secret_lookup_keys` of the app's earlier key spaces.
-                hashes.former.former_facts = spaces.former().flat_map(hash_without_revision).collect();
+                // `former_secret_lookup_keys` are the `secret_lookup_keys` of the app's earlier key spaces.
+                hashes.former.former_secret_lookup_keys = spaces.former().flat_map(hash_without_revision).collect();
             }
         }
         if let Some(name) = &intent.send_id {
@@ -127,7 +127,7 @@ impl Hashes {
 
 /// The spaces of the intent's family, or those of the Resend-compatible `/emails` if it came through that API.
 fn key_spaces(owners: &Owners, intent: &Intent) -> KeySpaces {
-    let Some(request_hash) = &intent.emails_request else {
+    let Some(request_hash) = &intent.emails_request_hash else {
         return owners.key_spaces(&intent.family);
     };
     let mut spaces = owners.emails_key_spaces();

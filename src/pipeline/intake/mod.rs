@@ -33,7 +33,7 @@ use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::intake::request::{Intake, OTHER_FINGERPRINT, record};
 use crate::db::intake::revisions::RevisionKey;
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, joined, parse_intents};
 use crate::mail::message::attachment::Upload;
@@ -83,7 +83,7 @@ pub struct Accepted {
     /// One for each intent, in the order of the request.
     pub mails: Vec<AcceptedIntent>,
     /// To be published after the response.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
 }
 
 /// Why an intake failed.
@@ -147,7 +147,7 @@ pub(crate) async fn record_parsed(
     let mut accepted =
         build_response(&new, &unique, &first_of, &recorded.rows, config, now).ok_or(DatabaseError::Shape)?;
     // Tell the app about anything that keeps a mail from going out now, such as a pause or a suppressed recipient.
-    let conditions = recorded.holds.with(config.program());
+    let conditions = recorded.holds.with(config.send_settings());
     for (mail, (intent, new)) in accepted.mails.iter_mut().zip(intents.iter().zip(&new)) {
         let row = recorded.rows.iter().find(|row| row.id == mail.id);
         match row.and_then(|row| obstacle(intent, new, row, &conditions, config, now)) {
@@ -286,7 +286,7 @@ pub(crate) fn build_response(
         let is_reserved = !duplicate && intent.publish_count == 1 && row.cause.is_none();
         // A mail that is due in a `tick` (a minute) or later is left to the relay.
         if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
-            accepted.to_publish.push(Reservation {
+            accepted.to_publish.push(MailToPublish {
                 id: row.id.clone(),
                 publish_count: 1,
                 claim_count: 0,

@@ -67,7 +67,10 @@ pub(super) fn obstacle<'a>(
         NextStep::Send(_) if is_queued_and_due => {
             // `next_step` does not apply `ALLOWED_RECIPIENTS`, so check here that it leaves a recipient.
             let suppressed = conditions.suppressed_positions(&mail, now);
-            let allowed = intent.content.recipients.select(&suppressed, config.allowed.as_ref());
+            let allowed = intent
+                .content
+                .recipients
+                .select(&suppressed, config.allowed_recipients.as_ref());
             allowed
                 .is_none()
                 .then_some(Obstacle::Waits(Cause::RecipientNotAllowed.as_str()))

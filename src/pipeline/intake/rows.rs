@@ -245,7 +245,7 @@ fn new_intent(
     now: Millis,
 ) -> NewIntent {
     let not_before = times.not_before;
-    let via_emails = intent.emails_request.is_some();
+    let via_emails = intent.emails_request_hash.is_some();
     let current_key = hashes.current_key();
     let family = config.policy.family(&intent.family);
 
@@ -330,7 +330,7 @@ fn new_intent(
             .saturating_add(attachment_bytes),
         content: content.into(),
         attachments: attachments.into(),
-        secret: intent.content.secret_json(),
+        secret_content: intent.content.secret_json(),
         // `duplicates.rs` later sets this too if an earlier intent of the request has the same key. It counts exact
         // repeats in the first row's `copies`, and marks a repeat with other content as `contradicts`.
         skips_insert: intent.refusal.is_some(),

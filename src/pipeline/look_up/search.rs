@@ -8,12 +8,12 @@ use core::time::Duration;
 
 use crate::config::Config;
 use crate::db::provider_events::look_up::{LookUpPlan, UnknownMail, UnusedSlots};
-use crate::mail::id::is_message_id;
+use crate::mail::id::is_provider_message_id;
 use crate::mail::time::Millis;
 use crate::pipeline::view::MailView;
 use crate::ports::{CallResult, Clock as _, LookUp, Mailer as _, World};
 use crate::provider::look_up::{IsOurs, LookUpResult, Page, ProviderRecord};
-use crate::provider::{self, Access, Provider};
+use crate::provider::{self, Provider, ProviderSettings};
 
 /// The most pages of one look-up: 500 mails back from where it starts.
 const PAGES_MAX: usize = 5;
@@ -190,11 +190,19 @@ impl<'a, W: World> Search<'a, W> {
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
         // Build a dummy query, without sending it, to find out whether the provider supports look-ups.
         let dummy_query = LookUp::Page { after: None };
-        if self.provider.look_up_call(&Access::default(), &dummy_query).is_none() {
+        if self
+            .provider
+            .look_up_call(&ProviderSettings::default(), &dummy_query)
+            .is_none()
+        {
             return Err(SearchStop::NotOffered);
         }
         let stored_ids: Vec<String> = serde_json::from_str(&searched.mail.message_ids).unwrap_or_default();
-        for id in stored_ids.iter().filter(|id| is_message_id(id)).take(KNOWN_IDS_MAX) {
+        for id in stored_ids
+            .iter()
+            .filter(|id| is_provider_message_id(id))
+            .take(KNOWN_IDS_MAX)
+        {
             if self.is_our_mail(id, searched).await? {
                 return Ok(SearchEnd::Found(id.clone()));
             }
@@ -213,7 +221,7 @@ impl<'a, W: World> Search<'a, W> {
         };
         let mut candidates: Vec<String> = Vec::new();
         // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
-        let mut after = searched.mail.cursor.clone().filter(|id| is_message_id(id));
+        let mut after = searched.mail.cursor.clone().filter(|id| is_provider_message_id(id));
         while searched.pages < PAGES_MAX && self.calls_left() >= PAGE_CALLS_MIN {
             let starts_at_cursor = searched.pages == 0 && after.is_some();
             let query = LookUp::Page {

@@ -25,7 +25,7 @@ use crate::config::Config;
 use crate::db::provider_events::events::{NewProviderEvent, StoredEvent, store_event};
 use crate::db::provider_events::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
-use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
+use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
 use crate::mail::proof::keys::recipient_hash;
 use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::pipeline::view::MailView;
@@ -106,13 +106,13 @@ pub async fn record_event(
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
     let event = match provider.parse_event(body, &config.sender.environment) {
-        Reading::About(event) => event,
-        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
-        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
-        Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
+        ParsedEvent::Delivery(event) => event,
+        ParsedEvent::OtherEnvironment => return Ok(skipped(world, "other_environment")),
+        ParsedEvent::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
+        ParsedEvent::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
     // `Each` means that the event applies to every one of several recipients.
-    let Named::Each(addresses) = &event.named else {
+    let EventRecipients::Each(addresses) = &event.recipients else {
         return record(world, config, provider, event, event_id, body).await;
     };
     // Record one event for each recipient. After a crash midway the provider resends it, and the recorded ones are
@@ -120,7 +120,7 @@ pub async fn record_event(
     let mut outcome = EventOutcome::Skipped;
     for (place, address) in addresses.iter().enumerate() {
         let recipient_event = DeliveryEvent {
-            named: Named::One(address.clone()),
+            recipients: EventRecipients::One(address.clone()),
             event_id: Some(format!("{event_id}.{place}")),
             ..event.clone()
         };
@@ -146,9 +146,9 @@ async fn record(
         // An event from the future would outrank every later one.
         return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
     }
-    let hash = match &event.named {
-        Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
-        Named::Each(_) | Named::Several | Named::Nobody => None,
+    let hash = match &event.recipients {
+        EventRecipients::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
+        EventRecipients::Each(_) | EventRecipients::Unclear | EventRecipients::Nobody => None,
     };
     // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
     // sent.
@@ -180,7 +180,7 @@ async fn record(
         tagged_id: event.tagged_id.clone(),
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
         recipient_hash: hash,
-        names_nobody: event.named == Named::Nobody,
+        names_nobody: event.recipients == EventRecipients::Nobody,
         is_refusal: event.is_refusal,
         details: provider.event_details(body, event.event_type),
         is_ordinary: !event.event_type.is_failure(),
@@ -250,7 +250,7 @@ fn log_event(world: &impl World, event: &DeliveryEvent, recorded: &StoredEvent) 
     if recorded.conflict {
         log.about_mail(Level::Alarm, LogCode::MessageIdConflict, id);
     }
-    if suppresses(event) && (recorded.recipient_unclear || event.named == Named::Several) {
+    if suppresses(event) && (recorded.recipient_unclear || event.recipients == EventRecipients::Unclear) {
         log.about_mail(Level::Alarm, LogCode::ProviderEventRecipientUnclear, id);
     }
     if event.bounce == Some(BounceKind::Undetermined) {

@@ -32,7 +32,7 @@ use crate::db::backup;
 use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::provider_events::reconciliations::reconcile;
-use crate::db::publish::{Reservation, reserve_page};
+use crate::db::publish::{MailToPublish, reserve_page};
 use crate::db::relay::tick::{Cleanup, TickFollowUp, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
@@ -51,8 +51,8 @@ use crate::ports::{Broker, Clock as _, Field, Level, Log as _, World};
 const PAGES_MAX: usize = 100;
 /// A tick starts no new page after this long, so that it overlaps at most the next tick.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
-/// The corresponding limit for `sweep`, which the platform ends 30 s after the HTTP response.
-const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
+/// The corresponding limit for `publish_due`, which the platform ends 30 s after the HTTP response.
+const PUBLISH_DUE_TIME_MAX: Duration = Duration::from_secs(20);
 /// How long a tick sleeps when there is no *capacity*: the maximum of 10,000 bulk mails (mass mailings) is in flight.
 ///
 /// At the highest known rate, a thousand mails a second, a fifth of that maximum is sent during the sleep.
@@ -99,9 +99,9 @@ pub async fn tick(world: &impl World, broker: &impl Broker, config: &Config) -> 
 
 /// Publishes due mails without the rest of a tick. It runs after an operation that has made mails due, and leaves any
 /// remainder to the next tick.
-pub async fn sweep(world: &impl World, broker: &impl Broker, config: &Config) {
+pub async fn publish_due(world: &impl World, broker: &impl Broker, config: &Config) {
     let _ = Relay::new(world, broker, config)
-        .publish_pages(SWEEP_TIME_MAX, Duration::ZERO)
+        .publish_pages(PUBLISH_DUE_TIME_MAX, Duration::ZERO)
         .await;
 }
 
@@ -189,7 +189,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         Err("pages_used_up")
     }
 
-    async fn publish(&mut self, mails: &[Reservation]) -> Published {
+    async fn publish(&mut self, mails: &[MailToPublish]) -> Published {
         let published = publish(self.world, self.broker, self.config, mails, Publisher::Relay).await;
         self.tick.published += published.accepted;
         published

@@ -1,12 +1,13 @@
-//! A backfill records mails that another system has already sent (each a `Fact`), so that Sealpost never repeats them.
-//! After a backfill of "the receipt for order 17", an app's request for that receipt counts as a duplicate.
+//! A backfill records mails that another system has already sent (each a `BackfilledMail`), so that Sealpost never
+//! repeats them. After a backfill of "the receipt for order 17", an app's request for that receipt counts as a
+//! duplicate.
 
 use std::sync::Arc;
 
 use crate::config::{Config, Owners};
 use crate::db::intake::record::NewIntent;
 use crate::mail::id::outbox_id;
-use crate::mail::intent::Fact;
+use crate::mail::intent::BackfilledMail;
 use crate::mail::status::Status;
 use crate::pipeline::intake::{Hashes, base_row};
 use crate::ports::World;
@@ -22,25 +23,25 @@ const PRIORITY_LAST: u8 = 9;
 
 /// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content. The fields that
 /// control sending, limits and one-time codes are left empty.
-pub(super) fn rows(world: &impl World, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
+pub(super) fn rows(world: &impl World, config: &Config, mails: &[BackfilledMail]) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
-    facts
+    mails
         .iter()
-        .map(|fact| {
+        .map(|mail| {
             // Hash the key in each namespace that the app uses. The closure supplies the fingerprint, which is empty.
-            let spaces = owners.key_spaces(&fact.family);
-            let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
+            let spaces = owners.key_spaces(&mail.family);
+            let hashes = Hashes::of_key(config, &owners, &spaces, &mail.identity, mail.revision, &|_| {
                 String::new()
             });
             let key = hashes.current_key().key;
-            let base = base_row(config, hashes, &fact.recipients);
+            let base = base_row(config, hashes, &mail.recipients);
             NewIntent {
-                id: outbox_id(&fact.prefix, world.now(), world.random()),
-                family: fact.family.clone(),
-                template: config.policy.family(&fact.family).and_then(|family| family.template),
-                revision: fact.revision,
+                id: outbox_id(&mail.prefix, world.now(), world.random()),
+                family: mail.family.clone(),
+                template: config.policy.family(&mail.family).and_then(|family| family.template),
+                revision: mail.revision,
                 fingerprint_version: NO_FINGERPRINT_VERSION,
-                fingerprint_secret_id: config.keys.mint().id().to_owned(),
+                fingerprint_secret_id: config.keys.primary().id().to_owned(),
                 to_hashes: vec![base.recipient_hash.clone()],
                 priority: PRIORITY_LAST,
                 // The key for the provider, in the same format as for ordinary mails (`intake/rows.rs`).

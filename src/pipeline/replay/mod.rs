@@ -16,7 +16,7 @@ use serde::Serialize;
 pub use self::forecast::Forecast;
 use crate::config::Config;
 use crate::db::intake::record::{NewIntent, RecordedIntent};
-use crate::db::publish::Reservation;
+use crate::db::publish::MailToPublish;
 use crate::db::replays::{predict_replay, record_replay};
 use crate::mail::codes::LogCode;
 use crate::mail::intent::{ReplayMode, ReplayRequest, Replayed, parse_replay};
@@ -81,7 +81,7 @@ pub struct Done {
     /// One for each intent, in the order of the request.
     pub items: Vec<Item>,
     /// To be published after the response.
-    pub to_publish: Vec<Reservation>,
+    pub to_publish: Vec<MailToPublish>,
 }
 
 impl Done {

@@ -157,7 +157,7 @@ impl<'a> MailView<'a> {
     ///
     /// One that `ALLOWED_RECIPIENTS` excludes is replaced by `REDIRECT_TO`, under the current settings.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
-        let allowed = self.config.allowed.as_ref();
+        let allowed = self.config.allowed_recipients.as_ref();
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
         let is_redirect =
             |address: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&address.email));

@@ -7,7 +7,7 @@
 
 use serde_json::Value as Json;
 
-use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
+use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
 use crate::mail::id::stored_message_id;
 use crate::mail::message::address;
 use crate::mail::time::Millis;
@@ -18,17 +18,17 @@ const PREFIX: &str = "cf.email.sending.message.";
 const BODY_BYTES_MAX: usize = 128 * 1024;
 
 /// Parses one event. The `receipt_…` strings are the error codes under which an unusable event is stored.
-pub(super) fn read(body: &[u8]) -> Reading {
+pub(super) fn read(body: &[u8]) -> ParsedEvent {
     if body.len() > BODY_BYTES_MAX {
-        return Reading::NotUnderstood("receipt_unreadable");
+        return ParsedEvent::NotUnderstood("receipt_unreadable");
     }
     let event: Json = serde_json::from_slice(body).unwrap_or_default();
     let text = |pointer| event.pointer(pointer)?.as_str();
     let Some(kind) = text("/type") else {
-        return Reading::NotUnderstood("receipt_unreadable");
+        return ParsedEvent::NotUnderstood("receipt_unreadable");
     };
     let Some(kind) = kind.strip_prefix(PREFIX) else {
-        return Reading::NotAboutAMail;
+        return ParsedEvent::NotAboutAMail;
     };
     let event_type = match kind {
         "delivered" => EventKind::Delivered,
@@ -38,16 +38,16 @@ pub(super) fn read(body: &[u8]) -> Reading {
         "rejected" if text("/payload/rejection/reason") == Some("suppressed") => EventKind::Suppressed,
         "rejected" => EventKind::Failed,
         "complained" => EventKind::Complained,
-        _ => return Reading::NotUnderstood("receipt_type_unknown"),
+        _ => return ParsedEvent::NotUnderstood("receipt_type_unknown"),
     };
     let Some(at) = text("/metadata/eventTimestamp").and_then(|time| Millis::parse_rfc3339(time).ok()) else {
-        return Reading::NotUnderstood("receipt_time_invalid");
+        return ParsedEvent::NotUnderstood("receipt_time_invalid");
     };
     // Normalise the id as it was when the mail was sent: `<a@b.example>` becomes `a_b.example`.
     let Some(message_id) = text("/payload/messageId").and_then(stored_message_id) else {
-        return Reading::NotUnderstood("receipt_without_mail");
+        return ParsedEvent::NotUnderstood("receipt_without_mail");
     };
-    Reading::About(DeliveryEvent {
+    ParsedEvent::Delivery(DeliveryEvent {
         event_type,
         bounce: (event_type == EventKind::Bounced).then(|| match text("/payload/bounce/type") {
             Some("hard") => BounceKind::Permanent,
@@ -60,9 +60,9 @@ pub(super) fn read(body: &[u8]) -> Reading {
         message_id,
         // Cloudflare has no tags that could carry Sealpost's mail id.
         tagged_id: None,
-        named: text("/payload/recipient")
+        recipients: text("/payload/recipient")
             .and_then(|to| address::parse(to).ok())
-            .map_or(Named::Nobody, Named::One),
+            .map_or(EventRecipients::Nobody, EventRecipients::One),
         subject: text("/payload/subject").map(str::to_owned),
         event_id: text("/payload/eventId").and_then(stored_message_id),
     })

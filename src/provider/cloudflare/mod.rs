@@ -21,8 +21,8 @@ use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
-use super::{Access, Call, Provider, resend};
-use crate::mail::delivery::{Details, EventKind, Reading, details_in};
+use super::{Call, Provider, ProviderSettings, resend};
+use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
 use crate::mail::message::address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::headers::MESSAGE_ID;
@@ -71,7 +71,7 @@ struct BindingMessage<'a> {
 #[serde(untagged)]
 enum Mailbox {
     Bare(String),
-    Named { email: String, name: String },
+    EventRecipients { email: String, name: String },
 }
 
 #[derive(Serialize)]
@@ -110,7 +110,7 @@ impl Mailbox {
             return Self::Bare(text.to_owned());
         };
         match name {
-            Some(name) => Self::Named { email, name },
+            Some(name) => Self::EventRecipients { email, name },
             None => Self::Bare(email),
         }
     }
@@ -121,15 +121,15 @@ impl Provider for Cloudflare {
         "cloudflare"
     }
 
-    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
-        settings.required(BINDING).map(|_| Access::default())
+    fn access(&self, settings: &dyn Settings) -> Result<ProviderSettings, BadSetting> {
+        settings.required(BINDING).map(|_| ProviderSettings::default())
     }
 
     fn rate_limit_setting(&self) -> &'static str {
         "CLOUDFLARE_PACE_PER_SECOND"
     }
 
-    fn has_events_configured(&self, _access: &Access, channels: EventChannels) -> bool {
+    fn has_events_configured(&self, _access: &ProviderSettings, channels: EventChannels) -> bool {
         channels.has_queue
     }
 
@@ -222,7 +222,7 @@ impl Provider for Cloudflare {
         }]
     }
 
-    fn send_call<'a>(&self, _access: &Access, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, _access: &ProviderSettings, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Binding(BINDING))
     }
 
@@ -247,7 +247,7 @@ impl Provider for Cloudflare {
         resend::signature::verify_webhook(trust.secrets, webhook, now)
     }
 
-    fn parse_event(&self, body: &[u8], _environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], _environment: &str) -> ParsedEvent {
         events::read(body)
     }
 

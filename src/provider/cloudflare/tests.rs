@@ -5,7 +5,7 @@ use serde_json::{Value as Json, json};
 
 use super::*;
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::mail::delivery::{BounceKind, EventKind, Named};
+use crate::mail::delivery::{BounceKind, EventKind, EventRecipients};
 use crate::mail::message::content::MailContent;
 use crate::mail::message::head::Head;
 use crate::provider::response::ThrottleKind;
@@ -229,8 +229,10 @@ fn events_are_read() {
             "metadata": { "eventTimestamp": "2026-06-01T02:48:57.132Z" },
         });
         match Cloudflare.parse_event(body.to_string().as_bytes(), "test") {
-            Reading::About(event) => event,
-            Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_) => panic!("{kind}"),
+            ParsedEvent::Delivery(event) => event,
+            ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_) => {
+                panic!("{kind}")
+            }
         }
     };
     let plain = json!({});
@@ -266,19 +268,19 @@ fn events_are_read() {
             (read.message_id.as_str(), read.event_id.as_deref()),
             ("m-1", Some("0190"))
         );
-        assert!(matches!(&read.named, Named::One(address) if address.hash_input() == "ada@example.net"));
+        assert!(matches!(&read.recipients, EventRecipients::One(address) if address.lowercase() == "ada@example.net"));
     }
     for (body, wanted) in [
-        (json!({ "type": "cf.r2.object.created" }), Reading::NotAboutAMail),
+        (json!({ "type": "cf.r2.object.created" }), ParsedEvent::NotAboutAMail),
         (
             json!({ "type": "cf.email.sending.message.new" }),
-            Reading::NotUnderstood("receipt_type_unknown"),
+            ParsedEvent::NotUnderstood("receipt_type_unknown"),
         ),
         (
             json!({ "type": "cf.email.sending.message.delivered" }),
-            Reading::NotUnderstood("receipt_time_invalid"),
+            ParsedEvent::NotUnderstood("receipt_time_invalid"),
         ),
-        (json!([]), Reading::NotUnderstood("receipt_unreadable")),
+        (json!([]), ParsedEvent::NotUnderstood("receipt_unreadable")),
     ] {
         assert_eq!(
             Cloudflare.parse_event(body.to_string().as_bytes(), "test"),

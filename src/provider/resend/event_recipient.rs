@@ -3,15 +3,16 @@
 
 use serde_json::Value as Json;
 
-use crate::mail::delivery::{EventKind, Named};
+use crate::mail::delivery::{EventKind, EventRecipients};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::provider::json::{as_list, value_at};
 
 /// Returns the only recipient in `to` or, if there are several, the only one that the event's details mention.
 ///
-/// `Named::Several` means that the recipient cannot be determined, and `Named::Nobody` that `to` has no valid address.
-pub(super) fn named(data: &Json, event_type: EventKind) -> Named {
+/// `EventRecipients::Unclear` means that the recipient cannot be determined, and `EventRecipients::Nobody` that `to`
+/// has no valid address.
+pub(super) fn recipients(data: &Json, event_type: EventKind) -> EventRecipients {
     let entries = as_list(value_at(data, "/to"));
     let mut has_unparsed_entry = entries.len() > RECIPIENTS_MAX;
     let mut addresses: Vec<Address> = Vec::new();
@@ -22,25 +23,25 @@ pub(super) fn named(data: &Json, event_type: EventKind) -> Named {
             continue;
         };
         // Skip duplicates, comparing the addresses in lower case and without display names.
-        if addresses.iter().all(|other| other.hash_input() != address.hash_input()) {
+        if addresses.iter().all(|other| other.lowercase() != address.lowercase()) {
             addresses.push(address);
         }
     }
     if let [recipient] = addresses.as_slice()
         && !has_unparsed_entry
     {
-        return Named::One(recipient.clone());
+        return EventRecipients::One(recipient.clone());
     }
     if addresses.is_empty() {
-        return Named::Nobody;
+        return EventRecipients::Nobody;
     }
     let Some(detail) = detail_of(event_type).and_then(|name| data.get(name)) else {
-        return Named::Several;
+        return EventRecipients::Unclear;
     };
     let mut mentioned = addresses.into_iter().filter(|address| mentions(detail, address));
     match (mentioned.next(), mentioned.next()) {
-        (Some(recipient), None) => Named::One(recipient),
-        (Some(_), Some(_)) | (None, _) => Named::Several,
+        (Some(recipient), None) => EventRecipients::One(recipient),
+        (Some(_), Some(_)) | (None, _) => EventRecipients::Unclear,
     }
 }
 

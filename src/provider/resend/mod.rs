@@ -23,8 +23,8 @@ use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
 use super::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
-use super::{Access, Batching, Call, Provider};
-use crate::mail::delivery::{Details, EventKind, Reading, details_in};
+use super::{Batching, Call, Provider, ProviderSettings};
+use crate::mail::delivery::{Details, EventKind, ParsedEvent, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
@@ -102,12 +102,12 @@ impl Provider for Resend {
         NAME
     }
 
-    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
-        Ok(Access {
+    fn access(&self, settings: &dyn Settings) -> Result<ProviderSettings, BadSetting> {
+        Ok(ProviderSettings {
             url: settings.address("PROVIDER_URL")?,
             key: settings.required("RESEND_API_KEY")?,
             reading_key: settings.optional("RESEND_READ_KEY"),
-            ..Access::default()
+            ..ProviderSettings::default()
         })
     }
 
@@ -125,7 +125,7 @@ impl Provider for Resend {
         "RESEND_PACE_PER_SECOND"
     }
 
-    fn has_events_configured(&self, _access: &Access, channels: EventChannels) -> bool {
+    fn has_events_configured(&self, _access: &ProviderSettings, channels: EventChannels) -> bool {
         channels.has_webhook_secrets
     }
 
@@ -204,7 +204,7 @@ impl Provider for Resend {
         }
     }
 
-    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         let endpoint = if request.batch { "emails/batch" } else { "emails" };
         Some(Call::Http {
             method: "POST",
@@ -239,7 +239,7 @@ impl Provider for Resend {
         signature::verify_webhook(trust.secrets, webhook, now)
     }
 
-    fn parse_event(&self, body: &[u8], environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], environment: &str) -> ParsedEvent {
         events::read(body, environment)
     }
 
@@ -251,7 +251,7 @@ impl Provider for Resend {
         events::foreign(body)
     }
 
-    fn look_up_call(&self, access: &Access, query: &LookUp<'_>) -> Option<Call<'static>> {
+    fn look_up_call(&self, access: &ProviderSettings, query: &LookUp<'_>) -> Option<Call<'static>> {
         let (url, limit) = (&access.url, look_up::PAGE_MAILS);
         let key = access.reading_key.as_ref().unwrap_or(&access.key);
         Some(Call::Http {

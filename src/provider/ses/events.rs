@@ -5,8 +5,8 @@
 
 use serde_json::Value as Json;
 
-use crate::mail::delivery::{BounceKind, DeliveryEvent, Details, EventKind, Named, Reading, details_in};
-use crate::mail::id::{is_message_id, is_outbox_id};
+use crate::mail::delivery::{BounceKind, DeliveryEvent, Details, EventKind, EventRecipients, ParsedEvent, details_in};
+use crate::mail::id::{is_outbox_id, is_provider_message_id};
 use crate::mail::message::address;
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
@@ -21,17 +21,17 @@ fn message(body: &[u8]) -> Option<String> {
 }
 
 /// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
-pub(super) fn read(body: &[u8], environment: &str) -> Reading {
+pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
     // SNS's notices about the topic itself are plain text. They become `null` here, and are ignored below.
     let event: Json = serde_json::from_str(&message(body).unwrap_or_default()).unwrap_or_default();
     let text = |pointer: &str| text_at(&event, pointer);
     // SES gives each tag as a list of values. Sealpost sends the values escaped, and `tags::restore` unescapes them.
     let tag = |name: &str| text(&format!("/mail/tags/{name}/0"));
     let Some(kind) = text("/eventType").or_else(|| text("/notificationType")) else {
-        return Reading::NotAboutAMail;
+        return ParsedEvent::NotAboutAMail;
     };
     if tag(ENVIRONMENT_TAG).is_some_and(|value| tags::restore(value).as_deref() != Some(environment)) {
-        return Reading::OtherEnvironment;
+        return ParsedEvent::OtherEnvironment;
     }
     let subtype = text("/bounce/bounceSubType").unwrap_or_default();
     // `member` is the JSON object that describes the event, and `list` is its array of recipients, if it has one.
@@ -42,7 +42,9 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         "Bounce" if subtype.contains("Suppress") => (EventKind::Suppressed, "bounce", "bouncedRecipients"),
         "Bounce" => (EventKind::Bounced, "bounce", "bouncedRecipients"),
         // The recipient marked the mail as not spam, so this is no complaint.
-        "Complaint" if text("/complaint/complaintFeedbackType") == Some("not-spam") => return Reading::NotAboutAMail,
+        "Complaint" if text("/complaint/complaintFeedbackType") == Some("not-spam") => {
+            return ParsedEvent::NotAboutAMail;
+        }
         // A subtype means that SES did not send the mail, because the address is on a suppression list.
         "Complaint" if text("/complaint/complaintSubType").is_some() => {
             (EventKind::Suppressed, "complaint", "complainedRecipients")
@@ -51,19 +53,19 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         "Reject" | "Rendering Failure" => (EventKind::Failed, "mail", ""),
         "Open" => (EventKind::Opened, "open", ""),
         "Click" => (EventKind::Clicked, "click", ""),
-        "Subscription" | "AmazonSnsSubscriptionSucceeded" | "Received" => return Reading::NotAboutAMail,
-        _ => return Reading::NotUnderstood("receipt_type_unknown"),
+        "Subscription" | "AmazonSnsSubscriptionSucceeded" | "Received" => return ParsedEvent::NotAboutAMail,
+        _ => return ParsedEvent::NotUnderstood("receipt_type_unknown"),
     };
     let time = text(&format!("/{member}/timestamp")).or_else(|| text("/mail/timestamp"));
     let Some(at) = time.and_then(|time| Millis::parse_rfc3339(time).ok()) else {
-        return Reading::NotUnderstood("receipt_time_invalid");
+        return ParsedEvent::NotUnderstood("receipt_time_invalid");
     };
-    let Some(message_id) = text("/mail/messageId").filter(|id| is_message_id(id)) else {
-        return Reading::NotUnderstood("receipt_without_mail");
+    let Some(message_id) = text("/mail/messageId").filter(|id| is_provider_message_id(id)) else {
+        return ParsedEvent::NotUnderstood("receipt_without_mail");
     };
     let entries = array_at(&event, &format!("/{member}/{list}"));
     let is_bounce = event_type == EventKind::Bounced;
-    Reading::About(DeliveryEvent {
+    ParsedEvent::Delivery(DeliveryEvent {
         event_type,
         bounce: is_bounce.then(|| match text("/bounce/bounceType") {
             Some("Permanent") => BounceKind::Permanent,
@@ -79,7 +81,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         at,
         message_id: message_id.to_owned(),
         tagged_id: tag(OUTBOX_ID_TAG).and_then(tags::restore).filter(|id| is_outbox_id(id)),
-        named: affected_recipients(entries, event_type),
+        recipients: affected_recipients(entries, event_type),
         subject: None,
         event_id: None,
     })
@@ -87,19 +89,19 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
 
 /// Finds whom an event is about, from its list of recipients. `Each` applies the event to every address, while
 /// `Several` means that the affected recipient is unknown.
-fn affected_recipients(entries: &[Json], event_type: EventKind) -> Named {
+fn affected_recipients(entries: &[Json], event_type: EventKind) -> EventRecipients {
     let addresses = entries
         .iter()
         .take(RECIPIENTS_MAX)
         .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
     let addresses = Vec::from_iter(addresses);
     match (addresses.as_slice(), entries.len()) {
-        ([], 0) => Named::Nobody,
-        ([recipient], 1) => Named::One(recipient.clone()),
-        ([], _) => Named::Several,
+        ([], 0) => EventRecipients::Nobody,
+        ([recipient], 1) => EventRecipients::One(recipient.clone()),
+        ([], _) => EventRecipients::Unclear,
         // If the mailbox provider hides who complained, SES lists all recipients at that provider.
-        _ if event_type == EventKind::Complained => Named::Several,
-        _ => Named::Each(addresses),
+        _ if event_type == EventKind::Complained => EventRecipients::Unclear,
+        _ => EventRecipients::Each(addresses),
     }
 }
 

@@ -19,8 +19,8 @@ use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
-use super::{Access, Call, Provider, unverified_sender};
-use crate::mail::delivery::{Details, EventKind, Reading};
+use super::{Call, Provider, ProviderSettings, unverified_sender};
+use crate::mail::delivery::{Details, EventKind, ParsedEvent};
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::problem::FieldError;
 use crate::mail::rates::Tolerance;
@@ -45,14 +45,14 @@ impl Provider for Ses {
     }
 
     /// Reads and validates the settings. In the result, `key` is the AWS secret key, and `others` has the rest by name.
-    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+    fn access(&self, settings: &dyn Settings) -> Result<ProviderSettings, BadSetting> {
         // Every setting is read before the first error is returned, and a missing secret key is reported last.
         let key = settings.required("AWS_SECRET_ACCESS_KEY");
         let values =
             [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL].map(|name| (name, settings.optional(name)));
         let region = settings.required(REGION)?;
         settings.required(KEY_ID)?;
-        let mut access = Access::default();
+        let mut access = ProviderSettings::default();
         for (name, value) in values {
             let Some(value) = value else { continue };
             if let Some(rule) = broken_rule(name, &value, &region) {
@@ -92,7 +92,7 @@ impl Provider for Ses {
         mime::cannot_carry(mail)
     }
 
-    fn has_events_configured(&self, access: &Access, _channels: EventChannels) -> bool {
+    fn has_events_configured(&self, access: &ProviderSettings, _channels: EventChannels) -> bool {
         access.other(TOPIC).is_some()
     }
 
@@ -141,7 +141,7 @@ impl Provider for Ses {
 
     /// The body is streamed twice, first to hash it for the signature, so that a large file's base64 is never held in
     /// memory.
-    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
         let mail = Mime::of(request.body)?;
         let (mut hash, mut bytes) = (Sha256::new(), 0usize);
         for piece in body(access, &mail)? {
@@ -173,7 +173,11 @@ impl Provider for Ses {
         )]
     }
 
-    fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {
+    fn certificate_url(
+        &self,
+        access: Option<&ProviderSettings>,
+        webhook: Webhook<'_>,
+    ) -> Result<Option<String>, WebhookRefusal> {
         sns::certificate_url(access, webhook.body).map(Some)
     }
 
@@ -190,7 +194,7 @@ impl Provider for Ses {
         sns::confirmation_url(body)
     }
 
-    fn parse_event(&self, body: &[u8], environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], environment: &str) -> ParsedEvent {
         events::read(body, environment)
     }
 
@@ -229,7 +233,7 @@ fn broken_rule(setting: &str, value: &str, region: &str) -> Option<&'static str>
 /// ```text
 /// {"Destination":…,"Content":{"Raw":{"Data":"<the message in base64>"}}}
 /// ```
-fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
+fn body<'a>(access: &ProviderSettings, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
     // `frozen` is the stored request, with the mail's envelope, id and environment.
     let frozen = &mail.frozen;
     let tag = |name: &str, value: &str| Some(json!({ "Name": name, "Value": tags::clean(value).ok()? }));

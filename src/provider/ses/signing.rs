@@ -8,14 +8,19 @@ use url::{Position, Url};
 
 use super::{KEY_ID, REGION, SESSION_TOKEN};
 use crate::mail::time::Millis;
-use crate::provider::Access;
+use crate::provider::ProviderSettings;
 
 const ALGORITHM: &str = "AWS4-HMAC-SHA256";
 
 /// Returns the request's headers, including `authorization`. `body_hash` is the body's SHA-256 in hex.
 ///
 /// `access.key` is the AWS secret access key, and `access.other` reads the remaining SES settings.
-pub(super) fn headers(access: &Access, url: &str, body_hash: &str, now: Millis) -> Option<Vec<(&'static str, String)>> {
+pub(super) fn headers(
+    access: &ProviderSettings,
+    url: &str,
+    body_hash: &str,
+    now: Millis,
+) -> Option<Vec<(&'static str, String)>> {
     let url = Url::parse(url).ok()?;
     // Convert `2026-01-02T03:04:05.000Z` into AWS's forms `20260102` and `20260102T030405Z`.
     let digits: String = now.to_string().chars().filter(char::is_ascii_digit).collect();

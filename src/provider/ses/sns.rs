@@ -17,8 +17,8 @@ use x509_cert::der::DecodePem as _;
 
 use super::{REGION, TOPIC, URL};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::{is_ascii_word, is_message_id};
-use crate::provider::Access;
+use crate::mail::id::{is_ascii_word, is_provider_message_id};
+use crate::provider::ProviderSettings;
 use crate::provider::webhook::{Trust, Verified, WebhookRefusal};
 
 const CLOSED: WebhookRefusal = WebhookRefusal {
@@ -57,14 +57,14 @@ impl<'a> Envelope<'a> {
     /// Parses a message, and checks that it names our topic and that its URLs point to SNS (or to `SES_URL`, if set).
     ///
     /// `access` is the SES configuration, if there is one. Its method `other` reads a setting by name.
-    fn parse(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
+    fn parse(access: Option<&ProviderSettings>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
         let access = access.ok_or(CLOSED)?;
         let topic = access.other(TOPIC).ok_or(CLOSED)?;
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
         // Allow no query string: with one, an attacker could make the SNS API echo a certificate of their choice.
         let is_file = |path: &str| path.ends_with(".pem") && is_ascii_word(path, b"-_./");
         let is_ours = envelope.topic_arn == topic
-            && is_message_id(envelope.message_id)
+            && is_provider_message_id(envelope.message_id)
             && path_at_sns(access, &envelope.signing_cert_url).is_some_and(is_file)
             && envelope
                 .subscribe_url
@@ -115,7 +115,7 @@ impl<'a> Envelope<'a> {
 }
 
 /// Returns a URL's path, or `None` unless it points to SNS in our region, or to `SES_URL` if that is set.
-fn path_at_sns<'a>(access: &Access, url: &'a str) -> Option<&'a str> {
+fn path_at_sns<'a>(access: &ProviderSettings, url: &'a str) -> Option<&'a str> {
     let sns = format!(
         "https://sns.{}.amazonaws.com/",
         access.other(REGION).unwrap_or_default()
@@ -127,7 +127,7 @@ fn path_at_sns<'a>(access: &Access, url: &'a str) -> Option<&'a str> {
 }
 
 /// Returns the validated URL from which the caller must fetch the certificate for `verify`.
-pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<String, WebhookRefusal> {
+pub(super) fn certificate_url(access: Option<&ProviderSettings>, body: &[u8]) -> Result<String, WebhookRefusal> {
     Envelope::parse(access, body).map(|envelope| envelope.signing_cert_url)
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value as Json, json};
 
 use super::*;
 use crate::mail::codes::provider::ProviderCode as Code;
-use crate::mail::delivery::{BounceKind, Named};
+use crate::mail::delivery::{BounceKind, EventRecipients};
 use crate::provider::response::ThrottleKind;
 use crate::provider::tests::{access, frozen};
 
@@ -119,7 +119,7 @@ fn not_verified_blames_the_sender_only_if_it_names_the_sender() {
 }
 
 /// Tags an event with `environment`, wraps it in an SNS message, and parses it as the environment `test`.
-fn parse_event(mut event: Json, environment: &str) -> Reading {
+fn parse_event(mut event: Json, environment: &str) -> ParsedEvent {
     let tags = json!({ "sealpost_id": ["ntc_01234567"], "sealpost_env": [environment] });
     event["mail"] = json!({ "messageId": "0102-ab", "timestamp": "2026-01-01T00:00:00.000Z", "tags": tags });
     let envelope = json!({ "TopicArn": "ours", "Message": event.to_string() });
@@ -130,8 +130,10 @@ fn parse_event(mut event: Json, environment: &str) -> Reading {
 fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
     let both = json!([{ "emailAddress": "a@example.net" }, { "emailAddress": "B <b@example.net>" }]);
     let parse_mail_event = |event| match parse_event(event, "test") {
-        Reading::About(event) => event,
-        other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => panic!("{other:?}"),
+        ParsedEvent::Delivery(event) => event,
+        other @ (ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_)) => {
+            panic!("{other:?}")
+        }
     };
     let bounce = |subtype| json!({ "eventType": "Bounce", "bounce": { "bounceType": "Permanent", "bounceSubType": subtype, "bouncedRecipients": both } });
     let bounced = parse_mail_event(bounce("General"));
@@ -139,19 +141,19 @@ fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
         (bounced.bounce, bounced.tagged_id.as_deref()),
         (Some(BounceKind::Permanent), Some("ntc_01234567"))
     );
-    assert!(matches!(bounced.named, Named::Each(each) if each.len() == 2));
+    assert!(matches!(bounced.recipients, EventRecipients::Each(each) if each.len() == 2));
     assert_eq!(
         parse_mail_event(bounce("OnAccountSuppressionList")).event_type,
         EventKind::Suppressed
     );
     // `Several` means that it is unknown which of the two complained.
     assert_eq!(
-        parse_mail_event(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).named,
-        Named::Several
+        parse_mail_event(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).recipients,
+        EventRecipients::Unclear
     );
     assert_eq!(
         parse_event(json!({ "eventType": "Send" }), "staging"),
-        Reading::OtherEnvironment
+        ParsedEvent::OtherEnvironment
     );
 }
 

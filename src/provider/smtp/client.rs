@@ -21,7 +21,7 @@ use super::connection::{Connection, Stop};
 use super::pool::{Pool, Slot};
 use super::refusal::limits_connections;
 use super::responses::{Report, Step};
-use crate::ports::handover::{Handover, Waited};
+use crate::ports::handover::{Handover, RetryStage};
 use crate::ports::socket::Sockets;
 use crate::ports::{CallResult, Clock};
 use crate::provider::mime::Mime;
@@ -46,8 +46,8 @@ type Lease<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 struct NoopHandover(Duration);
 
 impl Handover for NoopHandover {
-    fn waited(&self) -> Waited {
-        Waited::Briefly
+    fn waited(&self) -> RetryStage {
+        RetryStage::JustStarted
     }
 
     async fn begin(&self) -> Option<Duration> {

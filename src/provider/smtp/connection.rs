@@ -7,7 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
 use super::responses::{Report, Step};
 use super::{Server, recipients};
-use crate::ports::handover::Waited;
+use crate::ports::handover::RetryStage;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::mime::Mime;
 
@@ -143,7 +143,7 @@ impl<S: Socket> Connection<S> {
     pub(super) async fn send_until_final_dot(
         &mut self,
         mail: &Mime<'_>,
-        waited: Waited,
+        waited: RetryStage,
         report: &mut Report,
     ) -> Result<String, Stop> {
         let mut envelope = recipients::envelope(&mail.frozen);

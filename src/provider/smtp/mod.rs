@@ -23,7 +23,7 @@ use super::response::{ProviderResponse, RefusedRecipient};
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
 use super::webhook::EventChannels;
-use super::{Access, Call, Provider, unverified_sender};
+use super::{Call, Provider, ProviderSettings, unverified_sender};
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{CallResult, MailRequest};
@@ -40,13 +40,13 @@ impl Provider for Smtp {
         "smtp"
     }
 
-    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+    fn access(&self, settings: &dyn Settings) -> Result<ProviderSettings, BadSetting> {
         // The URL contains the password, so all of it is kept as the secret key. It is parsed here only to validate it.
         let key = settings.required(URL)?;
         Server::parse(&key).map_err(|rule| BadSetting::Invalid(URL, rule))?;
-        Ok(Access {
+        Ok(ProviderSettings {
             key,
-            ..Access::default()
+            ..ProviderSettings::default()
         })
     }
 
@@ -68,7 +68,7 @@ impl Provider for Smtp {
     }
 
     /// SMTP has no events, so there is nothing to set up.
-    fn has_events_configured(&self, _access: &Access, _channels: EventChannels) -> bool {
+    fn has_events_configured(&self, _access: &ProviderSettings, _channels: EventChannels) -> bool {
         true
     }
 
@@ -111,7 +111,7 @@ impl Provider for Smtp {
         mime::health_check(from)
     }
 
-    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &ProviderSettings, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Smtp(
             Server::parse(&access.key).ok()?,
             Box::new(Mime::of(request.body)?),

@@ -4,18 +4,18 @@
 //! refusal may be temporary, the whole mail is retried for a while first. For example, if `to` is accepted but a `bcc`
 //! gets "450 Domain not found", nobody gets the mail for three attempts, and the fourth is sent without the `bcc`.
 //!
-//! `Waited` grades how long a mail has been retried. In ascending order, and with the default settings:
+//! `RetryStage` grades how long a mail has been retried. In ascending order, and with the default settings:
 //!
-//! - `Briefly`: fewer than three attempts.
-//! - `Tries`: at least three attempts.
-//! - `Minutes`: 8 minutes, which outlasts most greylisting.
-//! - `ToTheEnd`: 80 minutes, which outlasts an hourly limit, or until just before the mail's deadline.
+//! - `JustStarted`: fewer than three attempts.
+//! - `SeveralAttempts`: at least three attempts.
+//! - `PastGreylisting`: 8 minutes, which outlasts most greylisting.
+//! - `LastChance`: 80 minutes, which outlasts an hourly limit, or until just before the mail's deadline.
 
 use super::recipient_fault::may_be_account_or_server_fault;
 use super::refusal::{account_or_server_fault, is_final_for_the_recipient};
 use super::reply::Reply;
 use super::responses::Step;
-use crate::ports::handover::Waited;
+use crate::ports::handover::RetryStage;
 use crate::provider::mime::Frozen;
 
 /// One address of the envelope.
@@ -58,7 +58,7 @@ pub(super) fn stops_whole_mail(reply: &Reply) -> bool {
 
 /// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
 /// mail has already been retried.
-pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
+pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: RetryStage) -> Option<&'a Reply> {
     let is_any_accepted = recipients.iter().any(Recipient::is_accepted);
     let is_any_to_accepted = recipients
         .iter()
@@ -88,21 +88,21 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Wait
 }
 
 /// How long the mail must have been retried before this refused recipient is left out.
-fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> Waited {
+fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted: bool) -> RetryStage {
     if may_be_account_or_server_fault(reply) {
         // Accepted recipients do not rule out our account as the cause: a sending limit may exempt local addresses, or
         // be reached between two recipients.
         if recipient.is_copy {
-            Waited::Minutes
+            RetryStage::PastGreylisting
         } else {
-            Waited::ToTheEnd
+            RetryStage::LastChance
         }
     } else if reply.is_permanent() && is_later_one_accepted {
         // The refusal is specific to this address, so do not wait.
-        Waited::Briefly
+        RetryStage::JustStarted
     } else if recipient.is_copy {
-        Waited::Tries
+        RetryStage::SeveralAttempts
     } else {
-        Waited::Minutes
+        RetryStage::PastGreylisting
     }
 }

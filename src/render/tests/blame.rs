@@ -33,7 +33,7 @@ fn reported_path(source: &str, data: &Json) -> Option<String> {
     let compiled = compile("", &files).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     let templates = Templates::parse(&compiled.templates, Some(&Lenient)).unwrap();
     let refused = templates.fill("tea", data, &Context::default()).err()?;
-    Some(refused.place.join("."))
+    Some(refused.path.join("."))
 }
 
 #[test]

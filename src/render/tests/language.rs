@@ -135,7 +135,7 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
         ("{{ nothing|refuse }}", DataInvalid, "nothing"),
         ("{{ name|refuse }}", DataIncomplete, "name"),
     ] {
-        let refused = text(source, data.clone()).map_err(|refused| (refused.error, refused.place.join(".")));
+        let refused = text(source, data.clone()).map_err(|refused| (refused.error, refused.path.join(".")));
         assert_eq!(refused, Err((error, path.to_owned())), "{source}");
     }
     // Missing values are allowed in conditions. `range` counts as missing data, although a function has that name.

@@ -13,7 +13,7 @@ use sealpost::http::Request;
 use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
 use sealpost::pipeline::after_intake::publish_and_send;
-use sealpost::pipeline::relay::sweep;
+use sealpost::pipeline::relay::publish_due;
 use sealpost::ports::{Clock as _, World as _};
 use sealpost::render::template;
 use sealpost_in_memory::respond_whole;
@@ -103,8 +103,8 @@ impl Memory {
     /// Queues and sends the due mails until none is left.
     pub async fn deliver(&self) {
         loop {
-            // `sweep` publishes the database's due mails to the queue; `deliver` sends one batch of them.
-            sweep(&self.world, &self.world, &self.sending).await;
+            // `publish_due` publishes the database's due mails to the queue; `deliver` sends one batch of them.
+            publish_due(&self.world, &self.world, &self.sending).await;
             let (messages, _) = self.world.queue.deliver(&self.world, &self.sending).await;
             if messages == 0 {
                 return;

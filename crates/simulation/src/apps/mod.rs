@@ -165,7 +165,7 @@ impl Apps {
         if !self.is_on {
             return;
         }
-        config.producers.clone_from(&ALL.producers);
+        config.app_tokens.clone_from(&ALL.app_tokens);
         if self.routes.is_apart {
             config.apps.clone_from(&ALL.apps);
         }

@@ -217,9 +217,9 @@ impl Deployment {
 
     /// Applies this deployment's settings to a base configuration.
     pub fn configure(&self, config: &mut Config) {
-        config.producers.clone_from(&self.parsed.producers);
+        config.app_tokens.clone_from(&self.parsed.app_tokens);
         config.apps.clone_from(&self.parsed.apps);
-        config.allowed.clone_from(&self.parsed.allowed);
+        config.allowed_recipients.clone_from(&self.parsed.allowed_recipients);
         config.forms.clone_from(&self.parsed.forms);
         // Keep both `KEY_SECRETS` in every version, because a repeated request's idempotency key may have been hashed
         // with either.
@@ -234,7 +234,7 @@ impl Deployment {
     pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
         static CACHE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
         let make = || {
-            let kinds = usual.kinds().iter().filter_map(|kind| self.families.changed(*kind));
+            let kinds = usual.versions().iter().filter_map(|kind| self.families.changed(*kind));
             &*Box::leak(Box::new(Policy::of(kinds.collect())))
         };
         let mut cache = CACHE.lock().expect("nothing panics with it");

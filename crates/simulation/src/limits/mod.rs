@@ -114,7 +114,7 @@ impl Stage {
 
     /// Applies this stage's limits to a base configuration.
     pub fn configure(&self, config: &mut Config) {
-        config.producers.clone_from(&self.parsed.producers);
+        config.app_tokens.clone_from(&self.parsed.app_tokens);
         config.apps.extend_from_slice(&self.parsed.apps);
         config.daily_limits.clone_from(&self.parsed.daily_limits);
         let base_policy = config.policy;
@@ -141,7 +141,7 @@ impl Stage {
     }
 
     fn limited_policy(&self, base_policy: &Policy) -> Policy {
-        let mut kinds = base_policy.kinds().to_vec();
+        let mut kinds = base_policy.versions().to_vec();
         for FamilyVersion { family, .. } in &mut kinds {
             let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
             family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });

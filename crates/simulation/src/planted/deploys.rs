@@ -53,7 +53,7 @@ const SKIP_SHARED_KEYS: Rewrite = (
 );
 
 /// Empties the list of earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
-const NO_FORMER_KEY_HASHES: Rewrite = ("'$.former_facts'", "'$.none'");
+const NO_FORMER_KEY_HASHES: Rewrite = ("'$.former_secret_lookup_keys'", "'$.none'");
 
 const ONLY_FIRST_OWN_NAME: Rewrite = (
     "json_each(:owners, '$.own')",

@@ -13,7 +13,7 @@ use std::pin::Pin;
 use libsql::Value;
 use sealpost::config::Config;
 use sealpost::db::publish::InlineSend;
-use sealpost::db::publish::Reservation;
+use sealpost::db::publish::MailToPublish;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::status::Status;
 use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
@@ -64,7 +64,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
         for intent in &accepted.mails {
             let is_listed = accepted.to_publish.iter().any(|row| row.id == intent.id);
             if !intent.duplicate && intent.status == Status::Pending && !is_listed {
-                accepted.to_publish.push(Reservation {
+                accepted.to_publish.push(MailToPublish {
                     id: intent.id.clone(),
                     publish_count: 0,
                     claim_count: 0,
@@ -111,7 +111,7 @@ pub fn messages_of_new_rows(transaction: &Transaction, now: i64) -> Vec<QueueMes
         .map(|row| {
             let wait = row["not_before"].as_i64().map_or(0, |at| (at - now).max(0));
             QueueMessage {
-                body: Envelope::to_row(row["id"].as_str().expect("an id")).to_body(),
+                body: Envelope::for_mail(row["id"].as_str().expect("an id")).to_body(),
                 delay_seconds: u32::try_from((wait + 999) / 1_000).expect("minutes"),
             }
         })

@@ -83,7 +83,7 @@ static WINDOW_NEVER_CLOSES: Planted = Planted {
     breaks: Invariant::I6,
     config: |config| {
         for account in &mut config.providers.accounts {
-            account.window.length = Duration::from_secs(10 * 365 * 86_400);
+            account.key_lifetime.length = Duration::from_secs(10 * 365 * 86_400);
         }
     },
     ..BASE

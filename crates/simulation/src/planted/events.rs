@@ -49,14 +49,14 @@ pub static ALL: [Planted; 13] = [
             "SELECT seq, endpoint, :now - 21600000, 0",
         )],
     ),
-    // Apps without a webhook endpoint of their own share a common one, except the isolated apps in `:kept_apart`. The
-    // bug makes that exception always false, so an isolated app's events reach the other apps.
+    // Apps without a webhook endpoint of their own share a common one, except the isolated apps in `:isolated_apps`.
+    // The bug makes that exception always false, so an isolated app's events reach the other apps.
     in_sql(
         "apps: the common endpoint hears of an app kept apart",
         E2,
         &[(
-            "OR o.app IN (SELECT value FROM json_each(:kept_apart))",
-            "OR :kept_apart IS NULL",
+            "OR o.app IN (SELECT value FROM json_each(:isolated_apps))",
+            "OR :isolated_apps IS NULL",
         )],
     ),
     // An operator's resend must be reported under the id of the original mail (`first_id`), which is the only id that

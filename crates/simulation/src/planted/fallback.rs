@@ -96,11 +96,11 @@ pub static ALL: [Planted; 16] = [
         F3,
         &[(MAIL_MAY_PROBE_FROM, "NULL")],
     ),
-    // `is_proof` is whether a passing health check may end the pause. The bug makes it always true.
+    // `can_end_pause` is whether a passing health check may end the pause. The bug makes it always true.
     in_sql(
         "fallback: a blind health check ends the pause",
         F2,
-        &[(" AS is_proof", " OR true AS is_proof")],
+        &[(" AS can_end_pause", " OR true AS can_end_pause")],
     ),
     // A health check takes the probe even if the pause or another probe has not expired.
     in_sql(

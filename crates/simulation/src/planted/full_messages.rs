@@ -104,7 +104,7 @@ pub static ALL: [Planted; 13] = [
     Planted {
         name: "the allow list is not read",
         breaks: I7,
-        config: |config| config.allowed = None,
+        config: |config| config.allowed_recipients = None,
         ..BASE
     },
 ];

@@ -184,7 +184,7 @@ fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, limi
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
     if sim.setting.whole.restricts(program) {
-        config.allowed.clone_from(&RESTRICTED.allowed);
+        config.allowed_recipients.clone_from(&RESTRICTED.allowed_recipients);
     }
     sim.apps.configure(&mut config);
     if let Some(deployed) = deployed {

@@ -9,11 +9,11 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use sealpost::mail::time::Millis;
-use sealpost::ports::handover::{Handover, Waited};
+use sealpost::ports::handover::{Handover, RetryStage};
 use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
 use sealpost::ports::{CallResult, Clock, MailRequest};
 use sealpost::provider::smtp::{Client, Smtp};
-use sealpost::provider::{Access, Call, Provider};
+use sealpost::provider::{Call, Provider, ProviderSettings};
 use sealpost_provider_model::fault::FaultKind as Kind;
 
 use super::mailer::SimMailer;
@@ -143,9 +143,9 @@ pub(super) async fn converse(
     scripted: Scripted,
     handover: Option<&impl Handover>,
 ) -> CallResult {
-    let access = Access {
+    let access = ProviderSettings {
         key: SMTP_URL.to_owned(),
-        ..Access::default()
+        ..ProviderSettings::default()
     };
     // Let the Worker's own code turn the request into a server address and a message.
     let Some(Call::Smtp(server, mail)) = Smtp.send_call(&access, request, Millis::new(0)) else {
@@ -343,7 +343,7 @@ struct ObservedHandover<'a, H> {
 }
 
 impl<H: Handover> Handover for ObservedHandover<'_, H> {
-    fn waited(&self) -> Waited {
+    fn waited(&self) -> RetryStage {
         self.handover.waited()
     }
 
@@ -357,7 +357,7 @@ impl<H: Handover> Handover for ObservedHandover<'_, H> {
 pub(super) enum NoHandover {}
 
 impl Handover for NoHandover {
-    fn waited(&self) -> Waited {
+    fn waited(&self) -> RetryStage {
         match *self {}
     }
 

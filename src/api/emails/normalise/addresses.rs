@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{cut, is_empty_value, list, one_line};
 use crate::mail::message::address::{self, Address, AddressError, NAME_BYTES_MAX, NAME_CHARS_MAX, breaks_a_header};
-use crate::mail::message::invisible::{is_hidden, without_needless};
+use crate::mail::message::invisible::{is_hidden, strip_needless_invisibles};
 
 /// The at sign, and its full-width form, which an address may have too.
 pub(super) const AT: [char; 2] = ['@', '\u{ff20}'];
@@ -127,7 +127,7 @@ fn unquoted(name: &str) -> &str {
 
 /// Puts a display name on one line, removes needless invisible characters, and truncates it.
 fn normalise_name(text: &str) -> String {
-    let name = without_needless(&one_line(text));
+    let name = strip_needless_invisibles(&one_line(text));
     cut(name.chars().take(NAME_CHARS_MAX).collect(), NAME_BYTES_MAX)
 }
 

@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use super::{ELLIPSIS, map_text, one_line};
 use crate::mail::message::attachment::FILE_NAME_CHARS_MAX;
 use crate::mail::message::attachment::check;
-use crate::mail::message::invisible::without_needless;
+use crate::mail::message::invisible::strip_needless_invisibles;
 use crate::provider::resend::areas::percent_decoded;
 
 /// The name of a file that has none.
@@ -25,8 +25,8 @@ pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value
     let in_url = || url?.as_str()?.split(['?', '#']).next()?.rsplit('/').next();
     let name = name.cloned().unwrap_or_else(|| in_url().unwrap_or_default().into());
     map_text(name, |name| {
-        // `without_needless` removes invisible characters, except where a writing system needs them.
-        let name = without_needless(&one_line(name)).replace(['/', '\\'], "_");
+        // `strip_needless_invisibles` removes invisible characters, except where a writing system needs them.
+        let name = strip_needless_invisibles(&one_line(name)).replace(['/', '\\'], "_");
         let name = name.trim_end_matches(|last: char| last == '.' || last.is_whitespace());
         match name.chars().count() {
             0 => NAME_DEFAULT.to_owned(),

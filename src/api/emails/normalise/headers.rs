@@ -109,5 +109,5 @@ fn add_reply_addresses(header: Value, reply_to: &mut Vec<Value>) {
 
 /// A mailbox's address in a form that can be compared, or `None` if it is invalid.
 fn canonical_address(mailbox: &Value) -> Option<String> {
-    Some(parsed(mailbox)?.hash_input())
+    Some(parsed(mailbox)?.lowercase())
 }

@@ -31,7 +31,7 @@ fn intent(overrides: &Value) -> Result<Intent, &'static str> {
     let checks = Checks {
         families: &families,
         uploads: &extractor.finish(),
-        emails_request: Some(""),
+        emails_request_hash: Some(""),
     };
     let intent = intent_of(&serde_json::from_slice(&text).unwrap(), Millis::new(0), checks);
     let intent = intent.and_then(|intent| intent.refusal.clone().map_or(Ok(intent), Err));

@@ -9,7 +9,7 @@
 //! | `scheduled_at` | `notBefore` |
 //! | the tag `sealpost_locale` | `locale` |
 //!
-//! Each field is a `Member`: an optional JSON value, and its path in the request (`place`) for error messages.
+//! Each field is a `Member`: an optional JSON value, and its path in the request for error messages.
 //! `Member::default()` is an omitted field, and `Member::ready` holds a value that is already parsed.
 
 pub(in crate::api) mod bodies;
@@ -25,7 +25,7 @@ use self::times::time_of;
 use super::normalise::{self, is_empty_value};
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
-use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
+use crate::mail::intent::{Checks, Intent, IntentRequest, MailKeyRequest, ScheduleRequest, SendRequest, invalid};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
 use crate::mail::message::fields::{self, Member};
@@ -54,17 +54,17 @@ const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or i
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
     // Read Resend's fields. `take` picks them out of the JSON object, and treats empty values as omitted.
     let root = Member::<()>::root(mail);
-    fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
+    fields::object(mail).map_err(|fault| refused(fault, &root.path))?;
     let mail = normalised(EmailRequest::take(&mut root.members(is_empty_value)));
     if mail.topic_id.is_sent() {
-        return Err(refused(NO_TOPICS, &mail.topic_id.place));
+        return Err(refused(NO_TOPICS, &mail.topic_id.path));
     }
     let tags = parse_optional(&mail.tags, |tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID))?;
     let scheduled_at = parse_optional(&mail.scheduled_at, |at| time_of(at, now))?;
     let has_template = mail.template.is_sent();
     let template = EmailTemplate::take(&mut mail.template.members(is_empty_value));
     if has_template && !template.id.is_sent() {
-        return Err(refused(fields::REQUIRED, &template.id.place));
+        return Err(refused(fields::REQUIRED, &template.id.path));
     }
 
     let family = Value::from(family_name(&template, tags.as_ref()));
@@ -82,7 +82,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         // The content has optional sender, reply and header fields (`head`), but this request sets those at the top
         // level, below. `|_| true` treats every field as omitted, which leaves them empty here.
         head: HeadRequest::take(&mut root.members(|_| true)),
-        subject: Member::new(mail.subject.place.clone(), None),
+        subject: Member::new(mail.subject.path.clone(), None),
         html,
         text: mail.text,
     };
@@ -93,8 +93,8 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     }
 
     let request = IntentRequest {
-        // The `fact` is what identifies a mail when duplicates are detected.
-        fact: FactRequest {
+        // The `mail_key` is what identifies a mail when duplicates are detected.
+        mail_key: MailKeyRequest {
             identity: IdentityRequest {
                 key: Member::default(),
                 idempotency_key: Member::root(&placeholder_key),
@@ -113,11 +113,11 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             headers: mail.headers,
         },
         schedule: ScheduleRequest {
-            not_before: Member::ready(mail.scheduled_at.place, scheduled_at),
+            not_before: Member::ready(mail.scheduled_at.path, scheduled_at),
             not_after: Member::default(),
             // Resend has no such field. It still needs a path, because a family with a sending window reports it as
             // missing.
-            business_at: Member::new(root.place.field("businessAt"), None),
+            business_at: Member::new(root.path.field("businessAt"), None),
             delay: Member::default(),
             time_zone: Member::default(),
         },
@@ -127,17 +127,17 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         },
         subject,
         data: Member::new(
-            root.place.field("data"),
+            root.path.field("data"),
             has_template.then(|| template.variables.get().unwrap_or(&no_variables)),
         ),
-        content: Member::ready(root.place.clone(), has_content.then_some(content)),
-        tags: Member::new(mail.tags.place.clone(), tags.as_ref()),
+        content: Member::ready(root.path.clone(), has_content.then_some(content)),
+        tags: Member::new(mail.tags.path.clone(), tags.as_ref()),
         attachments: Member {
             ready: mail.attachments.is_sent().then_some(files),
-            ..Member::new(mail.attachments.place.clone(), mail.attachments.get())
+            ..Member::new(mail.attachments.path.clone(), mail.attachments.get())
         },
         locale: Member::new(
-            mail.tags.place.clone(),
+            mail.tags.path.clone(),
             tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG)),
         ),
     };
@@ -155,7 +155,7 @@ fn parse_optional<T>(member: &Member<'_>, parse: impl Fn(&Value) -> Result<T, Fa
         .get()
         .map(parse)
         .transpose()
-        .map_err(|fault| refused(fault, &member.place))
+        .map_err(|fault| refused(fault, &member.path))
 }
 
 /// Returns the family named by the template's id or by the tag, or else the default family of `/emails`.
@@ -174,7 +174,7 @@ pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> 
     let EmailUpdateRequest { scheduled_at } = EmailUpdateRequest::take(&mut root.members(|_| false));
     let sent = scheduled_at.value.as_deref().ok_or(fields::REQUIRED);
     let at = sent.and_then(|at| time_of(at, now));
-    at.map_err(|fault| invalid(vec![with_resend_field_names(fault.at(&scheduled_at.place))]))
+    at.map_err(|fault| invalid(vec![with_resend_field_names(fault.at(&scheduled_at.path))]))
 }
 
 /// Rewrites an error's path in Resend's notation, such as `attachments[0].content_type`, and adapts its advice where
@@ -281,7 +281,7 @@ mod tests {
         let checks = Checks {
             families: &families,
             uploads: &[],
-            emails_request: Some(""),
+            emails_request_hash: Some(""),
         };
         assert_eq!(
             intent_of(&mail, NOW, checks).unwrap().content.to_json(),

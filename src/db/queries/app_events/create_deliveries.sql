@@ -5,7 +5,7 @@
 -- first rule that fits applies:
 --
 -- 1. Its app has its own webhook: the event goes there.
--- 2. Its app is isolated, which keeps its events private (:kept_apart lists such apps): the event is skipped.
+-- 2. Its app is isolated, which keeps its events private (:isolated_apps lists such apps): the event is skipped.
 -- 3. It goes to the common webhook, if there is one.
 INSERT INTO outbox_deliveries (event_seq, endpoint, since, next_try_at)
 -- A `next_try_at` of 0 is due at once, ahead of all retries.
@@ -14,7 +14,7 @@ FROM (
   SELECT
     e.seq,
     iif(
-      o.app IN (SELECT value FROM json_each(:endpoints)) OR o.app IN (SELECT value FROM json_each(:kept_apart)),
+      o.app IN (SELECT value FROM json_each(:endpoints)) OR o.app IN (SELECT value FROM json_each(:isolated_apps)),
       o.app, ''
     ) AS endpoint
   FROM outbox_feed feed

@@ -13,13 +13,13 @@ found AS MATERIALIZED (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- Whose events the caller gets. If :owner is a JSON list of one app's names, only that app's. If it is JSON null,
-    -- those of all apps except the isolated ones (:kept_apart), which keep their events private.
+    -- Whose events the caller gets. If :isolated_caller is a JSON list of one app's names, only that app's. If it is
+    -- JSON null, those of all apps except the isolated ones (:isolated_apps), which keep their events private.
     AND iif(
-      :owner = 'null',
+      :isolated_caller = 'null',
       -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.
-      coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)) AND NOT {is_of_renamed_isolated_app},
-      o.app IN (SELECT value FROM json_each(:owner))
+      coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:isolated_apps)) AND NOT {is_of_renamed_isolated_app},
+      o.app IN (SELECT value FROM json_each(:isolated_caller))
     )
     AND (:families = '[]' OR o.family IN (SELECT value FROM json_each(:families)))
   ORDER BY e.seq

@@ -23,7 +23,7 @@ FROM
     FROM (
       -- For each rate limit `t` that the plan uses: when it is really free (in `pace`), minus when the plan needs it.
       SELECT t.value ->> 'urgent_lane' AS urgent_lane, p.next_free_at - (t.value ->> 'begins_at') AS ms
-      FROM json_each(:takes) t
+      FROM json_each(:slots) t
       JOIN pace p ON p.name = t.value ->> 'bucket'
     )
   ) delay,

@@ -3,7 +3,7 @@
 --
 -- A health check sends no mail, so it cannot detect every fault. `mail_probes_at` says what the check is worth:
 --
--- - NULL: it can detect this fault, so passing it ends the pause (`is_proof`).
+-- - NULL: it can detect this fault, so passing it ends the pause (`can_end_pause`).
 -- - In the future: it may miss the fault. It runs, but passing it proves nothing.
 -- - In the past: checks stop, and a real mail is the test. The exception is the fallback provider (:standby), which
 --   gets no mail while the others work. Its checks go on, and now count as proof.
@@ -27,4 +27,4 @@ WHERE scope IN (SELECT value FROM json_each(:scopes))
       )
     )
   )
-RETURNING scope, coalesce(mail_probes_at <= :now, 1) AS is_proof
+RETURNING scope, coalesce(mail_probes_at <= :now, 1) AS can_end_pause

@@ -25,16 +25,16 @@ WHERE (kind, day, name) IN (
         WHERE o.id = reservation.name
           -- The mail is waiting or being sent.
           AND o.relay_at IS NOT NULL
-          -- It is free to go: :kept_back lists the reasons for holding a mail back on purpose.
-          AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
+          -- It is free to go: :deliberate_wait_causes lists the reasons for holding a mail back on purpose.
+          AND o.cause NOT IN (SELECT value FROM json_each(:deliberate_wait_causes))
           -- It has yet to be charged to today's quota.
           AND {daily_used_before} IS NULL
           -- A bulk mail's `cause` shows no such wait before it is queued, so check its family (kind of mail) instead.
-          -- The family must be enabled for sending (0 in the JSON object :held_families), and must not be paused.
+          -- The family must be enabled for sending (0 in the JSON object :is_held_by_family), and must not be paused.
           AND (
             o.bulk = 0
             OR (
-              :held_families ->> ('$.' || o.family) = 0
+              :is_held_by_family ->> ('$.' || o.family) = 0
               AND NOT EXISTS (SELECT 1 FROM pauses p WHERE p.scope = o.family)
             )
           )

@@ -6,7 +6,7 @@
 -- duplicate was not inserted into `outbox`, so the join drops it.
 INSERT INTO outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now)
 -- An app corrects a mail by submitting a higher revision. {revisions} lists the stored revisions for this request;
--- those of the same mail have the same `fact`.
+-- those of the same mail have the same `key_group`.
 WITH revised AS MATERIALIZED ({revisions})
 SELECT
   -- {to_recipients} is a JSON list of the hashes of the mail's `to` addresses.
@@ -15,7 +15,7 @@ SELECT
   (
     SELECT json_group_array(waiting.id)
     FROM revised correction
-    JOIN revised earlier ON earlier.fact = correction.fact AND earlier.revision < correction.revision
+    JOIN revised earlier ON earlier.key_group = correction.key_group AND earlier.revision < correction.revision
     CROSS JOIN outbox waiting ON waiting.id = earlier.id
     WHERE correction.id = o.id
       AND waiting.status IN ('pending', 'enqueued', 'retry')

@@ -2,12 +2,12 @@
 -- the app later sends a correction under the same key, such as `signup-7`, reuse_secrets.sql uses this index to repeat
 -- the secret.
 --
--- Each item `j` of the JSON list :intents is one requested mail. Its `facts` are hashes of its key that are the same
--- for the original and all corrections. `letter_secrets` maps those hashes to mails.
+-- Each item `j` of the JSON list :intents is one requested mail. Its `secret_lookup_keys` are hashes of its key that
+-- are the same for the original and all corrections. `letter_secrets` maps those hashes to mails.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT k.value, inserted.id
 FROM json_each(:intents) j
-JOIN outbox inserted ON inserted.id = j.value ->> 'id', json_each(j.value, '$.facts') k
+JOIN outbox inserted ON inserted.id = j.value ->> 'id', json_each(j.value, '$.secret_lookup_keys') k
 -- Skip a mail that a Worker has already picked up, which is possible only if this transaction is being repeated.
 WHERE inserted.claim_count = 0
   AND (

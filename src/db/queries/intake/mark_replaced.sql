@@ -3,6 +3,6 @@
 -- or it has failed, cancel_replaced.sql cannot cancel it. This statement runs next and covers those cases.
 --
 -- - {replaced_mails} defines the table `mail`: the lower revisions, and any mails that operators sent in their place.
--- - {mark_canceled} is the UPDATE that notes a cancellation on those mails, without changing their state. The note
+-- - {forbid_later_send} is the UPDATE that notes a cancellation on those mails, without changing their state. The note
 --   blocks any later retry.
-WITH RECURSIVE {replaced_mails} {mark_canceled}
+WITH RECURSIVE {replaced_mails} {forbid_later_send}

@@ -11,11 +11,11 @@ SELECT
   -- backlog (:replay). Any other request has already been refused for it.
   :replay IS NOT NULL AND {fingerprint_conflict} AS changed,
   -- Whether the mail's content (in `letters`) has the one-time code or link from `j`, or repeats an earlier one.
-  -- `letter_secrets` lists the mails that have such a secret, under the key hashes in `facts`.
+  -- `letter_secrets` lists the mails that have such a secret, under the key hashes in `secret_lookup_keys`.
   CASE
     WHEN EXISTS (
       SELECT 1
-      FROM json_each(j.value, '$.facts') h
+      FROM json_each(j.value, '$.secret_lookup_keys') h
       JOIN letter_secrets secret_link ON secret_link.fact = h.value AND secret_link.outbox_id = o.id
     )
       THEN (

@@ -13,6 +13,7 @@ LEFT JOIN letterbox l ON l.id = j.value
 LEFT JOIN outbox o ON o.id = coalesce(l.outbox_id, j.value)
 -- `reported` is `o` itself, or a mail that an operator sent in its place.
 LEFT JOIN outbox reported ON reported.seq = {reported_mail_seq}
--- If the app may see only its own mails, :owner is a JSON list of its names. Otherwise it is JSON null.
-WHERE (l.id IS NOT NULL OR o.id IS NOT NULL) AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))
+-- If the app may see only its own mails, :isolated_caller is a JSON list of its names. Otherwise it is JSON null.
+WHERE (l.id IS NOT NULL OR o.id IS NOT NULL)
+  AND (:isolated_caller = 'null' OR o.app IN (SELECT value FROM json_each(:isolated_caller)))
 ORDER BY j.key

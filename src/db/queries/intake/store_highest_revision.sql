@@ -3,24 +3,24 @@
 -- revision, so neither can find the other. `intent_keys` therefore also maps a hash of `order-7` alone to the highest
 -- revision, and this statement updates that row.
 --
--- {revisions} lists the stored revisions for the hashes in :keys. In both lists, `fact` is a number that groups the
--- entries of one key.
+-- {revisions} lists the stored revisions for the hashes in :keys. In both lists, `key_group` is a number that groups
+-- the entries of one key.
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
 WITH highest AS MATERIALIZED (
   -- With max(), SQLite takes `id` from the row that has the maximum.
-  SELECT fact, id, max(revision) FROM ({revisions}) GROUP BY fact
+  SELECT key_group, id, max(revision) FROM ({revisions}) GROUP BY key_group
 ),
 key_hashes AS MATERIALIZED (
   -- The hashes without a revision that are to be stored. Rust gives only these a `secret_id` (their hashing secret).
-  SELECT j.value ->> 'fact' AS fact, j.value ->> 'key' AS key, j.value ->> 'secret_id' AS secret_id
+  SELECT j.value ->> 'key_group' AS key_group, j.value ->> 'key' AS key, j.value ->> 'secret_id' AS secret_id
   FROM json_each(:keys) j
   WHERE j.value ->> 'secret_id' IS NOT NULL
 )
 SELECT key_hashes.key, key_hashes.secret_id, highest.id
 FROM key_hashes
-JOIN highest ON highest.fact = key_hashes.fact
+JOIN highest ON highest.key_group = key_hashes.key_group
 WHERE true
 ON CONFLICT (key) DO UPDATE
 SET outbox_id = excluded.outbox_id

@@ -12,9 +12,9 @@ SELECT
   -- {earliest_due_at} is when the longest-waiting unsent mail became due, or NULL.
   {earliest_due_at} AS waiting_since,
   -- When the longest-waiting bulk mail became due for queueing (`relay_at`). Families whose sending is switched off (1
-  -- in :held_families) are ignored.
+  -- in :is_held_by_family) are ignored.
   (
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting
-    WHERE NOT EXISTS (SELECT 1 FROM json_each(:held_families) h WHERE h.key = waiting.family AND h.value = 1)
+    WHERE NOT EXISTS (SELECT 1 FROM json_each(:is_held_by_family) h WHERE h.key = waiting.family AND h.value = 1)
   ) AS bulk_waiting_since

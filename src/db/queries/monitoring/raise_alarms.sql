@@ -10,8 +10,8 @@
 -- Anything that has been waiting since :late_since is late. :told_since is a day ago.
 WITH measured (code, figure) AS MATERIALIZED (
   -- How long the oldest due mail has waited.
-  -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
-  SELECT 'rows_late', :now - {oldest_due}
+  -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
+  SELECT 'rows_late', :now - {earliest_due_except_expiring}
 
   UNION ALL
   -- How long the oldest mail request that an app inserted into `letterbox` has waited.

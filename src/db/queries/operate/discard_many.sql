@@ -1,5 +1,5 @@
--- Discards the oldest open quarantine entries that match an operator's filter. discard_lines.sql has just logged them
--- with the same selection.
+-- Discards the oldest open quarantine entries that match an operator's filter. log_discard_many.sql has just logged
+-- them with the same selection.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 --

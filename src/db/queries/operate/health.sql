@@ -19,8 +19,8 @@ SELECT
       -- {mail_waits_for_queue} is true if a due mail has yet to be put into the queue.
       AND {mail_waits_for_queue}
   ) AS broker_error,
-  -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
-  {oldest_due} AS oldest_due_at,
+  -- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
+  {earliest_due_except_expiring} AS oldest_due_at,
   (
     -- When the longest-waiting bulk mail became due for queueing (`relay_at`).
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))

@@ -1,4 +1,4 @@
--- Reads a mail with its content for an operator. reveal_line.sql logs the access in the same transaction.
+-- Reads a mail with its content for an operator. log_reveal.sql logs the access in the same transaction.
 --
 -- - `letters` holds each mail's content.
 -- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.

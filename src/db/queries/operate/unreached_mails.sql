@@ -7,8 +7,8 @@ FROM unreached_mails o
 WHERE (settled_at, seq) < (:after, :after_seq)
   AND settled_at BETWEEN :from AND :until
   AND (:family IS NULL OR family = :family)
-  -- Leave out a mail that an operator has replaced. {state_for_recipient} is a FROM and WHERE that find `reported`: the
+  -- Leave out a mail that an operator has replaced. {from_reported_mail} is a FROM and WHERE that find `reported`: the
   -- mail to the same person whose state is reported for `o`.
-  AND NOT EXISTS (SELECT 1 {state_for_recipient} AND reported.seq <> o.seq)
+  AND NOT EXISTS (SELECT 1 {from_reported_mail} AND reported.seq <> o.seq)
 ORDER BY settled_at DESC, seq DESC
 LIMIT :rows_max

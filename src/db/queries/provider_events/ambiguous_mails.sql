@@ -8,9 +8,9 @@
 -- mail can have two message ids, but its row stores only one. The other may be in `attempts`, in the stored provider
 -- events (`receipts`), or still unknown.
 SELECT
-  -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
+  -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
   -- copy's request is then gone.
-  {sent_twice}, o.status,
+  {look_up_columns}, o.status,
   -- When the provider may first have seen the mail. `window_anchor_at` covers only the current copy.
   iif(
     o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)

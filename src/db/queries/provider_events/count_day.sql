@@ -13,7 +13,7 @@ SELECT
     FROM outbox
     WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL AND status = 'sent'
   ) AS sent,
-  -- Those among them that have an event, or whose provider sends none (:without_reports).
+  -- Those among them that have an event, or whose provider sends none (:providers_without_events).
   (
     SELECT count(*)
     FROM outbox
@@ -21,7 +21,7 @@ SELECT
       AND settled_at < :end
       AND pruned_at IS NULL
       AND status = 'sent'
-      AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:without_reports)))
+      AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:providers_without_events)))
   ) AS heard,
   -- The day's events that match no mail.
   (SELECT count(*) FROM receipts WHERE outbox_id IS NULL AND received_at >= :day AND received_at < :end) AS strays,

@@ -8,10 +8,9 @@
 -- The view `possible_attempts` has the attempts that the provider accepted or may have accepted.
 WITH mail AS MATERIALIZED (
   SELECT
-    -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
-    -- copy's request is then gone.
-    -- {look_up_provider} is the name of the provider to query about the mail `o`.
-    {sent_twice}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
+    -- {look_up_columns} is the mail's id and template columns, plus its `content` if it was sent twice, because the
+    -- first copy's request is then gone. {look_up_provider} is the name of the provider to query about the mail `o`.
+    {look_up_columns}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
     j.key AS place,
     -- An attempt without a recorded end may have lasted for as long as a Worker may hold a mail (:lease_ms).
     (

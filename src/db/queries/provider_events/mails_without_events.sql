@@ -1,5 +1,5 @@
 -- Lists, for the details of the daily consistency check (reconciliation), the mails accepted between :day and :end for
--- which no provider event has arrived. :without_reports lists the providers that send no events.
+-- which no provider event has arrived. :providers_without_events lists the providers that send no events.
 --
 -- All lists of mails have the same columns, so `waits_until` is present but unused. `place` is for paging.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, seq AS place
@@ -10,6 +10,6 @@ WHERE status = 'sent'
   AND delivery IS NULL
   AND settled_at >= :day
   AND settled_at < :end
-  AND coalesce(provider, '') NOT IN (SELECT value FROM json_each(:without_reports))
+  AND coalesce(provider, '') NOT IN (SELECT value FROM json_each(:providers_without_events))
 ORDER BY settled_at, seq
 LIMIT :rows_max

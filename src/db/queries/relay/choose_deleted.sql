@@ -32,8 +32,8 @@ WITH page AS MATERIALIZED (
         FROM events e
         WHERE e.outbox_id = o.id
           AND (
-            -- {counted_events} is the `seq` of the last event that the delivery statistics have counted.
-            e.seq > {counted_events}
+            -- {last_counted_event_seq} is the `seq` of the last event that the delivery statistics have counted.
+            e.seq > {last_counted_event_seq}
             OR e.seq > (SELECT kept_after FROM outbox_feed WHERE id = 1)
             OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq)
           )

@@ -10,8 +10,8 @@ WHERE
     FROM events later
     WHERE later.outbox_id = events.outbox_id AND later.news IS NULL
   )
-  -- 2. Events that the delivery statistics have yet to count: those after {counted_events}.
-  AND seq <= {counted_events}
+  -- 2. Events that the delivery statistics have yet to count: those after {last_counted_event_seq}.
+  AND seq <= {last_counted_event_seq}
   -- 3. Events that apps can still fetch (those after `kept_after`), or that wait to be posted to an app's webhook.
   AND NOT EXISTS (
     SELECT 1

@@ -6,9 +6,9 @@ SET cause = 'released', {make_due}
 WHERE seq IN (
   SELECT seq
   FROM (
-    -- Mails whose family is switched on again. :held_families maps each family to 1 (sending is off) or 0.
+    -- Mails whose family is switched on again. :is_held_by_family maps each family to 1 (sending is off) or 0.
     SELECT o.seq
-    FROM json_each(:held_families) h
+    FROM json_each(:is_held_by_family) h
     CROSS JOIN outbox o INDEXED BY outbox_held ON o.status = 'retry' AND o.cause = 'held' AND o.family = h.key
     WHERE h.value = 0
     LIMIT :rows_max

@@ -4,6 +4,6 @@
 --
 -- - {known_mails} defines the table `mail`: our mails with the same deduplication keys as the listed ones, and any
 --   mails that operators sent in their place.
--- - {mark_canceled} is the UPDATE that notes a cancellation on those mails, without changing their state. The note
+-- - {forbid_later_send} is the UPDATE that notes a cancellation on those mails, without changing their state. The note
 --   blocks any later retry.
-WITH RECURSIVE {known_mails} {mark_canceled}
+WITH RECURSIVE {known_mails} {forbid_later_send}

@@ -23,7 +23,7 @@ impl Address {
     /// label of the domain. Either may be empty. Every spelling contains both, unless its letters are escaped or
     /// full-width.
     pub fn literal_parts(&self) -> [String; 2] {
-        let email = self.hash_input();
+        let email = self.lowercase();
         let (local, domain) = email.split_once('@').unwrap_or_default();
         let word = local
             .split(|character: char| !character.is_ascii_alphanumeric())

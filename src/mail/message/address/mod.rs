@@ -44,14 +44,14 @@ pub struct Address {
 
 impl Address {
     /// The address in lower case, which identifies a recipient. A tag (`a+b@`) stays part of it.
-    pub fn hash_input(&self) -> String {
+    pub fn lowercase(&self) -> String {
         self.email.to_ascii_lowercase()
     }
 
     /// Returns the address without its `+tag` and dots, for counting mails per person. Some hosts ignore both, so
     /// varying them would evade a limit. Use it only for limits: at other hosts, two people can share this form.
-    pub fn counted_as(&self) -> String {
-        let address = self.hash_input();
+    pub fn without_tag_and_dots(&self) -> String {
+        let address = self.lowercase();
         let Some((local, domain)) = address.rsplit_once('@') else {
             return address;
         };

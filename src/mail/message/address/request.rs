@@ -1,6 +1,6 @@
 //! Validates an address field of a JSON request: a string, an object with `email` and `name`, or a list of either.
 //!
-//! A `Member` is an unvalidated JSON field with its path (`place`). Errors are collected in `Problems`, so that one
+//! A `Member` is an unvalidated JSON field with its path. Errors are collected in `Problems`, so that one
 //! response can list them all.
 
 use serde_json::Value;
@@ -56,11 +56,11 @@ impl Member<'_> {
             }
             Value::Array(_) => Err(AddressError::Several),
             Value::Null | Value::Bool(_) | Value::Number(_) => {
-                return problems.keep(&self.place, Err(ADDRESS_EXPECTED));
+                return problems.ok_or_record(&self.path, Err(ADDRESS_EXPECTED));
             }
         };
         // Return the address, or record its error at this field's path.
-        problems.keep(&self.place, address.map_err(AddressError::fault))
+        problems.ok_or_record(&self.path, address.map_err(AddressError::fault))
     }
 
     /// Validates one address or a list of at most `count_max`. An absent field gives an empty list.

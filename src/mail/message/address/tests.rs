@@ -33,7 +33,7 @@ fn an_address_is_trimmed_and_its_domain_normalised() {
 
 #[test]
 fn every_spelling_is_one_recipient_and_a_tag_is_another() {
-    let recipient = |text: &str| parse(text).unwrap().hash_input();
+    let recipient = |text: &str| parse(text).unwrap().lowercase();
     for text in [
         "Reader@B\u{fc}cher.example",
         " reader@b\u{fc}cher.example ",
@@ -222,7 +222,7 @@ proptest! {
 
 #[test]
 fn tags_and_dots_are_ignored_when_counting_recipients() {
-    let counted = |text: &str| parse(text).unwrap().counted_as();
+    let counted = |text: &str| parse(text).unwrap().without_tag_and_dots();
     for same in ["A.d.a@b.example", "ada+x@B.example", "a.da+x.y+z@b.example"] {
         assert_eq!(counted(same), "ada@b.example", "{same}");
     }

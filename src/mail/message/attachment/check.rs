@@ -73,7 +73,7 @@ const BASE64_INVALID: Fault = Fault::new(
 );
 const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at least one byte.");
 
-// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path (`place`).
+// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path.
 request! {
     /// A file, with either `content` or `path`.
     #[schemars(rename = "Attachment")]
@@ -114,7 +114,7 @@ pub(crate) fn check(
         return attachments;
     }
     if !rules.are_allowed {
-        problems.refuse(&list.place, UNEXPECTED);
+        problems.refuse(&list.path, UNEXPECTED);
         return attachments;
     }
     // The Resend-compatible API supplies each entry's fields in `ready`. Otherwise `open` reads them from the JSON.
@@ -164,7 +164,7 @@ pub(crate) fn check(
         false => (DATABASE_BYTES_MAX, NEEDS_STORE),
     };
     if has_oversized_file || total_bytes(&attachments) > bytes_max {
-        problems.refuse(&list.place, fault);
+        problems.refuse(&list.path, fault);
     }
     attachments
 }

@@ -9,7 +9,7 @@
 mod names;
 mod secrets;
 
-pub use names::{facts_for, invitation_id, send_id_hash};
+pub use names::{invitation_id, revisionless_keys, send_id_hash};
 pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_MAX, SECRETS_MAX, Secret, SecretError};
 
 use super::canonical::canonical;
@@ -60,7 +60,7 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
 ///
 /// Two intents with the same key and different fingerprints conflict. The address is hashed in lower case.
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
-    if let Some(request) = &intent.emails_request {
+    if let Some(request) = &intent.emails_request_hash {
         return emails_fingerprint(secret, request);
     }
     // Every field is named, so that a new one fails to compile until it is hashed or ignored here.
@@ -82,7 +82,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         secret: _,
     } = &intent.content;
     let first = recipients.first();
-    let mut parts = Parts::new(secret, FINGERPRINT_LABEL, &[&first.hash_input()]);
+    let mut parts = Parts::new(secret, FINGERPRINT_LABEL, &[&first.lowercase()]);
     parts.optional_text(first.name.as_deref());
     // If the body has values that depend on the recipient, such as a local date, a substitute without them is hashed.
     let body = intent.fingerprint_body.as_ref().unwrap_or(body);
@@ -147,7 +147,7 @@ pub fn emails_fingerprint(secret: &Secret, request: &str) -> String {
 
 /// Hashes a recipient to 64 hexadecimal digits. Suppressions are found by it, so its secret never changes.
 pub fn recipient_hash(secret: &Secret, address: &Address) -> String {
-    Parts::new(secret, RECIPIENT_LABEL, &[&address.hash_input()]).finish()
+    Parts::new(secret, RECIPIENT_LABEL, &[&address.lowercase()]).finish()
 }
 
 /// Hashes the recipient's domain to 64 hexadecimal digits, for the rate limit per domain. It uses the same secret as

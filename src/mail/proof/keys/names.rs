@@ -20,7 +20,7 @@ const INVITATION_DIGITS: usize = 32;
 ///
 /// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
 /// one can find and reuse the one-time codes of an earlier one.
-pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
+pub fn revisionless_keys(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
     // The deduplication key is either the values of the family's key fields (`Tuple`), or the app's own
     // `idempotencyKey` (`Caller`).
     let label = match identity {
@@ -50,7 +50,7 @@ pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
 /// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in
 /// the link grants access, so it depends on the secret.
 pub fn invitation_id(secret: &Secret, programme_id: &str, address: &Address) -> String {
-    let mut id = Parts::new(secret, INVITATION_LABEL, &[programme_id, &address.hash_input()]).finish();
+    let mut id = Parts::new(secret, INVITATION_LABEL, &[programme_id, &address.lowercase()]).finish();
     id.truncate(INVITATION_DIGITS);
     id
 }

@@ -140,7 +140,7 @@ impl KeyRing {
     }
 
     /// The primary secret: the first in the setting.
-    pub const fn mint(&self) -> &Secret {
+    pub const fn primary(&self) -> &Secret {
         &self.mint
     }
 
@@ -160,7 +160,7 @@ mod tests {
     #[test]
     fn the_first_secret_is_primary_and_all_are_accepted() {
         let ring = KeyRing::parse(&format!(" {B}, {A}\n")).unwrap();
-        assert_eq!(ring.mint().id(), "b");
+        assert_eq!(ring.primary().id(), "b");
         assert_eq!(ring.accepted().map(Secret::id).collect::<Vec<_>>(), ["b", "a"]);
     }
 

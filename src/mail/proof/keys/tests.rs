@@ -59,7 +59,7 @@ fn intent() -> Intent {
         fingerprint_body: None,
         attachments: Vec::new(),
         optional_members_json: None,
-        emails_request: None,
+        emails_request_hash: None,
         send_id: None,
         refusal: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
@@ -213,7 +213,7 @@ fn key_and_fingerprint(secret: &Secret, intent: &Intent) -> (String, String) {
     )
 }
 
-/// A `KeyRing` lists the HMAC secrets that are accepted during a rotation. `mint` returns the first, the primary one.
+/// A `KeyRing` lists the HMAC secrets that are accepted during a rotation. `primary` returns the first.
 #[test]
 fn an_intent_has_keys_under_every_accepted_secret() {
     let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
@@ -224,14 +224,14 @@ fn an_intent_has_keys_under_every_accepted_secret() {
     assert_ne!(keys[0].1, keys[1].1);
     // Adding the secret `b` must not change the hashes under `a`.
     let alone = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-    assert_eq!(keys[1], key_and_fingerprint(alone.mint(), &intent()));
+    assert_eq!(keys[1], key_and_fingerprint(alone.primary(), &intent()));
 }
 
 /// A *fact* is the hash of family and identity without the revision. Index 0 is the one under the secret `a`.
 #[test]
 fn the_encoding_of_a_fact_is_fixed() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==,b:YmJiYmJiYmJiYmJiYmJiYg==").unwrap();
-    let facts = facts_for(&ring, "invitation", &intent().identity);
+    let facts = revisionless_keys(&ring, "invitation", &intent().identity);
     assert_eq!(facts.len(), 2, "one for each accepted secret");
     assert_eq!(
         facts[0],
@@ -239,7 +239,7 @@ fn the_encoding_of_a_fact_is_fixed() {
     );
     let caller = Identity::Caller("order-7".to_owned());
     assert_eq!(
-        facts_for(&ring, "invitation", &caller)[0],
+        revisionless_keys(&ring, "invitation", &caller)[0],
         "26e6c269a75de4a19b023f93979b140c6eb1aae981619d926795d77aace96b92"
     );
     assert_ne!(facts[0], facts[1]);
@@ -268,8 +268,8 @@ fn sending_options_do_not_change_the_key() {
     // This `secret` is a one-time code in the mail, and unrelated to the HMAC secret.
     again.content.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
-        key_and_fingerprint(ring.mint(), &again),
-        key_and_fingerprint(ring.mint(), &first),
+        key_and_fingerprint(ring.primary(), &again),
+        key_and_fingerprint(ring.primary(), &first),
         "neither the key nor the fingerprint changes"
     );
     // These changes do alter the fingerprint, so only the key (`.0`) is compared.
@@ -277,13 +277,13 @@ fn sending_options_do_not_change_the_key() {
     again.not_after = Some(Millis::new(1_900_000_000_000));
     again.content.tags.clear();
     assert_eq!(
-        key_and_fingerprint(ring.mint(), &again).0,
-        key_and_fingerprint(ring.mint(), &first).0
+        key_and_fingerprint(ring.primary(), &again).0,
+        key_and_fingerprint(ring.primary(), &first).0
     );
     again.revision = 3;
     assert_ne!(
-        key_and_fingerprint(ring.mint(), &again).0,
-        key_and_fingerprint(ring.mint(), &first).0
+        key_and_fingerprint(ring.primary(), &again).0,
+        key_and_fingerprint(ring.primary(), &first).0
     );
 }
 
@@ -292,7 +292,7 @@ fn keys_ignore_outer_spaces_and_unicode_normalisation() {
     let ring = KeyRing::parse(&format!("a:{}", "YWFhYWFhYWFhYWFhYWFhYQ==")).unwrap();
     let keys = |text: &str| {
         let identity = Identity::Tuple(vec![("id".to_owned(), KeyValue::Text(text.to_owned()))]);
-        business_keys(ring.mint(), "invitation", &identity, 0)
+        business_keys(ring.primary(), "invitation", &identity, 0)
     };
     // An unnormalised spelling has two keys: the normalised one first, and then its own.
     for (usual, other) in [("A-1", " A-1 "), ("K\u{f6}ln", "Ko\u{308}ln")] {

@@ -1,6 +1,6 @@
 //! The circuit breaker: pauses sending when responses show that the provider or our account is failing. One `Breaker`
 //! sees the responses for one *claim*, the mails that a queue consumer has leased. It does no IO: the consumer stores
-//! its `findings`.
+//! its `pause_changes`.
 //!
 //! A clear fault, such as a wrong API key, starts a full pause at once. Its `scope` is all mail (`*`), one family (kind
 //! of mail), or one provider. When its time is up, a single mail is sent as a *probe*. Success ends the pause, and
@@ -18,7 +18,7 @@ use crate::config::{Config, Timing};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Conditions, Mail, Pause};
-use crate::mail::findings::{Findings, NewPause, Streak};
+use crate::mail::pause_changes::{NewPause, PauseChanges, Streak};
 use crate::mail::providers::pause_scope;
 use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
@@ -116,12 +116,12 @@ pub(super) struct Breaker<'a> {
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
     /// The changes to pauses and streaks that are not stored yet.
-    pub(super) findings: Findings,
+    pub(super) pause_changes: PauseChanges,
 }
 
 impl<'a> Breaker<'a> {
     pub(super) fn new(config: &'a Config, conditions: &'a Conditions<'a>, streaks: Vec<Streak>) -> Self {
-        let (probes, stopped, cooldowns, findings) = Default::default();
+        let (probes, stopped, cooldowns, pause_changes) = Default::default();
         Self {
             config,
             conditions,
@@ -129,7 +129,7 @@ impl<'a> Breaker<'a> {
             probes,
             stopped,
             cooldowns,
-            findings,
+            pause_changes,
         }
     }
 
@@ -146,7 +146,7 @@ impl<'a> Breaker<'a> {
     /// The pauses that a call of this mail probes: all in its scopes, except a partial pause that lets it pass anyway.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
         let scopes = scopes_of(mail, provider);
-        let is_exempt = self.conditions.program.passes_partial_pause(mail, provider);
+        let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
         let pauses = self.conditions.pauses.iter();
         pauses.filter(move |pause| scopes.contains(&pause.scope) && !(is_exempt && pause.is_partial()))
     }
@@ -161,7 +161,7 @@ impl<'a> Breaker<'a> {
     /// If a pause that this claim has started blocks the mail at this provider, returns the cause and the end of the
     /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
-        let is_exempt = self.conditions.program.passes_partial_pause(mail, provider);
+        let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
         let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
         stops
             .into_iter()
@@ -187,7 +187,7 @@ impl<'a> Breaker<'a> {
             Signal::Nothing => {}
             Signal::Works => {
                 let probed = self.probed_by(mail, provider);
-                self.findings.ended.extend(probed.map(|pause| pause.scope.clone()));
+                self.pause_changes.ended.extend(probed.map(|pause| pause.scope.clone()));
             }
             Signal::Accepted => self.observe_acceptance(mail, provider),
             Signal::Unexplained(refusal) => self.observe_unexplained(refusal, mail, provider, now),
@@ -220,7 +220,7 @@ impl<'a> Breaker<'a> {
         streak.recipients.truncate(STREAK_RECIPIENTS);
         // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
         // keep renewing the pause before any other mail could probe.
-        if !is_new && self.conditions.program.passes_partial_pause(mail, provider) {
+        if !is_new && self.conditions.settings.passes_partial_pause(mail, provider) {
             return self.set_streak(provider, Some(streak));
         }
         // A retry counts only if its previous refusal was before this streak, so that each mail counts once.
@@ -246,7 +246,9 @@ impl<'a> Breaker<'a> {
         } else if others_accepted_since {
             // The mail itself is at fault, so a partial pause that it has probed can end.
             let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
-            self.findings.ended.extend(partial.map(|pause| pause.scope.clone()));
+            self.pause_changes
+                .ended
+                .extend(partial.map(|pause| pause.scope.clone()));
         }
     }
 
@@ -270,7 +272,7 @@ impl<'a> Breaker<'a> {
             let is_covered = pause.scope == mail.family && self.conditions.pause("*").is_some();
             if !pause.is_partial() && !is_covered {
                 let renewed = failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
-                self.findings.pauses.push(renewed);
+                self.pause_changes.pauses.push(renewed);
             }
         }
     }
@@ -278,7 +280,7 @@ impl<'a> Breaker<'a> {
     fn set_streak(&mut self, provider: &'static str, streak: Option<Streak>) {
         self.streaks.retain(|other| other.provider != provider);
         self.streaks.extend(streak.clone());
-        self.findings.streaks.insert(provider, streak);
+        self.pause_changes.streaks.insert(provider, streak);
     }
 
     /// Handles an accepted mail: ends the streak, the earlier pauses in the mail's scopes, and any partial pause that
@@ -291,10 +293,10 @@ impl<'a> Breaker<'a> {
             let has_new_partial_pause = matches!(self.stopped.get(&scope), Some((PARTIAL_PAUSE, _)));
             if has_new_partial_pause {
                 self.stopped.remove(&scope);
-                self.findings.pauses.retain(|pause| !pause.scopes.contains(&scope));
+                self.pause_changes.pauses.retain(|pause| !pause.scopes.contains(&scope));
             }
             if has_new_partial_pause || self.conditions.pause(&scope).is_some() {
-                self.findings.ended.insert(scope);
+                self.pause_changes.ended.insert(scope);
             }
         }
     }
@@ -335,7 +337,7 @@ impl<'a> Breaker<'a> {
         // A full pause outranks a partial one, and then a longer pause a shorter one. Drop the weaker pauses, and add
         // the new one unless a remaining pause covers all its scopes.
         let rank = |pause: &NewPause| (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at);
-        let pauses = &mut self.findings.pauses;
+        let pauses = &mut self.pause_changes.pauses;
         pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
         let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
         if !pauses.iter().any(covers_new) {

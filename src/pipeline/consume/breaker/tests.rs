@@ -62,7 +62,7 @@ fn conditions<'a>(config: &'a Config, pauses: &[Pause]) -> Conditions<'a> {
     Conditions {
         pauses: pauses.to_vec(),
         suppressions: Vec::new(),
-        program: config.program(),
+        settings: config.send_settings(),
         is_dequeued: true,
     }
 }
@@ -109,7 +109,7 @@ fn respond(breaker: &mut Breaker<'_>, responses: &str) {
 
 /// The scopes of the pauses that the breaker has started or renewed, separated by spaces.
 fn paused_scopes(breaker: &Breaker<'_>) -> String {
-    Vec::from_iter(breaker.findings.pauses.iter().map(|pause| pause.scopes.join(","))).join(" ")
+    Vec::from_iter(breaker.pause_changes.pauses.iter().map(|pause| pause.scopes.join(","))).join(" ")
 }
 
 #[test]
@@ -137,7 +137,10 @@ fn consecutive_refusals_of_several_mails_start_a_pause() {
         respond(&mut breaker, responses);
         assert_eq!(paused_scopes(&breaker), expected, "{responses}");
         // The streak is passed on to be stored, and concerns only Resend.
-        assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
+        assert_eq!(
+            breaker.pause_changes.streaks["resend"].as_ref(),
+            breaker.streak("resend")
+        );
         assert_eq!(breaker.streak("smtp"), None);
     }
 }
@@ -158,7 +161,7 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
         respond(&mut breaker, responses);
         let stops = [mail("d"), refused_mail(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
         assert_eq!(
-            (stops, !breaker.findings.ended.is_empty()),
+            (stops, !breaker.pause_changes.ended.is_empty()),
             (expected, has_ended),
             "{responses}"
         );
@@ -193,7 +196,11 @@ fn a_probe_that_is_itself_at_fault_ends_only_a_partial_pause() {
         let conditions = conditions(&config, &[pause]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, responses);
-        assert_eq!(breaker.findings.ended.contains("notice"), ends, "{reason} {responses}");
+        assert_eq!(
+            breaker.pause_changes.ended.contains("notice"),
+            ends,
+            "{reason} {responses}"
+        );
     }
 }
 
@@ -210,10 +217,10 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, &before);
-        breaker.findings.pauses.clear();
+        breaker.pause_changes.pauses.clear();
         respond(&mut breaker, response);
         assert_eq!(
-            Vec::from_iter(breaker.findings.pauses.iter().map(NewPause::needs_a_person)),
+            Vec::from_iter(breaker.pause_changes.pauses.iter().map(NewPause::needs_a_person)),
             alarms
         );
     }
@@ -260,7 +267,7 @@ fn a_failure_pauses_all_mail_or_only_its_provider_and_the_longest_pause_wins() {
             breaker.observe(Signal::Fails(failure), &mail("a"), "resend", NOW);
         }
         assert_eq!(
-            breaker.findings.pauses,
+            breaker.pause_changes.pauses,
             [longer.pause(vec![scope.to_owned()], Some(&mail("a")), None)]
         );
         assert_eq!(
@@ -291,7 +298,7 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         breaker.observe(signal, &mail("a"), "resend", NOW);
         assert_eq!(
             [
-                Vec::from_iter(breaker.findings.ended.clone()).join(" "),
+                Vec::from_iter(breaker.pause_changes.ended.clone()).join(" "),
                 paused_scopes(&breaker)
             ],
             [ended, renewed]
@@ -300,7 +307,7 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
             breaker.cooldowns.get("resend").copied(),
             cools_down.then(|| NOW.plus(FAILURE.first))
         );
-        assert!(breaker.findings.streaks.is_empty());
+        assert!(breaker.pause_changes.streaks.is_empty());
     }
 }
 
@@ -347,7 +354,7 @@ fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
             NOW,
         );
         assert_eq!(
-            breaker.findings.pauses[0].mail_probes_at,
+            breaker.pause_changes.pauses[0].mail_probes_at,
             Some(NOW.get() + expected * 1_000),
             "{provider} {reason}"
         );

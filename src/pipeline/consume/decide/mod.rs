@@ -382,7 +382,7 @@ fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal 
         // counts, since repeated ones may be caused by the request itself. Health checks might miss this fault, so a
         // real mail has to probe eventually.
         failure.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
-    } else if timing.window.usable().is_zero() {
+    } else if timing.key_lifetime.usable().is_zero() {
         // This provider has no idempotency keys, so each further mail would become `unknown`.
         failure.max = PAUSE_MAX;
     } else {
@@ -420,7 +420,7 @@ impl History {
     ///
     /// The provider's `requested_wait` is capped, since waiting a day would let the key expire without any retry.
     fn retry_while_key_is_valid(&self, requested_wait: Duration, timing: &Timing) -> Next {
-        let Repetition::OpenUntil(end) = timing.window.repetition(self.key_first_seen_at, self.now) else {
+        let Repetition::OpenUntil(end) = timing.key_lifetime.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
         };
         let backoff_wait = self.backoff(timing.backoff_base, self.attempt_count);

@@ -9,9 +9,9 @@
 
 use serde_json::Value as Json;
 
-use super::event_recipient::named;
-use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
-use crate::mail::id::{has_our_shape, is_message_id, is_outbox_id, parse_message_id};
+use super::event_recipient::recipients;
+use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, ParsedEvent};
+use crate::mail::id::{has_our_shape, is_outbox_id, is_provider_message_id, parse_message_id_header};
 use crate::mail::message::address;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
@@ -32,14 +32,14 @@ const OTHER_PREFIXES: [&str; 3] = ["contact.", "domain.", "suppression."];
 const RECEIVED: &str = "email.received";
 
 // The results for unusable events, each with the error code under which the event is stored for an operator.
-const UNREADABLE: Reading = Reading::NotUnderstood("receipt_unreadable");
-const TYPE_UNKNOWN: Reading = Reading::NotUnderstood("receipt_type_unknown");
-const TIME_INVALID: Reading = Reading::NotUnderstood("receipt_time_invalid");
-const WITHOUT_MAIL: Reading = Reading::NotUnderstood("receipt_without_mail");
+const UNREADABLE: ParsedEvent = ParsedEvent::NotUnderstood("receipt_unreadable");
+const TYPE_UNKNOWN: ParsedEvent = ParsedEvent::NotUnderstood("receipt_type_unknown");
+const TIME_INVALID: ParsedEvent = ParsedEvent::NotUnderstood("receipt_time_invalid");
+const WITHOUT_MAIL: ParsedEvent = ParsedEvent::NotUnderstood("receipt_without_mail");
 
 /// Parses an event. `environment` is this deployment's; it is needed because deployments that share a Resend account
 /// receive each other's events.
-pub(super) fn read(body: &[u8], environment: &str) -> Reading {
+pub(super) fn read(body: &[u8], environment: &str) -> ParsedEvent {
     if body.len() > BODY_BYTES_MAX {
         return UNREADABLE;
     }
@@ -48,10 +48,10 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         return UNREADABLE;
     };
     if kind == RECEIVED || OTHER_PREFIXES.iter().any(|prefix| kind.starts_with(prefix)) {
-        return Reading::NotAboutAMail;
+        return ParsedEvent::NotAboutAMail;
     }
     let data = value_at(&event, "/data");
-    let header = message_id_header(data).and_then(parse_message_id);
+    let header = message_id_header(data).and_then(parse_message_id_header);
     // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
     // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
     // deployment that sent the mail.
@@ -60,7 +60,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         None => header.is_some_and(|(_, other)| other != environment),
     };
     if is_other_environment {
-        return Reading::OtherEnvironment;
+        return ParsedEvent::OtherEnvironment;
     }
     let tagged_id = tag(data, OUTBOX_ID_TAG)
         .and_then(tags::restore)
@@ -69,17 +69,21 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
     let Some(event_type) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
         // Ignore an unknown event type about another program's mail, instead of storing it for an operator.
-        return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
+        return if is_ours {
+            TYPE_UNKNOWN
+        } else {
+            ParsedEvent::NotAboutAMail
+        };
     };
     let Some(at) = created_at(&event) else {
         return TIME_INVALID;
     };
     // Our tag alone identifies the mail but proves no acceptance; that needs the provider's id.
-    let Some(message_id) = text_at(data, "/email_id").filter(|id| is_message_id(id)) else {
+    let Some(message_id) = text_at(data, "/email_id").filter(|id| is_provider_message_id(id)) else {
         return WITHOUT_MAIL;
     };
     let is_bounce = event_type == EventKind::Bounced;
-    Reading::About(DeliveryEvent {
+    ParsedEvent::Delivery(DeliveryEvent {
         event_type,
         bounce: is_bounce.then(|| bounce_kind(data)),
         is_refusal: is_bounce && is_refusal(data),
@@ -87,7 +91,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         message_id: message_id.to_owned(),
         tagged_id,
         // The recipient whom the event is about, if that can be determined.
-        named: named(data, event_type),
+        recipients: recipients(data, event_type),
         // Only providers without tags need the subject to find the mail. The event's id is in the webhook's headers.
         subject: None,
         event_id: None,
@@ -128,7 +132,7 @@ fn unlabelled_mail(data: &Json) -> Option<UnlabelledMail> {
 /// Whether a mail has a tag or `Message-ID` from any Sealpost deployment. Other programs write similar headers, so the
 /// id's format is checked too.
 fn has_label(data: &Json) -> bool {
-    let names = message_id_header(data).and_then(parse_message_id);
+    let names = message_id_header(data).and_then(parse_message_id_header);
     tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
 }
 

@@ -4,7 +4,7 @@
 use serde_json::Value as Json;
 
 use super::classify::classify;
-use crate::mail::id::is_message_id;
+use crate::mail::id::is_provider_message_id;
 use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
@@ -78,7 +78,7 @@ fn parse_record(json: &Json) -> Option<ProviderRecord> {
     let recipients = as_list(value_at(json, "/to")).iter().take(RECIPIENTS_MAX);
     let tags = value_at(json, "/tags");
     Some(ProviderRecord {
-        id: text("/id").filter(|id| is_message_id(id))?,
+        id: text("/id").filter(|id| is_provider_message_id(id))?,
         to: recipients.filter_map(Json::as_str).map(str::to_owned).collect(),
         subject: text("/subject"),
         created_at: text_at(json, "/created_at").and_then(read_time),

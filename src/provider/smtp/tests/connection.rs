@@ -15,7 +15,7 @@ fn written(message: &str, extensions: &str) -> String {
     body["parts"] = serde_json::json!([{ "text": message }]);
     let offer = format!("250-hi\r\n250-{extensions}\r\n250 AUTH PLAIN");
     let script = [&SUCCESS_REPLIES[..EHLO], &[&offer], &SUCCESS_REPLIES[AUTH..]].concat();
-    converse(&script, &body.to_string(), 1, Waited::Briefly, Some(TIMEOUT)).1
+    converse(&script, &body.to_string(), 1, RetryStage::JustStarted, Some(TIMEOUT)).1
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
         &[&SUCCESS_REPLIES[..EHLO], &rest].concat(),
         &body,
         2,
-        Waited::Briefly,
+        RetryStage::JustStarted,
         None,
     );
     assert!(written.ends_with("DATA\r\n[connect]"), "{written}");

@@ -22,7 +22,7 @@ use super::reply::{Read, Reply, read};
 use super::*;
 use crate::mail::proof::frozen::Assembled;
 use crate::ports::Clock;
-use crate::ports::handover::{Handover, Waited};
+use crate::ports::handover::{Handover, RetryStage};
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
@@ -82,13 +82,13 @@ impl Socket for Script {
 /// Mocks the callback before the final dot, and adds `[handover]` to the transcript.
 struct MockHandover {
     script: Script,
-    waited: Waited,
+    waited: RetryStage,
     /// `None` cancels the mail.
     final_reply_timeout: Option<Duration>,
 }
 
 impl Handover for MockHandover {
-    fn waited(&self) -> Waited {
+    fn waited(&self) -> RetryStage {
         self.waited
     }
 
@@ -130,18 +130,18 @@ const END: usize = 10;
 /// Sends the test mail, which has one recipient each in `to`, `cc` and `bcc`, `mails` times. Returns the responses and
 /// the transcript.
 fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
-    converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
+    converse(replies, &frozen(&Smtp), mails, RetryStage::JustStarted, Some(TIMEOUT))
 }
 
 /// Sends the request `body` `mails` times against the scripted replies. Returns the responses and the transcript.
 ///
-/// `waited` is how long the mail has been retried (`Briefly` for a new mail). The last argument is the timeout for the
-/// final reply; `None` cancels the mail before the final dot.
+/// `waited` is how long the mail has been retried (`JustStarted` for a new mail). The last argument is the timeout for
+/// the final reply; `None` cancels the mail before the final dot.
 fn converse(
     replies: &[&str],
     body: &str,
     mails: usize,
-    waited: Waited,
+    waited: RetryStage,
     final_reply_timeout: Option<Duration>,
 ) -> (Vec<CallResult>, String) {
     let script = Script::default();
@@ -259,7 +259,7 @@ fn a_disconnect_is_ambiguous_only_after_the_final_dot() {
 
 #[test]
 fn without_a_handover_the_connection_is_cut_before_the_dot() {
-    let (_, written) = converse(&SUCCESS_REPLIES, &frozen(&Smtp), 1, Waited::Briefly, None);
+    let (_, written) = converse(&SUCCESS_REPLIES, &frozen(&Smtp), 1, RetryStage::JustStarted, None);
     assert!(written.ends_with("DATA\r\n[handover]"), "{written}");
 }
 
@@ -284,7 +284,7 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
             &script,
             &body_with_recipients(&["a@example.net"], &[]),
             2,
-            Waited::Briefly,
+            RetryStage::JustStarted,
             Some(TIMEOUT),
         );
         assert_eq!(
@@ -302,7 +302,7 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
 #[test]
 fn a_health_check_ends_after_the_sender() {
     let body = Smtp.health_check("Northwind <post@example.com>");
-    let (responses, written) = converse(&SUCCESS_REPLIES, &body, 1, Waited::Briefly, None);
+    let (responses, written) = converse(&SUCCESS_REPLIES, &body, 1, RetryStage::JustStarted, None);
     // A health check has no recipient, so this refusal is its successful result.
     assert_eq!(classification(&responses[0]), "Refused MissingRequiredField");
     assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
@@ -311,7 +311,7 @@ fn a_health_check_ends_after_the_sender() {
         &[&SUCCESS_REPLIES[..SENDER], &["550 no"]].concat(),
         &body,
         1,
-        Waited::Briefly,
+        RetryStage::JustStarted,
         None,
     );
     assert_eq!(classification(&responses[0]), "Unavailable RefusalUnexplained");

@@ -133,7 +133,7 @@ fn classifications(host: &MockServer, mails: usize) -> String {
     // This callback lets every mail proceed, and allows 30 s for the final reply.
     let mock_handover = MockHandover {
         script: Script::default(),
-        waited: Waited::Briefly,
+        waited: RetryStage::JustStarted,
         final_reply_timeout: Some(3 * TIMEOUT),
     };
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &mock_handover));

@@ -108,10 +108,11 @@ fn replies_are_classified_by_step_code_and_text() {
 
 #[test]
 fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
-    // How long the mail has been retried: under three attempts (`Briefly`), at least three (`Tries`), 8 minutes
-    // (`Minutes`) or 80 (`ToTheEnd`). A recipient who can never get the mail is left out at once. Otherwise the mail
-    // usually waits: longer for `to` than for `bcc`, and longer if the reply suggests that our account is the cause.
-    use Waited::{Briefly, Minutes, ToTheEnd, Tries};
+    // How long the mail has been retried: under three attempts (`JustStarted`), at least three (`SeveralAttempts`), 8
+    // minutes (`PastGreylisting`) or 80 (`LastChance`). A recipient who can never get the mail is left out at once.
+    // Otherwise the mail usually waits: longer for `to` than for `bcc`, and longer if the reply suggests that our
+    // account is the cause.
+    use RetryStage::{JustStarted, LastChance, PastGreylisting, SeveralAttempts};
     let [ok, no, unknown, deferred] = [
         "250 ok",
         "550 no",
@@ -123,36 +124,51 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
     // (replies for a and b in `to` and c in `bcc`, how long the mail has been retried, result, recipients reported as
     // refused)
     for (replies, waited, wanted, left_out) in [
-        ([ok, ok, unknown], Briefly, "Accepted", "c"),
-        ([unknown, unknown, ok], Briefly, "Accepted", "ab"),
-        ([ok, ok, "550 5.2.2 User quota exceeded"], Tries, "Accepted", "c"),
-        (["553 Relay check failed", ok, ok], Minutes, declined, ""),
-        (["553 Relay check failed", ok, ok], ToTheEnd, "Accepted", "a"),
+        ([ok, ok, unknown], JustStarted, "Accepted", "c"),
+        ([unknown, unknown, ok], JustStarted, "Accepted", "ab"),
+        (
+            [ok, ok, "550 5.2.2 User quota exceeded"],
+            SeveralAttempts,
+            "Accepted",
+            "c",
+        ),
+        (["553 Relay check failed", ok, ok], PastGreylisting, declined, ""),
+        (["553 Relay check failed", ok, ok], LastChance, "Accepted", "a"),
         (
             [ok, ok, "550 5.1.1 User unknown, check your spelling"],
-            Briefly,
+            JustStarted,
             "Accepted",
             "c",
         ),
         (
             [ok, "550 5.7.1 Takes no mail from outside", ok],
-            ToTheEnd,
+            LastChance,
             "Accepted",
             "b",
         ),
-        ([ok, ok, "550 5.2.2 Sender hourly quota exceeded"], Tries, declined, ""),
-        ([ok, ok, "550 You must be logged in"], Tries, declined, ""),
-        ([deferred, deferred, ok], ToTheEnd, declined, ""),
-        ([ok, ok, "552 5.2.3 Message size exceeds limit"], Briefly, declined, ""),
-        ([ok, ok, "451 Temporary local problem"], Tries, declined, ""),
-        ([no, ok, ok], Briefly, "Accepted", "a"),
-        ([ok, ok, "450 Greylisted"], Tries, declined, ""),
-        ([ok, ok, "451 4.3.0 Lookup failure"], Briefly, declined, ""),
-        ([ok, ok, "550 5.2.0 Hourly limit"], Tries, declined, ""),
-        ([no, unknown, ok], Minutes, UNEXPLAINED, "b"),
+        (
+            [ok, ok, "550 5.2.2 Sender hourly quota exceeded"],
+            SeveralAttempts,
+            declined,
+            "",
+        ),
+        ([ok, ok, "550 You must be logged in"], SeveralAttempts, declined, ""),
+        ([deferred, deferred, ok], LastChance, declined, ""),
+        (
+            [ok, ok, "552 5.2.3 Message size exceeds limit"],
+            JustStarted,
+            declined,
+            "",
+        ),
+        ([ok, ok, "451 Temporary local problem"], SeveralAttempts, declined, ""),
+        ([no, ok, ok], JustStarted, "Accepted", "a"),
+        ([ok, ok, "450 Greylisted"], SeveralAttempts, declined, ""),
+        ([ok, ok, "451 4.3.0 Lookup failure"], JustStarted, declined, ""),
+        ([ok, ok, "550 5.2.0 Hourly limit"], SeveralAttempts, declined, ""),
+        ([no, unknown, ok], PastGreylisting, UNEXPLAINED, "b"),
         (
             [ok, ok, "552 5.2.2 Mailbox size limit exceeded"],
-            Briefly,
+            JustStarted,
             "Accepted",
             "c",
         ),
@@ -162,32 +178,37 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
                 "552 5.2.2 User is overquota",
                 unknown,
             ],
-            Briefly,
+            JustStarted,
             REFUSED,
             "abc",
         ),
         (
             ["554 5.7.1 Over 300 mails this hour", unknown, ok],
-            Minutes,
+            PastGreylisting,
             UNEXPLAINED,
             "b",
         ),
-        (["554 5.7.1 Over 300 mails this hour", ok, ok], Minutes, declined, ""),
-        ([ok, ok, no], Briefly, declined, ""),
-        ([ok, ok, no], Tries, "Accepted", "c"),
-        ([no, ok, deferred], Briefly, declined, ""),
-        ([ok, ok, deferred], Tries, "Accepted", "c"),
-        ([deferred, ok, ok], Tries, declined, ""),
-        ([deferred, ok, ok], Minutes, "Accepted", "a"),
-        ([unknown, unknown, deferred], Minutes, declined, "ab"),
-        ([no, unknown, unknown], Minutes, UNEXPLAINED, "bc"),
-        ([unknown, "552 Mailbox full", unknown], Briefly, REFUSED, "abc"),
-        ([ok, "552 Too many recipients", ok], Minutes, declined, ""),
-        ([ok, ok, "550 Hourly quota used up"], Tries, declined, ""),
-        ([ok, ok, "550 User quota exceeded"], Minutes, "Accepted", "c"),
+        (
+            ["554 5.7.1 Over 300 mails this hour", ok, ok],
+            PastGreylisting,
+            declined,
+            "",
+        ),
+        ([ok, ok, no], JustStarted, declined, ""),
+        ([ok, ok, no], SeveralAttempts, "Accepted", "c"),
+        ([no, ok, deferred], JustStarted, declined, ""),
+        ([ok, ok, deferred], SeveralAttempts, "Accepted", "c"),
+        ([deferred, ok, ok], SeveralAttempts, declined, ""),
+        ([deferred, ok, ok], PastGreylisting, "Accepted", "a"),
+        ([unknown, unknown, deferred], PastGreylisting, declined, "ab"),
+        ([no, unknown, unknown], PastGreylisting, UNEXPLAINED, "bc"),
+        ([unknown, "552 Mailbox full", unknown], JustStarted, REFUSED, "abc"),
+        ([ok, "552 Too many recipients", ok], PastGreylisting, declined, ""),
+        ([ok, ok, "550 Hourly quota used up"], SeveralAttempts, declined, ""),
+        ([ok, ok, "550 User quota exceeded"], PastGreylisting, "Accepted", "c"),
         (
             ["550 Relay denied", ok, ok],
-            Minutes,
+            PastGreylisting,
             "Misconfigured TestingRecipient",
             "",
         ),
@@ -225,7 +246,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
         // After minutes of retries, the mail is sent without the refused `cc`, whatever the reason.
-        let (mut responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
+        let (mut responses, _) = converse(&script, &frozen(&Smtp), 1, RetryStage::PastGreylisting, Some(TIMEOUT));
         let response = responses.remove(0);
         let refused = Smtp
             .refused_recipients(&response)

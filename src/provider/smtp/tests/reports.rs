@@ -17,7 +17,7 @@ fn the_provider_reports_its_capabilities() {
     // An SMTP call has several steps (a dialogue), and a server may allow one sender of a domain and refuse another.
     assert!(Smtp.uses_smtp() && Smtp.authorises_each_sender());
     // SMTP has no delivery events, so nothing needs to be configured for them.
-    assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&Access::default(), channels));
+    assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&ProviderSettings::default(), channels));
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
 #[test]
 fn a_deferred_cc_is_reported_only_if_the_mail_is_sent() {
     // (reply for the `cc`, reply to the final dot, result, number of recipients reported as refused). The mail has had
-    // three attempts (`Waited::Tries`), which is enough to stop waiting for this `cc`.
+    // three attempts (`RetryStage::SeveralAttempts`), which is enough to stop waiting for this `cc`.
     for (copy, end, wanted, left_out) in [
         ("400 no", "250 ok", "Accepted", 1),
         ("400 no", "400 no", "Unexplained RefusalUnexplained", 0),
@@ -89,7 +89,7 @@ fn a_deferred_cc_is_reported_only_if_the_mail_is_sent() {
         let mut script = SUCCESS_REPLIES;
         (script[CC], script[END]) = (copy, end);
         // Send the test mail (`frozen`) once, and allow `TIMEOUT` for the final reply.
-        let (responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
+        let (responses, _) = converse(&script, &frozen(&Smtp), 1, RetryStage::SeveralAttempts, Some(TIMEOUT));
         let found = (
             &*classification(&responses[0]),
             Smtp.refused_recipients(&responses[0]).len(),
@@ -134,7 +134,7 @@ fn nobody_is_left_out_for_a_fault_of_ours_however_long_the_mail_has_waited() {
         let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
         // Even after the longest wait, the client quits at the refused `cc` instead of sending to the others.
-        let (_, written) = converse(&script, &frozen(&Smtp), 1, Waited::ToTheEnd, Some(TIMEOUT));
+        let (_, written) = converse(&script, &frozen(&Smtp), 1, RetryStage::LastChance, Some(TIMEOUT));
         assert!(written.ends_with("RCPT TO:<bo@example.net>\r\nQUIT\r\n"), "{written}");
     }
 }

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::mail::delivery::Named;
+use crate::mail::delivery::EventRecipients;
 
 mod recipients;
 
@@ -35,22 +35,22 @@ fn event(kind: &str, changes: &Value) -> Value {
     json!({ "type": kind, "created_at": "2026-01-01T00:00:00.000Z", "data": data })
 }
 
-fn read_value(event: &Value) -> Reading {
+fn read_value(event: &Value) -> ParsedEvent {
     read(event.to_string().as_bytes(), "production")
 }
 
 /// Builds and parses an event, and panics unless it is about a mail.
 fn parse_mail_event(kind: &str, changes: &Value) -> DeliveryEvent {
     match read_value(&event(kind, changes)) {
-        Reading::About(provider_event) => provider_event,
-        other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
+        ParsedEvent::Delivery(provider_event) => provider_event,
+        other @ (ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_)) => {
             panic!("{kind} with {changes} is {other:?}")
         }
     }
 }
 
-fn not_understood(code: &'static str) -> Reading {
-    Reading::NotUnderstood(code)
+fn not_understood(code: &'static str) -> ParsedEvent {
+    ParsedEvent::NotUnderstood(code)
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn every_type_about_a_mail_is_read() {
             at: AT,
             message_id: RESEND_ID.to_owned(),
             tagged_id: Some(OUTBOX_ID.to_owned()),
-            named: Named::One(crate::mail::message::address::parse("a@example.com").unwrap()),
+            recipients: EventRecipients::One(crate::mail::message::address::parse("a@example.com").unwrap()),
         };
         assert_eq!(parse_mail_event(kind, &json!({})), expected);
     }
@@ -136,7 +136,11 @@ fn events_that_are_not_about_sent_mail_are_ignored() {
         "suppression.added",
         "suppression.removed",
     ] {
-        assert_eq!(read_value(&json!({ "type": kind })), Reading::NotAboutAMail, "{kind}");
+        assert_eq!(
+            read_value(&json!({ "type": kind })),
+            ParsedEvent::NotAboutAMail,
+            "{kind}"
+        );
     }
 }
 
@@ -190,8 +194,8 @@ fn a_time_is_read_in_both_forms_and_never_invented() {
         let mut event = event("email.sent", &json!({}));
         event["created_at"] = time;
         match read_value(&event) {
-            Reading::About(provider_event) => Some(provider_event.at.get()),
-            other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
+            ParsedEvent::Delivery(provider_event) => Some(provider_event.at.get()),
+            other @ (ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_)) => {
                 assert_eq!(other, not_understood("receipt_time_invalid"));
                 None
             }
@@ -255,7 +259,7 @@ fn equivalent_formats_give_the_same_event() {
     with_members["nothing"] = json!(null);
     let spaced = serde_json::to_string_pretty(&with_members).unwrap();
     let read = read(format!("\r\n {spaced}\t\n").as_bytes(), "production");
-    assert_eq!(read, Reading::About(usual));
+    assert_eq!(read, ParsedEvent::Delivery(usual));
 }
 
 #[test]
@@ -285,9 +289,13 @@ fn events_of_another_environment_are_recognised() {
         json!({ "sealpost_env": "--70roduction" }),
         json!([{ "name": "sealpost_env", "value": "staging" }]),
     ] {
-        assert_eq!(read("email.sent", tags.clone()), Reading::OtherEnvironment, "{tags}");
+        assert_eq!(
+            read("email.sent", tags.clone()),
+            ParsedEvent::OtherEnvironment,
+            "{tags}"
+        );
         // Its event type is not checked either.
-        assert_eq!(read("email.new_kind", tags), Reading::OtherEnvironment);
+        assert_eq!(read("email.new_kind", tags), ParsedEvent::OtherEnvironment);
     }
     for tags in [
         json!({}),
@@ -296,21 +304,21 @@ fn events_of_another_environment_are_recognised() {
         json!({ "sealpost_env": null }),
         json!({ "sealpost_env": 5 }),
     ] {
-        assert!(matches!(read("email.sent", tags), Reading::About(_)));
+        assert!(matches!(read("email.sent", tags), ParsedEvent::Delivery(_)));
     }
     // An environment name that tags cannot hold literally is escaped in the tag.
     let escaped = json!({ "tags": { "sealpost_env": "a--2d-b" } });
     let body = event("email.sent", &escaped).to_string();
-    assert!(matches!(super::read(body.as_bytes(), "a--b"), Reading::About(_)));
-    assert_eq!(super::read(body.as_bytes(), "a--2d-b"), Reading::OtherEnvironment);
+    assert!(matches!(super::read(body.as_bytes(), "a--b"), ParsedEvent::Delivery(_)));
+    assert_eq!(super::read(body.as_bytes(), "a--2d-b"), ParsedEvent::OtherEnvironment);
 }
 
 #[test]
 fn our_mail_id_is_read_from_the_tag_or_else_the_message_id() {
     // Returns (Resend's id, Sealpost's id) as parsed from the event, or two `None` if the event is rejected.
     let ids = |changes: Value| match read_value(&event("email.sent", &changes)) {
-        Reading::About(provider_event) => (Some(provider_event.message_id), provider_event.tagged_id),
-        other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
+        ParsedEvent::Delivery(provider_event) => (Some(provider_event.message_id), provider_event.tagged_id),
+        other @ (ParsedEvent::OtherEnvironment | ParsedEvent::NotAboutAMail | ParsedEvent::NotUnderstood(_)) => {
             assert_eq!(other, not_understood("receipt_without_mail"), "{changes}");
             (None, None)
         }
@@ -343,11 +351,14 @@ fn our_mail_id_is_read_from_the_tag_or_else_the_message_id() {
         let changes = json!({ "tags": tags, "headers": headers });
         assert_eq!(ids(changes).1.as_deref(), Some("inv_9876543210"));
         let foreign = json!({ "tags": { "sealpost_env": "staging" }, "headers": headers });
-        assert_eq!(read_value(&event("email.sent", &foreign)), Reading::OtherEnvironment);
+        assert_eq!(
+            read_value(&event("email.sent", &foreign)),
+            ParsedEvent::OtherEnvironment
+        );
     }
     // Another environment may use a copy of our database, and so have the same mail ids.
     let copied = json!({ "tags": null, "headers": { "Message-ID": of_staging } });
-    assert_eq!(read_value(&event("email.sent", &copied)), Reading::OtherEnvironment);
+    assert_eq!(read_value(&event("email.sent", &copied)), ParsedEvent::OtherEnvironment);
     // A header in any other format than `<id.environment@domain>` is ignored.
     for value in [
         OUTBOX_ID.to_owned(),
@@ -366,9 +377,15 @@ fn our_mail_id_is_read_from_the_tag_or_else_the_message_id() {
 #[test]
 fn unknown_event_types_about_other_programs_mails_are_ignored() {
     let others = json!({ "tags": null, "headers": null });
-    assert_eq!(read_value(&event("email.teleported", &others)), Reading::NotAboutAMail);
+    assert_eq!(
+        read_value(&event("email.teleported", &others)),
+        ParsedEvent::NotAboutAMail
+    );
     let tagged = json!({ "tags": { "plan": "pro" } });
-    assert_eq!(read_value(&event("email.teleported", &tagged)), Reading::NotAboutAMail);
+    assert_eq!(
+        read_value(&event("email.teleported", &tagged)),
+        ParsedEvent::NotAboutAMail
+    );
 }
 
 #[test]

@@ -6,11 +6,11 @@ use crate::mail::message::recipients::RECIPIENTS_MAX;
 /// Parses a bounce whose `data` has these members. Returns the address that it is attributed to, `None` if it could be
 /// any of several, or "nobody" if it has no valid address.
 fn bounced(changes: &Value) -> Option<String> {
-    match parse_mail_event("email.bounced", changes).named {
-        Named::One(address) => Some(address.hash_input()),
-        Named::Several => None,
-        Named::Each(_) => Some("each".to_owned()),
-        Named::Nobody => Some("nobody".to_owned()),
+    match parse_mail_event("email.bounced", changes).recipients {
+        EventRecipients::One(address) => Some(address.lowercase()),
+        EventRecipients::Unclear => None,
+        EventRecipients::Each(_) => Some("each".to_owned()),
+        EventRecipients::Nobody => Some("nobody".to_owned()),
     }
 }
 
@@ -79,11 +79,11 @@ fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
         assert_eq!(attributed_to(bounce.clone()), None, "{bounce}");
     }
     // A complaint is attributed only by its `complaint` member, never by `bounce`.
-    let complained = |detail: Value| parse_mail_event("email.complained", &detail).named;
+    let complained = |detail: Value| parse_mail_event("email.complained", &detail).recipients;
     let named = complained(json!({ "to": to, "complaint": { "recipient": "b@example.com" } }));
-    assert!(matches!(named, Named::One(address) if address.email == "b@example.com"));
+    assert!(matches!(named, EventRecipients::One(address) if address.email == "b@example.com"));
     let named = complained(json!({ "to": to, "bounce": { "recipient": "b@example.com" } }));
-    assert_eq!(named, Named::Several);
+    assert_eq!(named, EventRecipients::Unclear);
 }
 
 #[test]

@@ -1,5 +1,5 @@
 -- Logs an operator's `lift-pause` that found no pause to end, but still resumed mails: `changes()` counts the rows of
--- wake.sql, which runs just before. If a pause did end (`until = :now`), lift_line.sql has logged that.
+-- wake.sql, which runs just before. If a pause did end (`until = :now`), log_lift.sql has logged that.
 --
 -- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)

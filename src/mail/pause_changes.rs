@@ -11,7 +11,7 @@ use super::codes::provider::alarms_at_once;
 
 /// The changes that result from one round of provider calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Findings {
+pub struct PauseChanges {
     /// The scopes that were probed. If such a pause is neither ended nor renewed, another probe may test it.
     pub probed: Vec<String>,
     /// The scopes whose pause is over.
