@@ -47,7 +47,8 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
         Step::Failed => (503, "failed", Button::Unsubscribe),
         Step::ResubscribingFailed => (503, "failed", Button::Resubscribe),
     };
-    let (texts, lang) = template::unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
+    let (texts, lang) =
+        template::templates().unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
     let find = |name: &str| texts?.get(name).cloned();
     // The family is the kind of mail. Prefer its translated title, then its configured title, and then its name.
     let title = family.map_or_else(String::new, |family| {

@@ -11,8 +11,8 @@ use minijinja::{AutoEscape, Environment, Error, Output, State, UndefinedBehavior
 
 use crate::mail::message::address::breaks_a_header;
 use crate::ports::intl::Intl;
-use crate::render::data::{invalid, refuse, template_failed};
 use crate::render::error::RenderError;
+use crate::render::refusal::{invalid, refuse, template_failed};
 use crate::render::{filters, formats, jinja, marks, times};
 
 /// The work limit for one part.

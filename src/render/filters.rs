@@ -7,10 +7,10 @@ use minijinja::{AutoEscape, Environment, Error, State, Value};
 use url::Url;
 
 use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
-use crate::render::data::{invalid, refuse, refuse_any};
 use crate::render::engine::FilterContext;
 use crate::render::error::RenderError;
 use crate::render::marks::{CLOSE, OPEN};
+use crate::render::refusal::{invalid, refuse, rejected_by_template};
 
 /// The maximum length of a link in a template's data, which every browser and mail client supports.
 pub const LINK_BYTES_MAX: usize = 2048;
@@ -38,7 +38,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("paragraph", paragraph);
     engine.add_filter("isolate", isolate);
     // A template uses `value|refuse` to reject the mail, typically in the `else` for an unexpected value.
-    engine.add_filter("refuse", |value: &Value| Err::<Value, _>(refuse_any(value)));
+    engine.add_filter("refuse", |value: &Value| Err::<Value, _>(rejected_by_template(value)));
 }
 
 /// Rejects a missing or null value that would go into the mail.

@@ -7,9 +7,9 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::mail::money::fraction_digits;
 use crate::ports::intl::Formatter;
-use crate::render::data::{invalid, template_failed};
 use crate::render::engine::FilterContext;
 use crate::render::filters::with_safety_of;
+use crate::render::refusal::{invalid, template_failed};
 
 /// The engine limits a template's work by charging *fuel* for each step. One call of `Intl` takes about as long as this
 /// many steps.

@@ -6,10 +6,10 @@ use minijinja::{Environment, Error, ErrorKind, State, Value, filters as built_in
 use minijinja_contrib::{filters as contributed, pycompat};
 
 use crate::render::blame::ITEM;
-use crate::render::data::{invalid_as, refuse};
 use crate::render::error::RenderError;
 use crate::render::filters::{escape, is_html, normalise_web_url, require_present};
 use crate::render::plain_text::without_tags;
+use crate::render::refusal::{attach_invalid_value, refuse};
 
 /// The widest that a text is padded to, in characters.
 const WIDTH_MAX: usize = 1_000;
@@ -56,7 +56,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("urlize", urlize);
     engine.add_filter("xmlattr", xmlattr);
     add_positional_filters(engine);
-    add_checked_aggregates(engine);
+    engine.add_filter("sum", checked_sum);
+    engine.add_filter("join", checked_join);
 }
 
 /// Jinja accepts these filters' arguments by position, and minijinja only by name. So `truncate(9, true)` is passed on
@@ -100,43 +101,48 @@ fn add_positional_filters(engine: &mut Environment<'static>) {
     }
 }
 
-/// Makes `sum` and `join` check their items first. minijinja skips a missing item, which would give a wrong total.
-fn add_checked_aggregates(engine: &mut Environment<'static>) {
-    // The number is the position of `attribute` in `sum(attribute, start)` and `join(separator, attribute)`.
-    let aggregates = [
-        ("sum", Value::from_function(built_in::sum), 0),
-        ("join", Value::from_function(built_in::join), 1),
-    ];
-    for (name, filter, attribute_position) in aggregates {
-        engine.add_filter(
-            name,
-            move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
-                let arguments = arguments.into_values();
-                let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
-                let attribute = rest
-                    .get(attribute_position)
-                    .and_then(Value::as_str)
-                    .or(named.peek("attribute")?);
-                // `sum(attribute, start)` adds numbers, unless `start` is something else, such as a list.
-                let start: Option<&Value> = rest.get(1).or(named.peek("start")?);
-                let takes_numbers = name == "sum" && start.is_none_or(Value::is_number);
-                // The item's name for the error report, such as `[].price`.
-                let site = attribute.map_or(ITEM.to_owned(), |attribute| format!("{ITEM}.{attribute}"));
-                for mut item in list.try_iter()? {
-                    state.consume_fuel(1)?;
-                    for step in attribute.iter().flat_map(|path| path.split('.')) {
-                        let key = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
-                        item = item.get_item(&key).unwrap_or_default();
-                    }
-                    require_present(&item, &site)?;
-                    if takes_numbers && !matches!(item.kind(), ValueKind::Number | ValueKind::Bool) {
-                        return Err(refuse(RenderError::DataInvalid, &item, &site));
-                    }
-                }
-                filter.call(state, &arguments)
-            },
-        );
+/// `list|sum(attribute, start)`, which adds numbers unless `start` is something else, such as a list.
+fn checked_sum(state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>) -> Result<Value, Error> {
+    let arguments = arguments.into_values();
+    let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
+    let attribute = rest.first().and_then(Value::as_str).or(named.peek("attribute")?);
+    let takes_numbers = rest.get(1).or(named.peek("start")?).is_none_or(Value::is_number);
+    check_items(state, list, attribute, |kind| {
+        !takes_numbers || matches!(kind, ValueKind::Number | ValueKind::Bool)
+    })?;
+    Value::from_function(built_in::sum).call(state, &arguments)
+}
+
+/// `list|join(separator, attribute)`.
+fn checked_join(state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>) -> Result<Value, Error> {
+    let arguments = arguments.into_values();
+    let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
+    let attribute = rest.get(1).and_then(Value::as_str).or(named.peek("attribute")?);
+    check_items(state, list, attribute, |_| true)?;
+    Value::from_function(built_in::join).call(state, &arguments)
+}
+
+/// Requires each item, or its `attribute` (a path such as `prices.0.net`), to be present and of an allowed kind.
+/// minijinja skips a missing item, which would give a wrong total.
+fn check_items(
+    state: &mut State<'_, '_>,
+    list: &Value,
+    attribute: Option<&str>,
+    is_allowed: impl Fn(ValueKind) -> bool,
+) -> Result<(), Error> {
+    let name_in_errors = attribute.map_or(ITEM.to_owned(), |attribute| format!("{ITEM}.{attribute}"));
+    for mut value in list.try_iter()? {
+        state.consume_fuel(1)?;
+        for step in attribute.iter().flat_map(|path| path.split('.')) {
+            let index_or_name = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
+            value = value.get_item(&index_or_name).unwrap_or_default();
+        }
+        require_present(&value, &name_in_errors)?;
+        if !is_allowed(value.kind()) {
+            return Err(refuse(RenderError::DataInvalid, &value, &name_in_errors));
+        }
     }
+    Ok(())
 }
 
 /// The `default` filter. Unlike in Jinja, it also replaces null, which cannot be printed.
@@ -187,7 +193,11 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
         _ => pycompat::unknown_method_callback(state, value, name, arguments).map_err(|error| {
             // Method names are checked at build time, so an unknown method means that the value has the wrong type.
             let is_wrong_type = error.kind() == ErrorKind::UnknownMethod && !value.is_undefined();
-            if is_wrong_type { invalid_as(error, value) } else { error }
+            if is_wrong_type {
+                attach_invalid_value(error, value)
+            } else {
+                error
+            }
         }),
     }
 }

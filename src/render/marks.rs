@@ -1,4 +1,4 @@
-//! Post-processes a rendered subject or body, mainly by replacing marker characters.
+//! Replaces the marker characters in a rendered subject or body.
 //!
 //! The template compiler and the `isolate` filter emit a marker where the right output depends on the surrounding text.
 //! For example, right-to-left text is wrapped in a `<span>` in HTML content, but in Unicode isolates inside an
@@ -20,6 +20,10 @@ pub(super) const CLOSE: char = '\u{fdd3}';
 
 const MARKS: [char; 4] = [SOFT_BREAK, SEPARATOR, OPEN, CLOSE];
 
+const LEFT_TO_RIGHT_MARK: &str = "\u{200e}";
+const ISOLATE_START: &str = "\u{2068}";
+const ISOLATE_END: &str = "\u{2069}";
+
 /// In UTF-8 all markers begin with the byte 0xEF, which is much faster to search for than the characters.
 fn has_marks(text: &str) -> bool {
     text.as_bytes().contains(&0xef) && text.contains(MARKS)
@@ -39,32 +43,38 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
     if !has_marks(&part) {
         return part;
     }
-    let (mut text, mut rest, mut closing) = (String::with_capacity(part.len()), part.as_str(), "");
-    while let Some((before, after)) = rest.split_once(MARKS) {
+    let mut text = String::with_capacity(part.len());
+    let mut rest = part.as_str();
+    let mut replacement_for_close = "";
+    while let Some((before, mark, after)) = split_at_mark(rest) {
         text.push_str(before);
-        match rest.get(before.len()..).and_then(|marked| marked.chars().next()) {
-            Some(SOFT_BREAK) if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
+        match mark {
+            SOFT_BREAK if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
             // Some mail clients do not support Unicode's isolates, and `dir` is supported more widely than `<bdi>`.
-            Some(OPEN) if kind == Part::Html && allows_element(&text) => {
+            OPEN if kind == Part::Html && allows_element(&text) => {
                 text.push_str("<span dir=\"auto\">");
-                closing = "</span>";
+                replacement_for_close = "</span>";
             }
-            Some(OPEN) => {
-                // The text that follows the value's `CLOSE` marker.
-                let next = after.split(MARKS).nth(1).unwrap_or_default();
-                // U+200E is the left-to-right mark. U+2068 and U+2069 open and close an isolate.
-                if starts_left_to_right_line(&text, next) {
-                    text.push('\u{200e}');
+            OPEN => {
+                let text_after_close = after.split(MARKS).nth(1).unwrap_or_default();
+                if starts_left_to_right_line(&text, text_after_close) {
+                    text.push_str(LEFT_TO_RIGHT_MARK);
                 }
-                text.push('\u{2068}');
-                closing = "\u{2069}";
+                text.push_str(ISOLATE_START);
+                replacement_for_close = ISOLATE_END;
             }
-            Some(CLOSE) => text.push_str(core::mem::take(&mut closing)),
+            CLOSE => text.push_str(core::mem::take(&mut replacement_for_close)),
             _ => {}
         }
         rest = after;
     }
     text + rest
+}
+
+fn split_at_mark(text: &str) -> Option<(&str, char, &str)> {
+    let (before, after) = text.split_once(MARKS)?;
+    let mark = text.get(before.len()..)?.chars().next()?;
+    Some((before, mark, after))
 }
 
 /// Whether an element can be appended to this HTML, which is not so inside a tag or `<title>`. A layout may print the
@@ -87,21 +97,4 @@ fn starts_left_to_right_line(before: &str, next: &str) -> bool {
         .find(is_start)
         .is_some_and(|c| c != '\n' && !is_right_to_left(c));
     runs_to_the_right && before.chars().rfind(is_start).is_none_or(|c| c == '\n')
-}
-
-/// Sets `lang` and `dir` on the `<html>` element, replacing the values that an HTML builder wrote.
-pub(super) fn with_language(html: String, lang: &str, dir: &str) -> String {
-    let tag = html
-        .split_once("<html")
-        .and_then(|(before, rest)| Some((before, rest.split_once('>')?)));
-    let Some((before, (attributes, after))) = tag else {
-        return html;
-    };
-    let is_kept = |attribute: &&str| !["lang=", "dir="].iter().any(|name| attribute.starts_with(name));
-    let kept: String = attributes
-        .split_whitespace()
-        .filter(is_kept)
-        .flat_map(|one| [" ", one])
-        .collect();
-    format!("{before}<html lang=\"{lang}\" dir=\"{dir}\"{kept}>{after}")
 }

@@ -9,14 +9,15 @@ mod engine;
 mod error;
 pub mod filters;
 mod formats;
-mod hidden;
 pub mod inline;
 mod jinja;
 mod marks;
 pub mod message;
 mod plain_text;
+mod refusal;
 pub mod template;
 mod times;
+mod trace;
 
 pub use context::{Context, Parts};
 pub use message::{Draft, Message, Sender, compose};

@@ -4,19 +4,11 @@
 //! Translations are stored under keys. A key is a language tag in lower case (`de-at` for `body.de-AT.html`), or the
 //! empty string for the default files, which have no language in their name (`body.html`).
 
+/// The key of the files that have no language in their name.
+pub const DEFAULT_FILES: &str = "";
+
 /// Pairs of codes that mean the same language.
 const EQUIVALENT_CODES: [[&str; 2]; 5] = [["he", "iw"], ["id", "in"], ["yi", "ji"], ["fil", "tl"], ["nb", "no"]];
-
-/// Languages with two scripts, from CLDR's likely subtags: (language, usual script, other script, regions that use the
-/// other script).
-const SCRIPTS: [(&str, &str, &str, &str); 6] = [
-    ("zh", "hans", "hant", "au bn gb gf hk id mo pa pf ph sr th tw us vn"),
-    ("sr", "cyrl", "latn", "me ro tr"),
-    ("az", "latn", "arab", "iq ir"),
-    ("pa", "guru", "arab", "pk"),
-    ("sd", "arab", "deva", "in"),
-    ("uz", "latn", "arab", "af"),
-];
 
 /// For a language without a translation, the related translations that its readers understand. The first matching row
 /// applies.
@@ -38,22 +30,22 @@ pub struct IsDefaultLanguage(pub bool);
 /// Returns the keys of the translations to look for, best match first.
 ///
 /// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. The list may have
-/// duplicates, and always contains the empty key. Keys after it matter only if there are no default files.
+/// duplicates, and always contains [`DEFAULT_FILES`]. Keys after it matter only if there are no default files.
 pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage) -> Vec<String> {
     let mut keys = keys_of_language(tag);
     let row = RELATED_LANGUAGES
         .iter()
         .find(|(language, _)| keys.iter().any(|key| key == language));
     let related = row.into_iter().flat_map(|(_, related)| *related);
-    // Default files in the recipient's own language (the empty key) rank above related languages.
+    // Default files in the recipient's own language rank above related languages.
     if is_default_language {
-        keys.push(String::new());
+        keys.push(DEFAULT_FILES.to_owned());
     }
     keys.extend(related.map(|key| (*key).to_owned()));
     // The bare language is a last resort, even in the wrong script: a reader of traditional Chinese gets `zh` before
     // default files in another language.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
-    keys.push(String::new());
+    keys.push(DEFAULT_FILES.to_owned());
     keys
 }
 
@@ -82,38 +74,70 @@ pub fn is_same_language(one: &str, other: &str) -> bool {
 /// The keys of the tag's own language, from narrow to wide: `de-at`, `de`; `zh-hant-tw`, `zh-tw`, `zh-hant`.
 fn keys_of_language(tag: &str) -> Vec<String> {
     let tag = tag.to_ascii_lowercase();
-    let mut parts = tag.split('-').peekable();
-    let language = parts.next().unwrap_or_default();
-    // A script is a subtag of four letters, such as `hant`.
-    let script = parts.next_if(|part| part.len() == 4 && part.starts_with(char::is_alphabetic));
-    let rest = Vec::from_iter(parts);
-    let region = rest.first().copied().unwrap_or_default();
-    let scripts = SCRIPTS.iter().find(|(name, ..)| *name == language);
-    let likely_script = scripts.map(|&(_, usual, other, regions)| {
-        let is_other = regions.split(' ').any(|candidate| candidate == region);
-        if is_other { other } else { usual }
-    });
-    let script = script.or(likely_script);
-    let codes = match EQUIVALENT_CODES.into_iter().find(|pair| pair.contains(&language)) {
-        Some([one, other]) => vec![language, if language == one { other } else { one }],
-        None => vec![language],
-    };
+    let mut subtags = tag.split('-').peekable();
+    let language = subtags.next().unwrap_or_default();
+    let written_script = subtags.next_if(|subtag| is_script(subtag));
+    let region_and_variants = Vec::from_iter(subtags);
+    let script = written_script.or(likely_script(language, &region_and_variants));
+
     let mut keys = Vec::new();
-    for code in codes {
-        // Drop the subtags after the script one by one from the end. Each step gives a key with and without the script.
-        for subtags in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
-            let key = |start: &[&str]| [start, subtags].concat().join("-");
-            keys.extend(script.map(|script| key(&[code, script])));
-            // Add the key without a script only if it suits the reader. With a region (`zh-tw`), it stands for that
-            // region's likely script. A bare language suits every script, except `zh`, which means simplified Chinese.
-            let is_script_implied = match subtags {
-                [] => code != "zh" || script == Some("hans"),
-                _ => likely_script.is_none() || script == likely_script,
-            };
-            if is_script_implied {
-                keys.push(key(&[code]));
+    for code in equivalent_codes(language) {
+        for ending in prefixes_from_longest(&region_and_variants) {
+            if let Some(script) = script {
+                keys.push([&[code, script], ending].concat().join("-"));
+            }
+            if implied_script(code, ending).is_none_or(|implied| script == Some(implied)) {
+                keys.push([&[code], ending].concat().join("-"));
             }
         }
     }
     keys
+}
+
+/// Whether a subtag names a writing system, as `hant` (traditional Chinese) and `latn` do.
+fn is_script(subtag: &str) -> bool {
+    subtag.len() == 4 && subtag.starts_with(char::is_alphabetic)
+}
+
+/// Returns a language's code, followed by its other code if it has two.
+fn equivalent_codes(code: &str) -> Vec<&str> {
+    match EQUIVALENT_CODES.into_iter().find(|pair| pair.contains(&code)) {
+        Some([one, other]) => vec![code, if code == one { other } else { one }],
+        None => vec![code],
+    }
+}
+
+/// For `[a, b]`, yields `[a, b]`, `[a]` and `[]`.
+fn prefixes_from_longest<T>(items: &[T]) -> impl Iterator<Item = &[T]> {
+    (0..=items.len()).rev().filter_map(|count| items.get(..count))
+}
+
+/// Returns the script of a translation whose key names none, such as `hant` for `zh-tw`. `None` means that the
+/// translation serves readers of every script.
+fn implied_script(language: &str, region_and_variants: &[&str]) -> Option<&'static str> {
+    match region_and_variants {
+        // Of the bare languages, only `zh` implies a script: simplified Chinese.
+        [] if language != "zh" => None,
+        _ => likely_script(language, region_and_variants),
+    }
+}
+
+/// For a language that is written in two scripts, returns the usual one in the region, from CLDR's likely subtags.
+fn likely_script(language: &str, region_and_variants: &[&str]) -> Option<&'static str> {
+    let region = region_and_variants.first().copied();
+    let is_in = |regions: &str| regions.split(' ').any(|listed| Some(listed) == region);
+    Some(match language {
+        "zh" if is_in("au bn gb gf hk id mo pa pf ph sr th tw us vn") => "hant",
+        "zh" => "hans",
+        "sr" if is_in("me ro tr") => "latn",
+        "sr" => "cyrl",
+        "az" if is_in("iq ir") => "arab",
+        "uz" if is_in("af") => "arab",
+        "az" | "uz" => "latn",
+        "pa" if is_in("pk") => "arab",
+        "pa" => "guru",
+        "sd" if is_in("in") => "deva",
+        "sd" => "arab",
+        _ => return None,
+    })
 }

@@ -1,19 +1,16 @@
-//! Renders the project's compiled templates in the recipient's language. A Worker installs them at start-up; native
-//! builds have them built in.
+//! Renders the project's compiled templates in the recipient's language.
 //!
 //! Values in HTML are escaped, and printing a missing value is an error, so a mail never goes out with a gap or with
 //! injected markup.
-//!
-//! A translation's *key* is its language tag in lower case. The untranslated files have the key "", and are written in
-//! the default language of their family (kind of mail). Take an English template with a German translation. A reader of
-//! `de-AT` gets the files of the key `de`, and the mail's language, which decides the formats of numbers and times, is
-//! `de-AT`. A reader of `fr` gets the untranslated files, and the mail's language is `en`.
+
+mod installed;
+mod language;
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use minijinja::{Environment, Value};
-use sealpost_languages::{IsDefaultLanguage, default_key, is_same_language, keys, table_name};
+use sealpost_languages::{DEFAULT_FILES, table_name};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
@@ -21,14 +18,13 @@ use crate::mail::message::locale;
 use crate::mail::sorting::StableSort;
 use crate::ports::intl::Intl;
 use crate::render::blame::blame;
-use crate::render::data::{Tracer, value_of};
+use crate::render::data::value_of;
 use crate::render::engine::{self, FILTER_CONTEXT, FilterContext, Part};
 pub use crate::render::error::{CONTENT_BYTES_MAX, InvalidData, RenderError, SUBJECT_BYTES_MAX, check_subject};
-use crate::render::{Context, Parts};
-use crate::render::{marks, plain_text};
-
-/// The language of a family that names none.
-const DEFAULT_LOCALE: &str = "en";
+use crate::render::trace::Tracer;
+use crate::render::{Context, Parts, plain_text};
+pub use installed::{fill, install, prints_secret, render, templates, version_of};
+use language::{Translation, with_language};
 
 /// The maximum number of renderings in `warm_up`. A time limit would not work, because the clock stands still while a
 /// Worker starts.
@@ -52,13 +48,15 @@ pub struct Rendered {
 /// Texts by their names.
 pub type Texts = BTreeMap<String, String>;
 
-/// The template compiler's output. Language keys are in lower case, and the empty key stands for the untranslated
-/// files.
+type Variables = BTreeMap<String, Value>;
+
+/// The template compiler's output. A language's *key* is its tag in lower case, or `DEFAULT_FILES` for the
+/// untranslated files.
 #[derive(Default, Deserialize)]
 struct Compiled {
     /// The source text of each template file, by path.
     files: Texts,
-    /// For each language, under its `table_name`, maps a file to its translation.
+    /// A table for each language, which maps a file to its translation: `layout.html` to `layout.de.html`.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
     /// The texts of the unsubscribe page, by language.
@@ -75,8 +73,8 @@ struct Template {
     /// The files of [`PARTS`] in each language.
     languages: BTreeMap<String, [Option<String>; 3]>,
     /// The keys of `languages` that match the language of the untranslated files.
-    #[serde(default)]
-    own_languages: Vec<String>,
+    #[serde(default, rename = "own_languages")]
+    default_language_keys: Vec<String>,
     /// The names of the secrets (one-time codes and links) that the template prints; `None` if it may print any.
     secrets: Option<Vec<String>>,
     /// Whether the template tests `lang`, `dir` or `locale` with `is defined`.
@@ -88,7 +86,7 @@ struct Template {
 /// A project's templates.
 pub struct Templates {
     compiled: Compiled,
-    /// The engines of [`PARTS`] for each language.
+    /// The engines of [`PARTS`] for each table of `compiled.translations`. They load that table's files.
     engines: BTreeMap<String, [Environment<'static>; 3]>,
     /// Formats numbers and times for a locale.
     intl: Option<&'static dyn Intl>,
@@ -132,38 +130,19 @@ impl Templates {
     pub fn fill(&self, name: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
-        let (key, lang) = template.choose_language(context.locale, family_locale);
-        // `table` names the set of translated files that the engines load for this language.
-        let table = table_name(&key, template.own_languages.contains(&key));
+        let Translation { key, lang } = template.choose_translation(context.locale, family_locale);
+        let table = table_name(&key, template.default_language_keys.contains(&key));
         let [subject_file, html_file, text_file] = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
         let [subject_engine, html_engine, text_engine] = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
         let defaults = self.default_variables(template, context, &lang);
-        // The mail's data overrides the default variables, but never the filters' options.
-        let with_data = |tracer: Option<&Tracer>| {
-            let mut variables = defaults.clone();
-            for (name, json) in data.as_object().into_iter().flatten() {
-                if name != FILTER_CONTEXT {
-                    variables.insert(name.clone(), value_of(json, tracer, core::slice::from_ref(name)));
-                }
-            }
-            Value::from_object(variables)
-        };
-        let (values, mut capacity) = (with_data(None), CONTENT_BYTES_MAX);
-        let mut render_part = |part, engine, file: &Option<String>| -> Result<String, InvalidData> {
-            let Some(file) = file else { return Ok(String::new()) };
-            let text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
-                // Render again with tracing, to find the value at fault.
-                let tracer = Tracer::default();
-                let engine = tracer.with_traced_checks(engine);
-                let data = tracer.traced(with_data(Some(&tracer)), &[]);
-                let traced_result = engine::render(&engine, part, file, data, capacity);
-                blame(&tracer.take(), &error, traced_result.err().as_ref())
-            })?;
-            capacity = capacity.saturating_sub(text.len());
-            Ok(text)
+        let mut renderer = PartRenderer {
+            data,
+            defaults: &defaults,
+            variables: merge_variables(&defaults, data, None),
+            bytes_left: CONTENT_BYTES_MAX,
         };
 
-        let subject = render_part(Part::Subject, subject_engine, subject_file)?;
+        let subject = renderer.render(Part::Subject, subject_engine, subject_file)?;
         check_subject(&subject)?;
         if context.parts == Parts::Subject {
             return Ok(Rendered {
@@ -172,11 +151,11 @@ impl Templates {
                 ..Rendered::default()
             });
         }
-        let mut html = render_part(Part::Html, html_engine, html_file)?;
-        let mut text = render_part(Part::Text, text_engine, text_file)?;
+        let mut html = renderer.render(Part::Html, html_engine, html_file)?;
+        let mut text = renderer.render(Part::Text, text_engine, text_file)?;
         // Set `lang` and `dir` on `<html>` only if a translation or the family establishes the language.
-        if !html.is_empty() && (!key.is_empty() || family_locale.is_some()) {
-            html = marks::with_language(html, &lang, locale::direction(&lang));
+        if !html.is_empty() && (key != DEFAULT_FILES || family_locale.is_some()) {
+            html = with_language(html, &lang, locale::direction(&lang));
         }
         if text_file.is_none() {
             text = plain_text::of_html(&html);
@@ -196,7 +175,7 @@ impl Templates {
     }
 
     /// The variables that a template has besides the mail's data, including the filters' options.
-    fn default_variables(&self, template: &Template, context: &Context<'_>, lang: &str) -> BTreeMap<String, Value> {
+    fn default_variables(&self, template: &Template, context: &Context<'_>, lang: &str) -> Variables {
         let family = context.family;
         let mut texts = vec![
             ("company", context.company),
@@ -229,28 +208,6 @@ impl Templates {
         variables
     }
 
-    /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
-    /// else the default.
-    pub(super) fn unsubscribe_page(
-        &self,
-        wanted: &[String],
-        family_language: Option<&str>,
-    ) -> (Option<&Texts>, String) {
-        let pages = &self.compiled.unsubscribe_page;
-        let family_language = family_language.unwrap_or(DEFAULT_LOCALE);
-        for tag in wanted.iter().map(String::as_str).chain([family_language]) {
-            let is_default_language = is_same_language(tag, family_language);
-            let prefers_untranslated = IsDefaultLanguage(is_default_language && self.compiled.has_own_page);
-            if let Some((key, lang)) = best_translation(tag, prefers_untranslated, |key| pages.contains_key(key)) {
-                return (pages.get(&key), lang);
-            }
-            if is_default_language {
-                return (pages.get(""), tag.to_owned());
-            }
-        }
-        (pages.get(""), String::new())
-    }
-
     /// Renders templates at start-up, so that the first mail does not pay for parsing files and loading locale data.
     ///
     /// Every template is rendered in one language before any in a second, `urgent` ones first. Returns the number of
@@ -276,104 +233,46 @@ impl Templates {
     }
 }
 
-impl Template {
-    fn is_translated(&self) -> bool {
-        self.languages.keys().any(|key| !key.is_empty())
-    }
+/// Renders the parts of one mail, which share its variables and its size limit.
+struct PartRenderer<'a> {
+    data: &'a Json,
+    defaults: &'a Variables,
+    /// `defaults` and `data` together.
+    variables: Value,
+    bytes_left: usize,
+}
 
-    /// Chooses a translation from the recipient's language (`wanted`) and the family's default. Returns its
-    /// key, and the mail's resulting language.
-    fn choose_language(&self, wanted: Option<&str>, family_language: Option<&str>) -> (String, String) {
-        let has_key = |key: &String| self.languages.contains_key(key);
-        let default = family_language.unwrap_or(DEFAULT_LOCALE);
-        let mut lang = default;
-        if let Some(wanted) = wanted {
-            let is_default_language = is_same_language(wanted, default);
-            let prefers_untranslated = IsDefaultLanguage(is_default_language && self.languages.contains_key(""));
-            if let Some(found) = best_translation(wanted, prefers_untranslated, has_key) {
-                return found;
-            }
-            // If neither the family nor a translation indicates the template's language, trust the app's locale.
-            let is_language_unknown = family_language.is_none() && !self.is_translated();
-            if is_default_language || is_language_unknown {
-                lang = wanted;
-            }
+impl PartRenderer<'_> {
+    /// A part without a file is empty.
+    fn render(
+        &mut self,
+        part: Part,
+        engine: &Environment<'static>,
+        file: &Option<String>,
+    ) -> Result<String, InvalidData> {
+        let Some(file) = file else { return Ok(String::new()) };
+        let text = engine::render(engine, part, file, self.variables.clone(), self.bytes_left).map_err(|error| {
+            // Render again with tracing, to find the value at fault.
+            let tracer = Tracer::default();
+            let engine = tracer.with_traced_checks(engine);
+            let variables = tracer.traced(merge_variables(self.defaults, self.data, Some(&tracer)), &[]);
+            let traced_result = engine::render(&engine, part, file, variables, self.bytes_left);
+            blame(&tracer.take(), &error, traced_result.err().as_ref())
+        })?;
+        self.bytes_left = self.bytes_left.saturating_sub(text.len());
+        Ok(text)
+    }
+}
+
+/// The mail's data overrides the default variables, but never the filters' options.
+fn merge_variables(defaults: &Variables, data: &Json, tracer: Option<&Tracer>) -> Value {
+    let mut variables = defaults.clone();
+    for (name, json) in data.as_object().into_iter().flatten() {
+        if name != FILTER_CONTEXT {
+            variables.insert(name.clone(), value_of(json, tracer, core::slice::from_ref(name)));
         }
-        (default_key(default, has_key).unwrap_or_default(), lang.to_owned())
     }
-}
-
-/// Returns the key of the best translation, and the mail's language. That is `wanted`, unless a related language is
-/// used instead, such as `nb` for `nn`.
-///
-/// `keys` lists the keys to try, best first. The result is `None` if the untranslated files are the best match.
-fn best_translation(
-    wanted: &str,
-    is_default_language: IsDefaultLanguage,
-    has_key: impl Fn(&String) -> bool,
-) -> Option<(String, String)> {
-    let key = keys(wanted, is_default_language)
-        .into_iter()
-        .take_while(|key| !key.is_empty())
-        .find(has_key)?;
-    // `de` for `de-AT` is only a less specific tag, so the mail's language stays `de-AT`.
-    let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
-    match locale::parse(&key) {
-        Some(related) if !is_less_specific && !is_same_language(wanted, &key) => Some((key, related)),
-        _ => Some((key, wanted.to_owned())),
-    }
-}
-
-/// The templates compiled into the native program. A Worker installs its own.
-#[cfg(feature = "built-in-project")]
-const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/templates.json"));
-#[cfg(not(feature = "built-in-project"))]
-const BUILT_IN: &str = "";
-
-static TEMPLATES: OnceLock<Templates> = OnceLock::new();
-
-/// Installs a project's templates. Call it before the first look-up.
-///
-/// # Errors
-/// If the JSON is invalid, or templates are already installed.
-pub fn install(text: &str, intl: &'static dyn Intl) -> Result<(), String> {
-    TEMPLATES
-        .set(Templates::parse(text, Some(intl))?)
-        .map_err(|_| "the templates were read before".to_owned())
-}
-
-/// The installed or built-in templates.
-pub fn templates() -> &'static Templates {
-    TEMPLATES.get_or_init(|| Templates::of(serde_json::from_str(BUILT_IN).unwrap_or_default(), None))
-}
-
-/// The version of a template: 16 hex digits that change with any file that it uses.
-pub fn version_of(template: &str) -> Option<&'static str> {
-    templates().find(template).map(|template| template.version.as_str())
-}
-
-/// Whether any branch of a template prints this secret. Returns true for an unknown template, because another deployed
-/// version may have it.
-pub fn prints_secret(template: &str, name: &str) -> bool {
-    let secrets = templates()
-        .find(template)
-        .and_then(|template| template.secrets.as_ref());
-    secrets.is_none_or(|secrets| secrets.iter().any(|secret| secret == name))
-}
-
-/// Renders an installed template.
-pub fn fill(template: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
-    templates().fill(template, data, context)
-}
-
-/// As [`fill`], with the data alone and only the error's code.
-pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
-    fill(template, data, &Context::default()).map_err(|invalid_data| invalid_data.error)
-}
-
-/// The texts of the unsubscribe page in the first of these languages that the project has, and that language.
-pub fn unsubscribe_page(wanted: &[String], family_language: Option<&str>) -> (Option<&'static Texts>, String) {
-    templates().unsubscribe_page(wanted, family_language)
+    Value::from_object(variables)
 }
 
 #[cfg(test)]

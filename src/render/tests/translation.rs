@@ -9,75 +9,102 @@ use crate::mail::family;
 use crate::render::Context;
 use crate::render::template::Templates;
 
-#[test]
-fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
-    // (the family's default language, the available translations, `recipient:expected translation` pairs). Nothing
-    // after the colon means the untranslated files.
-    for (default_language, languages, readers) in [
-        (
-            "en",
-            "zh-Hant zh-Hans",
-            "zh-TW:zh-Hant zh-HK:zh-Hant zh-MO:zh-Hant zh-Hant-CN:zh-Hant zh:zh-Hans zh-CN:zh-Hans zh-SG:zh-Hans zh-Hans-HK:zh-Hans",
-        ),
-        (
-            "en",
-            "zh-TW zh-CN",
-            "zh-Hant:zh-TW zh-Hant-TW:zh-TW zh-HK:zh-TW zh:zh-CN zh-Hans:zh-CN zh-SG:zh-CN",
-        ),
-        (
-            "en",
-            "zh-Hant zh-HK",
-            "zh-Hant-HK:zh-HK zh-TW:zh-Hant zh-Hans-HK: zh: zh-CN:",
-        ),
-        ("en", "zh-TW zh-HK", "zh-MO:zh-HK zh-Hant:zh-TW"),
-        (
-            "en",
-            "zh",
-            "zh-CN:zh zh-Hans-TW:zh zh-TW:zh zh-Hant:zh zh-HK-u-nu-latn:zh",
-        ),
-        ("en", "zh zh-Hans", "zh-TW:zh zh-HK:zh zh-CN:zh-Hans"),
-        ("en", "zh zh-HK", "zh-TW:zh-HK zh-CN:zh"),
-        ("en", "zh-Hans zh-CN", "zh-TW: zh-Hant:"),
-        ("zh-TW", "zh zh-HK", "zh-TW: zh-Hant: zh-HK:zh-HK zh-CN:zh fr:"),
-        (
-            "en",
-            "sr-Latn sr-Cyrl",
-            "sr:sr-Cyrl sr-RS:sr-Cyrl sr-ME:sr-Latn sr-Latn-RS:sr-Latn",
-        ),
-        ("en", "sr", "sr-Cyrl:sr sr-Latn:sr"),
-        ("en", "no iw", "nb:no nb-NO:no nn:no he-IL:iw"),
-        ("en", "nb nn he id fil", "no:nb nn-NO:nn iw:he in-ID:id tl:fil"),
-        ("nb", "nn", "nb: no: nn:nn"),
-        (
-            "en",
-            "de de-AT en-GB",
-            "de-AT:de-AT de-Latn-AT:de-AT de-CH-1996:de en-US: en:",
-        ),
-    ] {
-        // Each file contains a colon and its language, so the output shows which was chosen. `ask` is one of the
-        // unsubscribe page's texts.
-        let mut files = Vec::new();
-        for language in languages.split(' ').chain([""]) {
-            let name = |stem: &str, ending: &str| format!("{stem}.{language}.{ending}").replace("..", ".");
-            files.push((name("tea/body", "txt"), format!(":{language}")));
-            files.push((name("unsubscribe", "toml"), format!("ask = ':{language}'")));
+const UNTRANSLATED: &str = "untranslated";
+
+/// A project whose mail and unsubscribe page consist of the name of their translation, or of [`UNTRANSLATED`].
+struct Project {
+    default_language: &'static str,
+    families_json: String,
+    templates: Templates,
+}
+
+impl Project {
+    fn translated(default_language: &'static str, translations: &[&str]) -> Self {
+        // `ask` is one of the unsubscribe page's texts.
+        let mut files = vec![
+            ("tea/body.txt".to_owned(), UNTRANSLATED.to_owned()),
+            ("unsubscribe.toml".to_owned(), format!("ask = '{UNTRANSLATED}'")),
+        ];
+        for &language in translations {
+            files.push((format!("tea/body.{language}.txt"), language.to_owned()));
+            files.push((format!("unsubscribe.{language}.toml"), format!("ask = '{language}'")));
         }
         let files = Vec::from_iter(files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
         let compiled = compile(&format!("locale = '{default_language}'"), &files).unwrap();
-        let families = family::parse(&compiled.families).unwrap();
-        let templates = Templates::parse(&compiled.templates, None).unwrap();
-        for expected in readers.split(' ') {
-            let (reader, _) = expected.split_once(':').unwrap();
+        Self {
+            default_language,
+            families_json: compiled.families,
+            templates: Templates::parse(&compiled.templates, None).unwrap(),
+        }
+    }
+
+    #[track_caller]
+    fn assert_readers_get(&self, readers: &[&str], translation: &str) -> &Self {
+        let families = family::parse(&self.families_json).unwrap();
+        for &reader in readers {
             let context = Context {
                 locale: Some(reader),
                 ..Context::of_family(families.iter().find(|family| family.name == "tea"), "Us")
             };
-            let mail = templates.fill("tea", &json!({}), &context).unwrap();
-            let (page, lang) = templates.unsubscribe_page(&[reader.to_owned()], Some(default_language));
-            assert_eq!(format!("{reader}{}", mail.text), expected, "among {languages}");
-            assert_eq!((&page.unwrap()["ask"], lang), (&mail.text, mail.lang), "{expected}");
+            let mail = self.templates.fill("tea", &json!({}), &context).unwrap();
+            let (page, lang) = self
+                .templates
+                .unsubscribe_page(&[reader.to_owned()], Some(self.default_language));
+            assert_eq!(mail.text, translation, "{reader}");
+            assert_eq!((&page.unwrap()["ask"], lang), (&mail.text, mail.lang), "{reader}");
         }
+        self
     }
+}
+
+#[test]
+fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
+    Project::translated("en", &["zh-Hant", "zh-Hans"])
+        .assert_readers_get(&["zh-TW", "zh-HK", "zh-MO", "zh-Hant-CN"], "zh-Hant")
+        .assert_readers_get(&["zh", "zh-CN", "zh-SG", "zh-Hans-HK"], "zh-Hans");
+    Project::translated("en", &["zh-TW", "zh-CN"])
+        .assert_readers_get(&["zh-Hant", "zh-Hant-TW", "zh-HK"], "zh-TW")
+        .assert_readers_get(&["zh", "zh-Hans", "zh-SG"], "zh-CN");
+    Project::translated("en", &["zh-Hant", "zh-HK"])
+        .assert_readers_get(&["zh-Hant-HK"], "zh-HK")
+        .assert_readers_get(&["zh-TW"], "zh-Hant")
+        .assert_readers_get(&["zh-Hans-HK", "zh", "zh-CN"], UNTRANSLATED);
+    Project::translated("en", &["zh-TW", "zh-HK"])
+        .assert_readers_get(&["zh-MO"], "zh-HK")
+        .assert_readers_get(&["zh-Hant"], "zh-TW");
+    Project::translated("en", &["zh"])
+        .assert_readers_get(&["zh-CN", "zh-Hans-TW", "zh-TW", "zh-Hant", "zh-HK-u-nu-latn"], "zh");
+    Project::translated("en", &["zh", "zh-Hans"])
+        .assert_readers_get(&["zh-TW", "zh-HK"], "zh")
+        .assert_readers_get(&["zh-CN"], "zh-Hans");
+    Project::translated("en", &["zh", "zh-HK"])
+        .assert_readers_get(&["zh-TW"], "zh-HK")
+        .assert_readers_get(&["zh-CN"], "zh");
+    Project::translated("en", &["zh-Hans", "zh-CN"]).assert_readers_get(&["zh-TW", "zh-Hant"], UNTRANSLATED);
+    Project::translated("zh-TW", &["zh", "zh-HK"])
+        .assert_readers_get(&["zh-TW", "zh-Hant", "fr"], UNTRANSLATED)
+        .assert_readers_get(&["zh-HK"], "zh-HK")
+        .assert_readers_get(&["zh-CN"], "zh");
+    Project::translated("en", &["sr-Latn", "sr-Cyrl"])
+        .assert_readers_get(&["sr", "sr-RS"], "sr-Cyrl")
+        .assert_readers_get(&["sr-ME", "sr-Latn-RS"], "sr-Latn");
+    Project::translated("en", &["sr"]).assert_readers_get(&["sr-Cyrl", "sr-Latn"], "sr");
+    Project::translated("en", &["no", "iw"])
+        .assert_readers_get(&["nb", "nb-NO", "nn"], "no")
+        .assert_readers_get(&["he-IL"], "iw");
+    Project::translated("en", &["nb", "nn", "he", "id", "fil"])
+        .assert_readers_get(&["no"], "nb")
+        .assert_readers_get(&["nn-NO"], "nn")
+        .assert_readers_get(&["iw"], "he")
+        .assert_readers_get(&["in-ID"], "id")
+        .assert_readers_get(&["tl"], "fil");
+    Project::translated("nb", &["nn"])
+        .assert_readers_get(&["nb", "no"], UNTRANSLATED)
+        .assert_readers_get(&["nn"], "nn");
+    Project::translated("en", &["de", "de-AT", "en-GB"])
+        .assert_readers_get(&["de-AT", "de-Latn-AT"], "de-AT")
+        .assert_readers_get(&["de-CH-1996"], "de")
+        .assert_readers_get(&["en-US", "en"], UNTRANSLATED);
 }
 
 #[test]
@@ -135,24 +162,23 @@ fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
     // A neighbour is a related language that serves as a fallback. The untranslated body and header print "own", and
     // their translations print "neighbour".
     for (default_language, neighbour) in [("nb", "nn"), ("zh-TW", "zh-HK"), ("zh-TW", "zh")] {
-        let names = [
-            format!("tea/body.{neighbour}.txt"),
-            format!("head.{neighbour}.txt"),
-            format!("foot.{default_language}.txt"),
-        ];
         let files = [
             ("tea/body.txt", "{% include 'head.txt' %} own {% include 'foot.txt' %}"),
             ("head.txt", "own"),
             ("foot.txt", "plain"),
-            (names[0].as_str(), "{% include 'head.txt' %} neighbour"),
-            (names[1].as_str(), "neighbour"),
-            (names[2].as_str(), "foot"),
+            (
+                &format!("tea/body.{neighbour}.txt"),
+                "{% include 'head.txt' %} neighbour",
+            ),
+            (&format!("head.{neighbour}.txt"), "neighbour"),
+            (&format!("foot.{default_language}.txt"), "foot"),
             ("jam/subject.txt", "Jam"),
             ("jam/body.txt", "{% include 'head.txt' %}{% include 'foot.txt' %}"),
         ];
-        // Another family's language changes nothing.
-        let rules = |tea: &str, jam: &str| {
-            format!("locale = '{tea}'\n[family.jam]\ntemplate = 'jam'\nkey = ['id']\nlocale = '{jam}'")
+        // Only `tea` is rendered. The family `jam` shares its header and footer but has another default language, which
+        // must not affect the choice.
+        let rules = |tea_locale: &str, jam_locale: &str| {
+            format!("locale = '{tea_locale}'\n[family.jam]\ntemplate = 'jam'\nkey = ['id']\nlocale = '{jam_locale}'")
         };
         assert_eq!(
             text_for(default_language, &rules(default_language, "en"), &files),

@@ -5,23 +5,30 @@ use serde_json::json;
 
 use super::{invitation, merge, render, samples};
 
+const HEBREW_WORD: &str = "\u{5d3}\u{5df}!";
+const ISOLATE_START: char = '\u{2068}';
+const ISOLATE_END: char = '\u{2069}';
+const RIGHT_TO_LEFT_OVERRIDE: char = '\u{202e}';
+const LEFT_TO_RIGHT_MARK: char = '\u{200e}';
+
 #[test]
 fn right_to_left_text_is_isolated_in_every_part() {
-    let word = "\u{5d3}\u{5df}!";
     for (name, needed, optional) in samples() {
-        let mut data = merge(&needed, &merge(&optional, &json!({"companyAddress": ""})));
+        let mut data = merge(&needed, &optional);
+        // Add the address in the footer, so that it gets the Hebrew word too.
+        data["companyAddress"] = json!("");
         for (field, value) in data.as_object_mut().unwrap() {
             // Skip links, `decision` (which is not printed) and multi-line texts (which are tested last).
             if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
-                // Prefix the Hebrew word with an end of isolate and a right-to-left override. Both must be removed.
-                *value = json!(format!("\u{2069}\u{202e}{word}"));
+                // Rendering must remove both control characters.
+                *value = json!(format!("{ISOLATE_END}{RIGHT_TO_LEFT_OVERRIDE}{HEBREW_WORD}"));
             }
         }
         let content = render(name, &data).unwrap();
         let (head, body) = content.html.split_once("</title>").unwrap();
         let (plain, element) = (
-            format!("\u{2068}{word}\u{2069}"),
-            format!("<span dir=\"auto\">{word}</span>"),
+            format!("{ISOLATE_START}{HEBREW_WORD}{ISOLATE_END}"),
+            format!("<span dir=\"auto\">{HEBREW_WORD}</span>"),
         );
         for (part, isolated) in [
             (&*content.subject, &plain),
@@ -31,20 +38,33 @@ fn right_to_left_text_is_isolated_in_every_part() {
         ] {
             // Equal counts mean that every occurrence of the word is isolated.
             assert_eq!(
-                part.matches(word).count(),
+                part.matches(HEBREW_WORD).count(),
                 part.matches(isolated).count(),
                 "{name}: {part}"
             );
         }
         assert!(body.contains(&element), "{name}");
     }
-    // A line that starts with such a value gets a left-to-right mark (U+200E), to keep the line's direction.
-    let content = invitation(json!({"inviterName": word, "programme": word})).unwrap();
-    let isolated = format!("\u{2068}{word}\u{2069}");
-    assert_eq!(content.subject, format!("\u{200e}{isolated} invites you to {isolated}"));
-    assert!(content.text.contains(&format!("\n\u{200e}{isolated} from Northwind")));
-    // A multi-line text relies on the `dir` of its enclosing element.
-    let content = invitation(json!({"note": word})).unwrap();
-    let (before, _) = content.html.split_once(word).unwrap();
+}
+
+#[test]
+fn a_line_that_starts_with_right_to_left_text_keeps_its_direction() {
+    let content = invitation(json!({"inviterName": HEBREW_WORD, "programme": HEBREW_WORD})).unwrap();
+    let isolated = format!("{ISOLATE_START}{HEBREW_WORD}{ISOLATE_END}");
+    assert_eq!(
+        content.subject,
+        format!("{LEFT_TO_RIGHT_MARK}{isolated} invites you to {isolated}")
+    );
+    assert!(
+        content
+            .text
+            .contains(&format!("\n{LEFT_TO_RIGHT_MARK}{isolated} from Northwind"))
+    );
+}
+
+#[test]
+fn a_multi_line_text_relies_on_the_dir_of_its_element() {
+    let content = invitation(json!({"note": HEBREW_WORD})).unwrap();
+    let (before, _) = content.html.split_once(HEBREW_WORD).unwrap();
     assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");
 }

@@ -11,14 +11,19 @@
 //! Of the failed expression's operands, only `"free"` contradicts its site. The look-up that gave this very string has
 //! the place `items.2.price`. If several values may be at fault, their common parent is reported.
 
+mod expression;
+mod operands;
+
 use std::error::Error as _;
 
 use minijinja::value::ValueKind;
 use minijinja::{Error, ErrorKind, Value};
 
-use crate::mail::message::address::breaks_a_header;
-use crate::render::data::{LookUp, Operand, Refusal, Trace, place_of_object};
 use crate::render::error::{InvalidData, RenderError};
+use crate::render::refusal::Refusal;
+use crate::render::trace::{LookUp, Trace, place_of_object};
+use expression::expression_of;
+use operands::{Verdict, checked_operands, name_in_site, suspects_among, type_verdict};
 
 /// A value's path in the data.
 type Place = Vec<String>;
@@ -33,30 +38,26 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
     // Sealpost's checks and filters attach a `Refusal` with the rejected value. The engine's own errors have none.
     let refusal = traced_error.map_or(error, innermost).source();
     let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
-    // The engine writes "`offer.name` is undefined".
-    let detail = error.detail().filter(|detail| detail.contains("` is undefined"));
-    let missing_name = detail.and_then(|detail| detail.split('`').nth(1));
+    let missing_name = undefined_name(error);
     let code = refusal.map_or_else(|| code_of(error.kind(), missing_name), |refusal| refusal.error);
     let search = Search {
         trace,
         code,
         expression: expression_of(error).unwrap_or_default(),
     };
-    let place = match (refusal, missing_name) {
+    let place = if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) {
         // No single value causes these errors.
-        _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
-        (Some(refusal), _) if !refusal.value.is_undefined() => search.rejected_value(refusal),
-        // A check found a value missing. Its site names the value, unless the engine names a different one.
-        (Some(refusal), _) => {
-            let checked_name = refusal.site.split(' ').next().unwrap_or_default();
-            let different_name = missing_name.filter(|name| !checked_name.contains(name));
-            search.missing_value(different_name.unwrap_or(checked_name))
-        }
+        None
+    } else if let Some(refusal) = refusal {
+        search.rejected_value(refusal, missing_name)
+    } else if error.kind() == ErrorKind::CannotUnpack {
         // `{% for a, b in list %}` failed on the item that was read last.
-        (None, _) if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::path),
-        (None, Some(name)) => search.missing_value(name),
+        trace.look_ups.last().map(LookUp::place)
+    } else if let Some(name) = missing_name {
+        search.missing_value(name)
+    } else {
         // The engine failed on an operation, such as `"a" - 1`.
-        (None, None) => search.faulty_operands(),
+        search.faulty_operands()
     };
     InvalidData {
         error: code,
@@ -73,43 +74,10 @@ fn innermost(error: &Error) -> &Error {
     inner.map_or(error, innermost)
 }
 
-/// Returns the source of the failed expression. In `a ~ item.price|round`, the engine points only to `round`, and this
-/// extends that range backwards to `item.price|round`.
-fn expression_of(error: &Error) -> Option<&str> {
-    let source = error.template_source()?;
-    let Some(range) = error.range() else {
-        return source.lines().nth(error.line()?.checked_sub(1)?);
-    };
-    if let Some(tag) = source.get(range.clone()).filter(|text| text.starts_with('{')) {
-        return Some(tag);
-    }
-    // Walk left over names, dots, filters and bracketed groups, and stop at anything else, such as an operator.
-    let (mut start, mut depth) = (range.start, 0_usize);
-    for (at, character) in source.get(..range.start)?.char_indices().rev() {
-        let is_beside_bar = || {
-            let (before, after) = source.split_at_checked(at).unwrap_or_default();
-            before.trim_end().ends_with('|') || after.trim_start().starts_with('|')
-        };
-        match character {
-            ')' | ']' | '}' => depth += 1,
-            '(' | '[' | '{' if depth > 0 => depth -= 1,
-            '|' | '.' | '_' => {}
-            _ if depth > 0 || character.is_alphanumeric() || (character.is_whitespace() && is_beside_bar()) => {}
-            _ => break,
-        }
-        start = at;
-    }
-    source.get(start..range.end)
-}
-
-/// Whether a piece of template source mentions the key of this look-up.
-fn is_mentioned_in(look_up: &LookUp, text: &str) -> bool {
-    let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
-    match look_up.key.as_str() {
-        Some(key) => !key.is_empty() && names.any(|name| name == key),
-        // A key that is no string is a list index.
-        None => text.contains(ITEM) || text.contains(&format!("[{}]", look_up.key)),
-    }
+/// Extracts `offer.name` from the engine's message "`offer.name` is undefined".
+fn undefined_name(error: &Error) -> Option<&str> {
+    let detail = error.detail().filter(|detail| detail.contains("` is undefined"))?;
+    detail.split('`').nth(1)
 }
 
 /// The evidence about one failure. Each method looks for a path in it, and returns `None` if it finds none.
@@ -122,7 +90,14 @@ struct Search<'a> {
 
 impl Search<'_> {
     /// Finds a rejected value in the data, or else the values that it was computed from.
-    fn rejected_value(&self, Refusal { value, site, .. }: &Refusal) -> Option<Place> {
+    fn rejected_value(&self, Refusal { value, site, .. }: &Refusal, name_from_engine: Option<&str>) -> Option<Place> {
+        if value.is_undefined() {
+            let name_from_check = name_in_site(site);
+            return match name_from_engine {
+                Some(other_name) if !name_from_check.contains(other_name) => self.missing_value(other_name),
+                _ => self.missing_value(name_from_check),
+            };
+        }
         self.locate(value, if site.is_empty() { self.expression } else { site })
             .or_else(|| self.faulty_operands())
             .or_else(|| self.source_of_string(value.as_str()?))
@@ -131,17 +106,10 @@ impl Search<'_> {
     /// Finds the missing value that the template calls `name`. For `offer.name`, the path ends in `offer.name` even if
     /// `offer` itself is missing.
     fn missing_value(&self, name: &str) -> Option<Place> {
-        let look_ups = &self.trace.look_ups;
-        let absent = look_ups
-            .iter()
-            .rfind(|look_up| look_up.found.is_undefined() && is_mentioned_in(look_up, name));
-        // Otherwise, the parent may be a string, number or null where the template expects an object.
-        let (parent_name, _) = name.rsplit_once('.').unwrap_or_default();
-        let non_object_parent = look_ups
-            .iter()
-            .rfind(|look_up| look_up.key.is_number() || is_mentioned_in(look_up, parent_name))
-            .filter(|parent| !parent_name.is_empty() && parent.found.kind() != ValueKind::Map);
-        let Some(failed) = absent.or(non_object_parent) else {
+        let Some(failed) = self
+            .look_up_of_absent_key(name)
+            .or(self.look_up_of_non_object_parent(name))
+        else {
             return self.faulty_operands();
         };
         let steps_after_failure = name
@@ -151,6 +119,20 @@ impl Search<'_> {
         let mut place = failed.path();
         place.extend(steps_after_failure.map(str::to_owned));
         Some(place)
+    }
+
+    fn look_up_of_absent_key(&self, name: &str) -> Option<&LookUp> {
+        let mut look_ups = self.trace.look_ups.iter();
+        look_ups.rfind(|look_up| look_up.found.is_undefined() && is_mentioned_in(look_up, name))
+    }
+
+    /// For `offer.name`, returns the latest look-up of `offer` if it gave no object, but a string, for example.
+    fn look_up_of_non_object_parent(&self, name: &str) -> Option<&LookUp> {
+        let (parent_name, _) = name.rsplit_once('.')?;
+        // If the parent is a loop's variable, it was looked up by its index.
+        let may_be_parent = |look_up: &&LookUp| look_up.key.is_number() || is_mentioned_in(look_up, parent_name);
+        let parent = self.trace.look_ups.iter().rfind(may_be_parent)?;
+        (!parent_name.is_empty() && parent.found.kind() != ValueKind::Map).then_some(parent)
     }
 
     /// Finds a value in the data, unless the template computed it.
@@ -174,33 +156,14 @@ impl Search<'_> {
 
     /// Finds the common path of the operands that may have made the expression fail.
     fn faulty_operands(&self) -> Option<Place> {
-        let mut suspects = checked_operands(self.trace, self.expression);
-        let Some(&latest) = suspects.first() else {
+        let operands = checked_operands(self.trace, self.expression);
+        if operands.is_empty() {
             let last_look_up = self.trace.look_ups.last()?;
-            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.path());
-        };
-        let verdict = if self.code == RenderError::SubjectInvalid {
-            subject_verdict
-        } else {
-            type_verdict
-        };
-        // Blame the invalid operands, or else those that may be invalid. Starting the fold at `Unknown` leaves no
-        // suspect if all are valid, and then only a zero divisor can be at fault.
-        let worst = suspects
-            .iter()
-            .copied()
-            .map(verdict)
-            .fold(Verdict::Unknown, Verdict::max);
-        suspects.retain(|operand| verdict(operand) == worst);
-        if suspects.is_empty() && latest.value == Value::from(0) && self.expression.contains(['/', '%']) {
-            suspects.push(latest);
+            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.place());
         }
-        suspects.retain(|operand| !operand.value.is_undefined());
-        common_prefix(
-            suspects
-                .iter()
-                .filter_map(|operand| self.locate(&operand.value, &operand.site)),
-        )
+        let suspects = suspects_among(&operands, self.code, self.expression);
+        let present = suspects.iter().filter(|operand| !operand.value.is_undefined());
+        common_prefix(present.filter_map(|operand| self.locate(&operand.value, &operand.site)))
     }
 
     /// Finds the string from which an earlier tag made `derived`, such as `url` after `{% set tidy = url|trim %}`. It
@@ -223,46 +186,13 @@ impl Search<'_> {
     }
 }
 
-/// Returns the operands that passed a check in the last evaluation of the expression, the latest first.
-fn checked_operands<'a>(trace: &'a Trace, expression: &str) -> Vec<&'a Operand> {
-    let mut operands: Vec<&Operand> = Vec::new();
-    for operand in trace.operands.iter().rev() {
-        let is_of_earlier_iteration = operands.iter().any(|later| later.site == operand.site);
-        let is_in_expression = expression.contains(&format!("\"{}\"", operand.site));
-        if is_of_earlier_iteration || !is_in_expression {
-            break;
-        }
-        operands.push(operand);
-    }
-    operands
-}
-
-/// Whether an operand suits its use, from best to worst.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Verdict {
-    Valid,
-    Unknown,
-    Invalid,
-}
-
-/// Judges an operand by the sign in its site: `#` expects a number, `$` a number or numeric string, and `!` a value
-/// that its own filter validates.
-fn type_verdict(Operand { value, site }: &Operand) -> Verdict {
-    let (_name, rest) = site.split_once(' ').unwrap_or_default();
-    match rest.chars().next() {
-        Some('#' | '$') if value.is_number() => Verdict::Valid,
-        Some('$') if value.as_str().is_some_and(|text| text.parse::<f64>().is_ok()) => Verdict::Valid,
-        Some('#' | '$') => Verdict::Invalid,
-        Some('!') => Verdict::Valid,
-        _ => Verdict::Unknown,
-    }
-}
-
-/// Judges an operand of a subject, which must stay on one line.
-fn subject_verdict(operand: &Operand) -> Verdict {
-    match operand.value.as_str() {
-        Some(text) if text.contains(breaks_a_header) => Verdict::Invalid,
-        _ => Verdict::Valid,
+/// Whether a piece of template source mentions the key of this look-up.
+fn is_mentioned_in(look_up: &LookUp, text: &str) -> bool {
+    let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
+    match look_up.key.as_str() {
+        Some(key) => !key.is_empty() && names.any(|name| name == key),
+        // A key that is no string is a list index.
+        None => text.contains(ITEM) || text.contains(&format!("[{}]", look_up.key)),
     }
 }
 

@@ -1,0 +1,180 @@
+//! Lays out the visible tags and words of an HTML mail as plain text: paragraphs, lists, table rows and link targets.
+
+use html5gum::StartTag;
+
+use super::hidden::attribute;
+
+/// Zero-width characters with which HTML builders pad the preview line.
+const PADDING: [char; 4] = ['\u{34f}', '\u{ad}', '\u{200b}', '\u{feff}'];
+/// A table cell with more characters than this is treated as a paragraph rather than a label or figure.
+const LABEL_CHARS_MAX: usize = 80;
+/// A cell with at least this many words is treated as a paragraph if it ends like a sentence.
+const SENTENCE_WORDS_MIN: usize = 4;
+/// Rows within more tables than this are not joined, since each level reads its text again.
+const TABLE_DEPTH_MAX: usize = 32;
+
+/// Lays out the text. Whitespace is held back until the next word, so that the gaps of adjacent tags merge into one.
+#[derive(Default)]
+pub(super) struct Writer {
+    pub(super) text: String,
+    /// The line breaks to write before the next word. If there are none, the spaces are written.
+    pending_breaks: usize,
+    pending_spaces: usize,
+    /// The open link's address, and where its words begin.
+    link: Option<(String, usize)>,
+    pub(super) has_link: bool,
+    /// The open tables, each with its last row.
+    tables: Vec<Row>,
+    /// The open lists; a numbered one has its last number.
+    lists: Vec<Option<usize>>,
+    /// A list item's bullet or number, to be written before its first word.
+    bullet: Option<String>,
+    is_preformatted: bool,
+}
+
+/// The open row of a table.
+#[derive(Default)]
+struct Row {
+    /// The number of line breaks before the row, not counting those caused by its cells' content.
+    breaks: usize,
+    /// Where each cell begins in the text.
+    cells: Vec<usize>,
+}
+
+impl Writer {
+    pub(super) fn open(&mut self, tag: &StartTag<()>) {
+        if *tag.name == b"tr" {
+            self.end_row();
+        }
+        self.separate(&tag.name);
+        match tag.name.as_slice() {
+            b"table" => self.tables.push(Row::default()),
+            b"td" | b"th" => {
+                if let Some(row) = self.tables.last_mut() {
+                    if row.cells.is_empty() {
+                        row.breaks = self.pending_breaks;
+                    }
+                    row.cells.push(self.text.len());
+                }
+            }
+            // Two line breaks make one blank line, which is the most that is written.
+            b"br" => self.pending_breaks = (self.pending_breaks + 1).min(2),
+            b"a" => {
+                self.link = attribute(tag, "href").map(|url| (url, self.text.len()));
+                self.has_link = true;
+            }
+            b"img" => self.write_words(&attribute(tag, "alt").unwrap_or_default()),
+            b"pre" => self.is_preformatted = true,
+            b"ul" | b"ol" => self.lists.push((*tag.name == b"ol").then_some(0)),
+            b"li" => {
+                self.bullet = Some(match self.lists.last_mut() {
+                    Some(Some(number)) => {
+                        *number += 1;
+                        format!("{number}. ")
+                    }
+                    _ => "- ".to_owned(),
+                });
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn close(&mut self, name: &[u8]) {
+        match name {
+            b"a" => {
+                let Some((url, start)) = self.link.take() else { return };
+                let words = self.text.get(start..).unwrap_or_default().trim();
+                let target = url.trim_start_matches("mailto:").trim_start_matches("tel:");
+                if words != target && !url.is_empty() && !url.starts_with('#') {
+                    let address = if words.is_empty() {
+                        format!(" {target} ")
+                    } else {
+                        format!(" ({target})")
+                    };
+                    self.write_words(&address);
+                }
+            }
+            b"tr" => self.end_row(),
+            b"table" => {
+                self.end_row();
+                self.tables.pop();
+            }
+            b"pre" => self.is_preformatted = false,
+            b"ul" | b"ol" => drop(self.lists.pop()),
+            _ => {}
+        }
+        self.separate(name);
+    }
+
+    /// Rewrites the finished row as one line: `<td><p>Tea</p></td><td><p>4.50</p></td>` would otherwise be two
+    /// paragraphs.
+    ///
+    /// A row is left as it is if a cell has several paragraphs, or if several cells contain prose.
+    fn end_row(&mut self) {
+        let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
+        let Some(&start) = row.cells.first() else { return };
+        // The offset can be stale, if the caller cleared `text` after the cell began.
+        if !self.text.is_char_boundary(start) || self.tables.len() > TABLE_DEPTH_MAX {
+            return;
+        }
+        let ends = row.cells.iter().skip(1).copied().chain([self.text.len()]);
+        let cells = row
+            .cells
+            .iter()
+            .zip(ends)
+            .filter_map(|(&start, end)| self.text.get(start..end));
+        let cells = Vec::from_iter(cells.map(str::trim).filter(|cell| !cell.is_empty()));
+        if cells.len() < 2
+            || cells.iter().any(|cell| cell.contains("\n\n"))
+            || cells.iter().filter(|cell| is_prose(cell)).count() > 1
+        {
+            return;
+        }
+        let line = "\n".repeat(if start == 0 { 0 } else { row.breaks.max(1) }) + &cells.join("  ");
+        self.text.truncate(start);
+        self.text.push_str(&line);
+        self.pending_breaks = 1;
+    }
+
+    /// Records the line breaks or spaces that separate this element from the text around it.
+    fn separate(&mut self, name: &[u8]) {
+        let breaks = match name {
+            b"p" | b"table" | b"blockquote" | b"pre" | b"hr" | [b'h', b'1'..=b'6'] => 2,
+            // An outermost list is set off by a blank line, and a nested one only starts a new line.
+            b"ul" | b"ol" | b"dl" => 1 + usize::from(self.lists.is_empty()),
+            b"div" | b"tr" | b"li" | b"dt" | b"dd" | b"section" | b"header" | b"footer" | b"main" | b"center" => 1,
+            b"td" | b"th" => return self.pending_spaces = 2,
+            _ => 0,
+        };
+        self.pending_breaks = self.pending_breaks.max(breaks);
+    }
+
+    pub(super) fn write_words(&mut self, text: &str) {
+        for character in text.chars().filter(|character| !PADDING.contains(character)) {
+            // A no-break space at the start of a line is only a spacer, as in `<p>&nbsp;</p>`.
+            let is_blank_line = character == '\u{a0}' && self.pending_breaks > 0;
+            if (character.is_ascii_whitespace() && !self.is_preformatted) || is_blank_line {
+                self.pending_spaces = self.pending_spaces.max(1);
+                continue;
+            }
+            let (breaks, spaces) = (
+                core::mem::take(&mut self.pending_breaks),
+                core::mem::take(&mut self.pending_spaces),
+            );
+            if !self.text.is_empty() {
+                let (gap, count) = if breaks > 0 { ('\n', breaks) } else { (' ', spaces) };
+                self.text.extend(core::iter::repeat_n(gap, count));
+            }
+            self.text.extend(self.bullet.take());
+            self.text.push(character);
+        }
+    }
+}
+
+/// Whether a cell's text is more than a label or a figure. URLs do not count. U+3002 is the Chinese and Japanese full
+/// stop.
+fn is_prose(cell: &str) -> bool {
+    let words = Vec::from_iter(cell.split(' ').filter(|word| !word.contains("://")));
+    let is_sentence = words.len() >= SENTENCE_WORDS_MIN && cell.ends_with(['.', '!', '?']);
+    is_sentence || cell.contains(['\n', '\u{3002}']) || words.join(" ").chars().count() > LABEL_CHARS_MAX
+}

@@ -1,0 +1,107 @@
+//! Chooses the translation of a mail or of the unsubscribe page for a reader.
+//!
+//! The untranslated files (`DEFAULT_FILES`) are written in the default language of their family (kind of mail). Take an
+//! English template with a German translation:
+//!
+//! | Reader  | Key of the files | Language of the mail |
+//! |---------|------------------|----------------------|
+//! | `de-AT` | `de`             | `de-AT`              |
+//! | `fr`    | `DEFAULT_FILES`  | `en`                 |
+
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
+
+use super::{Template, Templates, Texts};
+use crate::mail::message::locale;
+
+/// The language of a family that names none.
+const DEFAULT_LOCALE: &str = "en";
+
+pub(super) struct Translation {
+    /// Selects the files: a language tag in lower case, or `DEFAULT_FILES`.
+    pub(super) key: String,
+    /// The language of the result, which decides the formats of numbers and times.
+    pub(super) lang: String,
+}
+
+impl Template {
+    pub(super) fn choose_translation(&self, wanted: Option<&str>, family_language: Option<&str>) -> Translation {
+        let has_key = |key: &String| self.languages.contains_key(key);
+        let default_language = family_language.unwrap_or(DEFAULT_LOCALE);
+        let fallback_in = |lang: &str| Translation {
+            key: default_key(default_language, has_key).unwrap_or_default(),
+            lang: lang.to_owned(),
+        };
+        let Some(wanted) = wanted else {
+            return fallback_in(default_language);
+        };
+        let is_default_language = is_same_language(wanted, default_language);
+        let default_files_suit = is_default_language && self.languages.contains_key(DEFAULT_FILES);
+        if let Some(translation) = best_translation(wanted, default_files_suit, has_key) {
+            return translation;
+        }
+        // If neither the family nor a translation indicates the template's language, trust the app's locale.
+        let is_language_unknown = family_language.is_none() && !self.is_translated();
+        if is_default_language || is_language_unknown {
+            fallback_in(wanted)
+        } else {
+            fallback_in(default_language)
+        }
+    }
+
+    pub(super) fn is_translated(&self) -> bool {
+        self.languages.keys().any(|key| key != DEFAULT_FILES)
+    }
+}
+
+impl Templates {
+    /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
+    /// else the default.
+    pub fn unsubscribe_page(&self, wanted: &[String], family_language: Option<&str>) -> (Option<&Texts>, String) {
+        let pages = &self.compiled.unsubscribe_page;
+        let family_language = family_language.unwrap_or(DEFAULT_LOCALE);
+        for tag in wanted.iter().map(String::as_str).chain([family_language]) {
+            let is_default_language = is_same_language(tag, family_language);
+            let default_files_suit = is_default_language && self.compiled.has_own_page;
+            if let Some(Translation { key, lang }) =
+                best_translation(tag, default_files_suit, |key| pages.contains_key(key))
+            {
+                return (pages.get(&key), lang);
+            }
+            if is_default_language {
+                return (pages.get(DEFAULT_FILES), tag.to_owned());
+            }
+        }
+        (pages.get(DEFAULT_FILES), String::new())
+    }
+}
+
+/// Returns the nearest translation, or `None` if the default files are the best match. `default_files_suit` means that
+/// those are written in the wanted language, so that they rank above related languages.
+fn best_translation(wanted: &str, default_files_suit: bool, has_key: impl Fn(&String) -> bool) -> Option<Translation> {
+    let best_first = keys(wanted, IsDefaultLanguage(default_files_suit)).into_iter();
+    let key = best_first.take_while(|key| key != DEFAULT_FILES).find(has_key)?;
+    // With `de` for `de-AT`, the language stays `de-AT`. It changes only for a related one, such as `nb` for `nn`.
+    let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
+    let lang = match locale::parse(&key) {
+        Some(related) if !is_less_specific && !is_same_language(wanted, &key) => related,
+        _ => wanted.to_owned(),
+    };
+    Some(Translation { key, lang })
+}
+
+/// Sets `lang` and `dir` on the `<html>` element, replacing the values that an HTML builder wrote.
+pub(super) fn with_language(html: String, lang: &str, dir: &str) -> String {
+    let tag = html
+        .split_once("<html")
+        .and_then(|(before, rest)| Some((before, rest.split_once('>')?)));
+    let Some((before, (attributes, after))) = tag else {
+        return html;
+    };
+    let is_kept = |attribute: &&str| !["lang=", "dir="].iter().any(|name| attribute.starts_with(name));
+    let kept: String = attributes
+        .split_whitespace()
+        .filter(is_kept)
+        .flat_map(|one| [" ", one])
+        .collect();
+    format!("{before}<html lang=\"{lang}\" dir=\"{dir}\"{kept}>{after}")
+}
