@@ -26,7 +26,6 @@ pub(super) fn output() -> Arg {
 /// large one that response has only the size, and a second request fetches the bytes.
 pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call) -> anyhow::Result<u8> {
     let path = invocation.matches.get_one::<String>(OUTPUT);
-    let is_json = invocation.has_flag(JSON);
     let mut response = invocation.client.request(call).await?;
     let is_printable = path.is_none() && response.body.get(CONTENT).is_some_and(Value::is_string);
     if response.is_refused() || is_printable {
@@ -37,26 +36,32 @@ pub(super) async fn download(invocation: &Invocation<'_, impl Host>, call: &Call
         STANDARD.decode(content).ok().context(UNEXPECTED_FORMAT)?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
-        let reply = invocation
-            .client
-            .exchange(call, "application/octet-stream", size.try_into()?)
-            .await?;
-        anyhow::ensure!(
-            reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
-            "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
-            reply.status
-        );
-        reply.body
+        fetch_large_file(invocation, call, size).await?
     };
     if let Some(path) = path {
         invocation.host.save(path, &bytes).map_err(anyhow::Error::msg)?;
-    } else if is_json {
-        members.insert(CONTENT.to_owned(), STANDARD.encode(&bytes).into());
+        return Ok(invocation.print_response(&response));
     }
+    let base64 = STANDARD.encode(&bytes);
+    if invocation.has_flag(JSON) {
+        members.insert(CONTENT.to_owned(), base64.into());
+        return Ok(invocation.print_response(&response));
+    }
+    // The content is printed separately, because it is too long for the table of fields.
     let code = invocation.print_response(&response);
-    if path.is_none() && !is_json {
-        // The content is printed separately, because it is too long for the table of fields.
-        invocation.host.print_line(&STANDARD.encode(&bytes));
-    }
+    invocation.host.print_line(&base64);
     Ok(code)
+}
+
+async fn fetch_large_file(invocation: &Invocation<'_, impl Host>, call: &Call, size: u64) -> anyhow::Result<Vec<u8>> {
+    let reply = invocation
+        .client
+        .exchange(call, "application/octet-stream", size.try_into()?)
+        .await?;
+    anyhow::ensure!(
+        reply.status == 200 && u64::try_from(reply.body.len()) == Ok(size),
+        "the Worker did not give the file ({}): R2 has lost it or failed, or the Worker is older than this command",
+        reply.status
+    );
+    Ok(reply.body)
 }

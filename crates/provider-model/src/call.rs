@@ -1,7 +1,7 @@
 //! The input and output types of the provider model, the fake Resend API.
 //!
 //! A send has two steps. `Model::arrive` validates a `Call` and returns an `Arrival`. If that holds a `Ticket`,
-//! `Model::finish` accepts the mail and returns the `Outcome`.
+//! `Model::finish` accepts the mail and returns the `WireResponse`.
 
 use super::effect::Wire;
 use super::list::Validation;
@@ -37,7 +37,7 @@ pub struct Call<'a> {
     /// The body, byte for byte.
     pub body: &'a [u8],
     /// For a batch, how invalid mails are handled. `None` for a single mail.
-    pub list: Option<Validation>,
+    pub batch: Option<Validation>,
     /// Whether the request came through Cloudflare's binding: see [`super::binding`].
     pub is_binding: bool,
 }
@@ -45,7 +45,7 @@ pub struct Call<'a> {
 impl Call<'_> {
     /// The path of the endpoint that received this send.
     pub(super) const fn send_path(&self) -> &'static str {
-        match self.list {
+        match self.batch {
             Some(_) => "/emails/batch",
             None if self.is_binding => "/binding",
             None => "/emails",
@@ -59,14 +59,14 @@ pub struct Ticket(pub(super) u64);
 
 /// A response, and how the network delivers it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct WireResponse {
     /// The response.
     pub reply: Reply,
     /// Whether the response arrives, stalls or is lost.
     pub wire: Wire,
 }
 
-impl Outcome {
+impl WireResponse {
     /// A response that arrives completely.
     pub(super) const fn whole(reply: Reply) -> Self {
         Self {
@@ -97,7 +97,7 @@ pub struct Arrival {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
     /// The request was refused or hit by a fault. No mail is accepted.
-    Responded(Outcome),
+    Responded(WireResponse),
     /// The send is in progress, and a new idempotency key is locked. Complete it with [`super::model::Model::finish`].
     Running {
         /// For [`super::model::Model::finish`].

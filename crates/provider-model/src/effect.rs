@@ -1,6 +1,6 @@
 //! Builds the response for a request that an injected fault hits, and decides whether the client receives it.
 
-use super::call::Outcome;
+use super::call::WireResponse;
 use super::fault::{Fault, FaultKind};
 use super::rate::rate_limit_exceeded;
 use super::response::{ErrorName, Refusal, Reply};
@@ -29,7 +29,7 @@ const DEFAULT_RETRY_AFTER_S: u64 = 1;
 ///
 /// `normal` is the response without the fault, which the kinds that accept the mail need. `to` and `per_second` are
 /// quoted in error messages.
-pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: u32) -> Outcome {
+pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: u32) -> WireResponse {
     // The fallback is never used: callers pass a normal response for every kind that reads it.
     let normal = normal.unwrap_or_else(|| Reply::empty(200));
     let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
@@ -113,7 +113,7 @@ pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: 
         None if fault.kind == FaultKind::RateLimit => reply.with_header("retry-after", DEFAULT_RETRY_AFTER_S),
         None => reply,
     };
-    Outcome { reply, wire }
+    WireResponse { reply, wire }
 }
 
 /// The 409 for an idempotency key whose first request is still in progress.
@@ -163,7 +163,7 @@ mod tests {
             (FaultKind::ServiceUnavailable, 503, "service_unavailable"),
         ];
         for (kind, status, name) in cases {
-            let Outcome { reply, wire } = respond(&Fault::once(kind), None, &["ada@example.com".into()], 0);
+            let WireResponse { reply, wire } = respond(&Fault::once(kind), None, &["ada@example.com".into()], 0);
             let body: serde_json::Value = serde_json::from_str(&reply.body).unwrap();
             assert_eq!((reply.status, wire), (status, Wire::Whole), "{kind:?}");
             assert_eq!(body["name"], name, "{kind:?}");
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn a_refusal_of_a_recipient_repeats_the_recipient() {
-        let Outcome { reply, .. } = respond(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
+        let WireResponse { reply, .. } = respond(&Fault::once(FaultKind::Refuse), None, &["ada@example.com".into()], 0);
         assert!(reply.body.contains("ada@example.com"));
     }
 
@@ -196,7 +196,7 @@ mod tests {
 
     #[test]
     fn a_truncated_response_is_no_json() {
-        let Outcome { reply, .. } = respond(
+        let WireResponse { reply, .. } = respond(
             &Fault::once(FaultKind::TruncatedJson),
             Some(Reply::accepted("abc-123")),
             &[],

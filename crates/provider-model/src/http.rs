@@ -19,7 +19,7 @@ use super::cut::Cut;
 use super::effect::{Wire, half};
 use super::feed::Feed;
 use super::list::{MAILS_MAX, VALIDATION_HEADER, Validation, id_at};
-use super::model::{Call, Next, Outcome};
+use super::model::{Call, Next, WireResponse};
 use super::read::PageQuery;
 use super::response::{ErrorName, Refusal, Reply};
 use super::shared::{Options, Shared, SharedState};
@@ -76,7 +76,7 @@ impl RequestHead {
             user_agent: self.user_agent.as_deref(),
             idempotency_key: self.idempotency_key.as_deref(),
             body,
-            list: self.batch,
+            batch: self.batch,
             is_binding: self.is_binding,
         }
     }
@@ -138,7 +138,8 @@ async fn read_body_and_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, re
 async fn send_and_respond(shared: Arc<Shared>, cut: Cut, head: RequestHead, body: Bytes) -> Response {
     let is_binding = head.is_binding;
     // A separate task, because a real provider finishes the send even if the client disconnects.
-    let Some(Outcome { reply, wire }) = platform::run_detached(run_in_model(Arc::clone(&shared), head, body)).await
+    let Some(WireResponse { reply, wire }) =
+        platform::run_detached(run_in_model(Arc::clone(&shared), head, body)).await
     else {
         return close_connection(&cut);
     };
@@ -167,10 +168,10 @@ async fn whole_body(request: Request) -> Option<Bytes> {
 }
 
 /// Runs one send through the model, and waits wherever the latency or a fault requires it.
-async fn run_in_model(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcome {
+async fn run_in_model(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> WireResponse {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
-        return Outcome::whole(Refusal::new(500, ErrorName::InternalServerError, text).reply());
+        return WireResponse::whole(Refusal::new(500, ErrorName::InternalServerError, text).reply());
     };
     let arrival = shared.model().arrive(shared.now(), &head.call(&body));
     shared.simulate_latency(arrival.wait_ms).await;

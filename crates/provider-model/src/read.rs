@@ -154,7 +154,7 @@ mod tests {
         user_agent: Some("t/1"),
         idempotency_key: None,
         body: b"",
-        list: None,
+        batch: None,
     };
 
     /// A model without a rate limit that has accepted the mails `id-0`, `id-1` and so on, all on 2023-04-03.

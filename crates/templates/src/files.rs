@@ -2,13 +2,14 @@
 //! file's translations (`body.de.html` for `body.html`).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
-use sealpost_languages::{IsDefaultLanguage, keys};
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, keys};
 
-use crate::{Folder, encoding, mistake, rewrite};
+use crate::{Folder, css, encoding, mistake};
 
 /// The maximum number of syntax errors reported for one file.
 const MISTAKES_MAX: usize = 10;
@@ -46,7 +47,7 @@ impl Files {
             }
             // `protect_css` stops Jinja from reading the `{#` of minified CSS as a comment.
             if !name.ends_with(".json") && !name.ends_with(".toml") {
-                text = rewrite::protect_css(&text);
+                text = css::protect_css(&text);
             }
             Ok(File { saved, text })
         };
@@ -80,23 +81,23 @@ impl Files {
     ///
     /// A name that starts with a dot is looked up in the enclosing folders first.
     pub(crate) fn resolve(&self, name: &str, from: &str) -> Option<&str> {
-        let folders = from.rmatch_indices('/').filter_map(|(end, _)| from.get(..end));
-        let root = (!name.starts_with('.')).then_some("");
-        root.into_iter().chain(folders).chain([""]).find_map(|folder| {
-            let mut steps = Vec::new();
-            for step in folder.split('/').chain(name.split('/')) {
-                match step {
-                    "" | "." => {}
-                    ".." => drop(steps.pop()?),
-                    _ => steps.push(step),
-                }
-            }
-            self.exact_translation(&steps.join("/"), "")
-        })
+        let find_in = |folder| self.stored_name(&join_path(folder, name)?);
+        let in_root = find_in("");
+        let in_enclosing_folder = from.rmatch_indices('/').find_map(|(end, _)| find_in(from.get(..end)?));
+        if name.starts_with('.') {
+            in_enclosing_folder.or(in_root)
+        } else {
+            in_root.or(in_enclosing_folder)
+        }
     }
 
-    /// Returns a file's best translation for a language, or else the file itself. `is_default_language` is true if the untranslated
-    /// files are written in that language.
+    /// Returns the same name, borrowed from `self`, if the file exists.
+    fn stored_name(&self, name: &str) -> Option<&str> {
+        Some(self.0.get_key_value(name)?.0)
+    }
+
+    /// Returns a file's best translation for a language, or else the file itself. `is_default_language` is true if
+    /// the untranslated files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_default_language: bool) -> Option<&str> {
         // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
         keys(language, IsDefaultLanguage(is_default_language))
@@ -104,10 +105,10 @@ impl Files {
             .find_map(|key| self.exact_translation(name, key))
     }
 
-    /// Returns the file's translation into exactly this language, without a fallback. For "", that is the file itself.
+    /// Returns the file's translation into exactly this language, without a fallback.
     pub(crate) fn exact_translation(&self, name: &str, language: &str) -> Option<&str> {
-        if language.is_empty() {
-            return self.0.get_key_value(name).map(|(name, _)| name.as_str());
+        if language == DEFAULT_FILES {
+            return self.stored_name(name);
         }
         let mut translations = self.translations(name);
         translations.find(|(other, _)| other == language).map(|(_, file)| file)
@@ -146,6 +147,21 @@ impl Files {
     }
 }
 
+/// Joins two paths, and resolves `.` and `..`. Returns `None` if the path leaves `templates/`.
+fn join_path(folder: &str, name: &str) -> Option<String> {
+    let mut steps = Vec::new();
+    for step in folder.split('/').chain(name.split('/')) {
+        match step {
+            "" | "." => {}
+            ".." => {
+                steps.pop()?;
+            }
+            _ => steps.push(step),
+        }
+    }
+    Some(steps.join("/"))
+}
+
 /// Normalises a language tag: `de_AT` becomes `de-at`.
 pub(crate) fn language_key(language: &str) -> String {
     language.to_ascii_lowercase().replace('_', "-")
@@ -159,17 +175,18 @@ fn syntax_mistakes(name: &str, source: &str) -> Vec<String> {
     let (mut rest, mut mistakes) = (source.to_owned(), Vec::new());
     while let Some(error) = parse(&rest, name, SyntaxConfig::default()).err() {
         mistakes.push(mistake::of_syntax(name, source, &error));
-        // Find the `{{ … }}` around the error, provided that it is on one line.
-        let tag = error.range().and_then(|range| {
-            let before = rest.get(..range.start)?;
-            let start = before.rfind("{{").filter(|start| Some(*start) > before.rfind("{%"))?;
-            let tag = rest.get(start..)?.split_inclusive("}}").next()?;
-            (!tag.contains('\n')).then_some(start..start + tag.len())
-        });
-        match tag {
+        match error.range().and_then(|range| enclosing_print_tag(&rest, range.start)) {
             Some(tag) if mistakes.len() < MISTAKES_MAX => rest.replace_range(tag.clone(), &" ".repeat(tag.len())),
             _ => break,
         }
     }
     mistakes
+}
+
+/// Finds the `{{ … }}` around an offset, provided that it is on one line.
+fn enclosing_print_tag(source: &str, offset: usize) -> Option<Range<usize>> {
+    let start = source.get(..offset)?.rfind("{{")?;
+    let is_in_later_statement = source.get(start..offset)?.contains("{%");
+    let tag = source.get(start..)?.split_inclusive("}}").next()?;
+    (!is_in_later_statement && !tag.contains('\n')).then_some(start..start + tag.len())
 }

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use sealpost_languages::{default_key, is_same_language};
+use sealpost_languages::{DEFAULT_FILES, default_key, is_same_language};
 
 use crate::Compiled;
 use crate::families::FILE;
+use crate::mistake::Location;
 use crate::template::Template;
 
 /// The language-dependent features found in one part of a mail (subject, HTML body or text body).
@@ -28,15 +29,10 @@ pub(crate) struct LanguageFeatures {
 /// One use of the filter `plural`.
 #[derive(Clone)]
 pub(crate) struct Plural {
-    /// A warning that points to this use. Its text is still `DESCRIPTION_PLACEHOLDER`, because the forms that a
-    /// language needs are known only later, in `warn_of_languages`.
-    pub(crate) warning: String,
+    pub(crate) location: Location,
     /// The plural forms that the template supplies, such as `one` and `other`.
     pub(crate) forms: Vec<String>,
 }
-
-/// The placeholder for the description in a prepared warning.
-pub(crate) const DESCRIPTION_PLACEHOLDER: &str = "\0";
 
 /// The formats and plural forms that a family's template uses in one language.
 pub(crate) struct LanguageUse {
@@ -56,15 +52,16 @@ pub(crate) fn check_translations(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LanguageUse> {
     let folder = format!("{}/", template.name);
-    // `part_features` is keyed by language tag, with "" for the untranslated files. Those count as the default
-    // language, unless it has a translation: with English as the default, `body.en.html` wins and "" is skipped.
     let key_of_default_language = default_key(default_language, |key| template.languages.contains_key(key));
     let mut language_uses = Vec::new();
     for (key, parts) in &template.part_features {
-        let language = match key.as_str() {
-            "" if key_of_default_language.as_deref() == Some("") => default_language,
-            "" => continue,
-            tag => tag,
+        let language = if key != DEFAULT_FILES {
+            key
+        } else if key_of_default_language.as_ref() == Some(key) {
+            default_language
+        } else {
+            // No reader gets the untranslated files: with English as the default, `body.en.html` replaces them.
+            continue;
         };
         let [subject, bodies @ ..] = parts;
         let body_file = translated_body_file(bodies, &folder);
@@ -133,7 +130,7 @@ impl Compiled {
                 if !lacking.is_empty() {
                     let hint = Vec::from_iter(lacking.iter().map(|form| format!("{form}=\"…\""))).join(", ");
                     let what = format!("this plural lacks forms that {language} needs. Add {hint}.");
-                    warnings.insert(plural.warning.replacen(DESCRIPTION_PLACEHOLDER, &what, 1));
+                    warnings.insert(plural.location.describe(&what));
                 }
             }
         }

@@ -4,10 +4,12 @@
 //! A family is a kind of mail, such as a password reset, with its template and sending rules. The build script and the
 //! Node.js tools use this crate; the Worker does not contain it.
 
+mod css;
 mod encoding;
 pub mod families;
 mod files;
 mod languages;
+mod line_breaks;
 mod mistake;
 mod page;
 mod rewrite;
@@ -185,11 +187,15 @@ fn file_errors(family_name: &str, language: &str, template: &Template<'_>, files
 
 /// The text of each file after its edits, which mainly add run-time checks for missing data.
 fn edited_sources<'a>(files: &Files, findings: &'a Findings) -> BTreeMap<&'a String, String> {
-    findings
-        .edits
-        .iter()
-        .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
-        .collect()
+    let mut sources = BTreeMap::new();
+    for (name, edits) in &findings.edits {
+        let mut edits = edits.clone();
+        for (check, names_in_data) in findings.checks.get(name).into_iter().flatten() {
+            edits.insert(check.to_edit(names_in_data));
+        }
+        sources.insert(name, rewrite::apply(files.text(name), edits));
+    }
+    sources
 }
 
 fn default_language(family: &FileFamily) -> String {

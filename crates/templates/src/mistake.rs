@@ -3,7 +3,7 @@
 
 use minijinja::Error;
 
-use crate::rewrite::SEPARATOR;
+use crate::css::SEPARATOR;
 
 /// Characters of a line that are shown on each side of the offending text. Generated HTML is often one line.
 const CONTEXT_CHARS: usize = 50;
@@ -53,10 +53,25 @@ const HINTS: [(&[&str], &str); 9] = [
     ),
 ];
 
-/// Describes a mistake at this byte offset of a file below `templates/`.
-pub(crate) fn at(file: &str, source: &str, offset: usize, what: &str) -> String {
-    let line = source.get(..offset).unwrap_or(source).matches('\n').count() + 1;
-    format!("templates/{file}: line {line}: {what}\n    {}", excerpt(source, offset))
+/// A position in a template, as an error or warning shows it.
+#[derive(Clone)]
+pub(crate) struct Location {
+    file_and_line: String,
+    excerpt: String,
+}
+
+impl Location {
+    pub(crate) fn new(file: &str, source: &str, offset: usize) -> Self {
+        let line = source.get(..offset).unwrap_or(source).matches('\n').count() + 1;
+        Self {
+            file_and_line: format!("templates/{file}: line {line}"),
+            excerpt: excerpt(source, offset),
+        }
+    }
+
+    pub(crate) fn describe(&self, what: &str) -> String {
+        format!("{}: {what}\n    {}", self.file_and_line, self.excerpt)
+    }
 }
 
 /// Describes an error in TOML, and names a character in its line that an editor does not show.
@@ -99,7 +114,7 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     let mut hints = HINTS.iter();
     let hint = hints.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
     let hint = hint.map_or("", |(_, hint)| hint);
-    at(file, source, offset, &format!("{detail}. {hint}."))
+    Location::new(file, source, offset).describe(&format!("{detail}. {hint}."))
 }
 
 /// Returns the part of the line around `offset`, without the marker that the compiler inserts into a

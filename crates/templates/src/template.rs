@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost_languages::{IsDefaultLanguage, default_key, is_same_language, keys};
+use sealpost_languages::{DEFAULT_FILES, IsDefaultLanguage, default_key, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
@@ -53,37 +53,6 @@ pub(crate) struct Template<'a> {
     tests_language: bool,
 }
 
-/// Gives traditional Chinese (`zh-hant`) an entry of its own where it would otherwise get simplified text.
-///
-/// With `subject.zh.txt` and `body.zh-CN.txt`, the entry `zh` has the simplified body, and a reader in Taiwan would
-/// fall back to that entry. The added one has the `zh` subject and the untranslated body.
-fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
-    let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
-    if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
-        languages.insert("zh-hant".to_owned());
-    }
-    languages
-}
-
-/// Chooses the files of [`PARTS`] for a language; `None` if it has no subject or no body.
-fn choose_parts<'a>(
-    files: &'a Files,
-    [subject, html, text]: &[String; 3],
-    language: &str,
-    is_default_language: bool,
-) -> Option<[Option<&'a str>; 3]> {
-    let subject = files.in_language(subject, language, is_default_language)?;
-    // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
-    // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
-    for key in keys(language, IsDefaultLanguage(is_default_language)) {
-        let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
-        if html.is_some() || text.is_some() {
-            return Some([Some(subject), html, text]);
-        }
-    }
-    None
-}
-
 impl<'a> Template<'a> {
     /// Analyses the template in each language that any of its files is translated into. `locales` are the default
     /// languages of the families that use it. `usage` visits the files, and collects the values and files that they
@@ -96,13 +65,7 @@ impl<'a> Template<'a> {
         let mut default_languages = BTreeSet::new();
         let mut needs_by_language = Vec::new();
         // Analysing one language can reveal more included files, whose translations add more languages.
-        loop {
-            let names = part_files.iter().map(String::as_str).chain(usage.used.iter().copied());
-            let mut all = with_traditional(files.languages(names));
-            all.insert(String::new());
-            let Some(language) = all.difference(&visited_languages).next().cloned() else {
-                break;
-            };
+        while let Some(language) = next_language(files, &part_files, &usage.used, &visited_languages) {
             visited_languages.insert(language.clone());
             let is_default_language = locales.iter().any(|locale| is_same_language(locale, &language));
             let Some(parts) = choose_parts(files, &part_files, &language, is_default_language) else {
@@ -118,18 +81,7 @@ impl<'a> Template<'a> {
         }
         // A mail is rendered in one language only, so the languages are alternatives, like the branches of an `if`.
         let needs = needs_by_language.into_iter().reduce(Needs::either).unwrap_or_default();
-        let mut data = usage.shape;
-        for path in &needs.paths {
-            // With a depth of 0, the path is required from its first step.
-            data.require(path, 0);
-        }
-        let mut secret = data.members.remove(SECRET).unwrap_or_default();
-        // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
-        secret.members.retain(|_, member| member.kind != Kind::Tested);
-        for (name, member) in &mut data.members {
-            // The Worker supplies these values, so the app may omit them.
-            member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
-        }
+        let (data, secret) = split_data_and_secret(usage.shape, &needs);
         Self {
             name,
             languages,
@@ -239,4 +191,64 @@ impl<'a> Template<'a> {
         });
         json!({ "data": data, "secret": secret })
     }
+}
+
+/// Returns a language that one of the files has, and that has not been analysed yet.
+fn next_language(
+    files: &Files,
+    part_files: &[String],
+    used_files: &BTreeSet<&str>,
+    visited: &BTreeSet<String>,
+) -> Option<String> {
+    let names = part_files.iter().map(String::as_str).chain(used_files.iter().copied());
+    let mut all = with_traditional(files.languages(names));
+    all.insert(DEFAULT_FILES.to_owned());
+    all.difference(visited).next().cloned()
+}
+
+/// Gives traditional Chinese (`zh-hant`) an entry of its own where it would otherwise get simplified text.
+///
+/// With `subject.zh.txt` and `body.zh-CN.txt`, the entry `zh` has the simplified body, and a reader in Taiwan would
+/// fall back to that entry. The added one has the `zh` subject and the untranslated body.
+fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
+    let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
+    if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
+        languages.insert("zh-hant".to_owned());
+    }
+    languages
+}
+
+/// Chooses the files of [`PARTS`] for a language; `None` if it has no subject or no body.
+fn choose_parts<'a>(
+    files: &'a Files,
+    [subject, html, text]: &[String; 3],
+    language: &str,
+    is_default_language: bool,
+) -> Option<[Option<&'a str>; 3]> {
+    let subject = files.in_language(subject, language, is_default_language)?;
+    // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
+    // `keys` lists the translations to try, best first, such as `de-at`, `de` and "".
+    for key in keys(language, IsDefaultLanguage(is_default_language)) {
+        let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
+        if html.is_some() || text.is_some() {
+            return Some([Some(subject), html, text]);
+        }
+    }
+    None
+}
+
+/// Turns the inferred type of all variables into the types of what an app must send as `data` and as `secret`.
+fn split_data_and_secret(mut data: Shape, needs: &Needs) -> (Shape, Shape) {
+    for path in &needs.paths {
+        // With a depth of 0, the path is required from its first step.
+        data.require(path, 0);
+    }
+    let mut secret = data.members.remove(SECRET).unwrap_or_default();
+    // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
+    secret.members.retain(|_, member| member.kind != Kind::Tested);
+    for (name, member) in &mut data.members {
+        // The Worker supplies these values, so the app may omit them.
+        member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
+    }
+    (data, secret)
 }

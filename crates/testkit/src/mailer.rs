@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use sealpost::ports::{CallResult, LookUp, MailRequest, Mailer};
 use sealpost_provider_model::ledger::RecordedRequest;
-use sealpost_provider_model::model::{Model, Next, Outcome, Ticket};
+use sealpost_provider_model::model::{Model, Next, Ticket, WireResponse};
 use serde_json::{Value as Json, json};
 
 use super::clock::TestClock;
@@ -231,7 +231,7 @@ struct PendingSend<'a> {
 }
 
 impl PendingSend<'_> {
-    fn finish(&mut self) -> Option<Outcome> {
+    fn finish(&mut self) -> Option<WireResponse> {
         let ticket = self.ticket.take()?;
         let mailer = self.mailer;
         mailer.message_id_count.set(mailer.message_id_count.get() + 1);

@@ -39,7 +39,7 @@ pub fn start_send(model: &mut Model, now: Millis, request: &MailRequest<'_>, key
         user_agent: USER_AGENT,
         idempotency_key: if is_binding { None } else { key },
         body: converted_body.as_deref().unwrap_or(body.as_bytes()),
-        list: request.batch.then_some(Validation::Strict),
+        batch: request.batch.then_some(Validation::Strict),
         is_binding,
     };
     model.arrive(now, &call).next

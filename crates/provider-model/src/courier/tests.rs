@@ -34,7 +34,7 @@ fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
         user_agent: Some("t/1"),
         idempotency_key: None,
         body: body.as_bytes(),
-        list: None,
+        batch: None,
     };
     let Next::Running { ticket, .. } = model.arrive(Millis::new(0), &call).next else {
         panic!("a good mail was refused")

@@ -116,6 +116,11 @@ impl Fault {
         }
     }
 
+    /// Whether the fault hits any number of requests.
+    pub(super) fn is_permanent(&self) -> bool {
+        self.count == -1
+    }
+
     fn check(&self) -> Result<(), FaultError> {
         if self.count == 0 || self.count < -1 {
             return Err(FaultError::Count);

@@ -26,7 +26,7 @@ fn send(model: &mut Model, key: &str, body: &str, validation: Validation) -> (u1
         user_agent: Some("test/1"),
         idempotency_key: Some(key),
         body: body.as_bytes(),
-        list: Some(validation),
+        batch: Some(validation),
     };
     // The first mail's id: a UUID-like string made from the key.
     let first = format!("{key:0>8}-0000-4000-8000-000000000000");

@@ -12,7 +12,7 @@
 //! 4. C arrives and finishes as a *replay*: it gets that result, and sends nothing.
 //!
 //! A test can inject a fault. A refused connection, for example, ends the request in `arrive`. With a lost response,
-//! `finish` still accepts the mail, and its outcome's `wire` instructs the server to close the connection. Two faults
+//! `finish` still accepts the mail, and its response's `wire` instructs the server to close the connection. Two faults
 //! wait until the test calls `POST /_/release`: `Hold` before the mail is accepted, and `HoldAccepted` after.
 
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::access::{Purpose, admit};
-pub use super::call::{Arrival, Call, Next, Outcome, Settings, Ticket};
+pub use super::call::{Arrival, Call, Next, Settings, Ticket, WireResponse};
 use super::courier::Courier;
 use super::effect::{self, Wire};
 use super::fault::{Fault, FaultKind, Faults};
@@ -131,7 +131,7 @@ impl Model {
     pub fn arrive(&mut self, now: Millis, call: &Call<'_>) -> Arrival {
         let body: Value = serde_json::from_slice(call.body).unwrap_or_default();
         let body_hash = hash(call.body);
-        let is_batch = call.list.is_some();
+        let is_batch = call.batch.is_some();
         let to = if is_batch {
             list::recipients(&body)
         } else {
@@ -150,15 +150,15 @@ impl Model {
             && !fault.lets_through()
         {
             let key_state = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body_hash));
-            let outcome = match (fault.kind, key_state) {
+            let response = match (fault.kind, key_state) {
                 // `Refuse` normally reports an invalid recipient. A request with this key has already passed
                 // validation, so a real provider would not do that. Blame the content instead.
                 (FaultKind::Refuse, Some(KeyState::Running | KeyState::Same(_))) => {
-                    Outcome::whole(Refusal::field("The content cannot be processed.").reply())
+                    WireResponse::whole(Refusal::field("The content cannot be processed.").reply())
                 }
                 _ => effect::respond(fault, None, &request.to, self.settings.per_second),
             };
-            return self.end_unaccepted(request, outcome, fault.ms);
+            return self.end_unaccepted(request, response, fault.ms);
         }
         let (rate_decision, work) = match self.validate(now, call, &body, &body_hash) {
             Ok(validated) => validated,
@@ -194,50 +194,49 @@ impl Model {
         if let Some(fault) = fault {
             // Sealpost's health check is a request without recipients, which always fails validation. A permanent
             // fault simulates an outage, so it must hit the health check as it would hit a mail.
-            let is_permanent = fault.count == -1;
-            if is_permanent && request.to.is_empty() {
-                let outcome = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
-                    Outcome {
+            if fault.is_permanent() && request.to.is_empty() {
+                let response = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
+                    WireResponse {
                         reply,
                         wire: Wire::Stall,
                     }
                 } else {
                     effect::respond(&fault, Some(reply), &[], self.settings.per_second)
                 };
-                return self.end_unaccepted(request, outcome, fault.ms);
+                return self.end_unaccepted(request, response, fault.ms);
             }
             // This fault acts only on an accepted request, so keep it for the next one.
             self.faults.undo_hit(&fault);
             request.fault = None;
         }
-        self.end_unaccepted(request, Outcome::whole(reply), 0)
+        self.end_unaccepted(request, WireResponse::whole(reply), 0)
     }
 
     /// Records a send that ends on arrival, because of a fault or a refusal.
-    fn end_unaccepted(&mut self, request: RecordedRequest, outcome: Outcome, wait_ms: u64) -> Arrival {
+    fn end_unaccepted(&mut self, request: RecordedRequest, response: WireResponse, wait_ms: u64) -> Arrival {
         self.ledger.log_request(RecordedRequest {
             outcome: if request.fault.is_some() {
                 RequestOutcome::Faulted
             } else {
                 RequestOutcome::Refused
             },
-            status: outcome.received_status(),
+            status: response.received_status(),
             ..request
         });
         Arrival {
             wait_ms,
-            next: Next::Responded(outcome),
+            next: Next::Responded(response),
         }
     }
 
     /// The second step of a send: accepts the mail as `id`, unless the request is a replay.
     ///
-    /// The mails of a batch get their ids from [`list::id_at`]. If the outcome is [`Wire::AfterRelease`], the
+    /// The mails of a batch get their ids from [`list::id_at`]. If the response is [`Wire::AfterRelease`], the
     /// idempotency key stays locked until [`Model::complete_after_release`].
-    pub fn finish(&mut self, now: Millis, ticket: Ticket, id: &str) -> Outcome {
+    pub fn finish(&mut self, now: Millis, ticket: Ticket, id: &str) -> WireResponse {
         let Some((send, work)) = self.running.remove(&ticket) else {
             // A reset has discarded this send. Close the connection; the 503 is never sent.
-            return Outcome {
+            return WireResponse {
                 reply: Reply::empty(503),
                 wire: Wire::Cut,
             };
@@ -254,7 +253,7 @@ impl Model {
         let reply = send.rate_decision.add_rate_headers(reply);
         let response = match &send.fault {
             Some(fault) => effect::respond(fault, Some(reply), &[], self.settings.per_second),
-            None => Outcome::whole(reply),
+            None => WireResponse::whole(reply),
         };
         self.ledger
             .log_outcome(send.number, outcome, response.received_status(), Some(&result));
@@ -344,7 +343,7 @@ impl Model {
         {
             return Ok((rate_decision, Work::Replay(result)));
         }
-        let mails = match call.list {
+        let mails = match call.batch {
             None => mail::check(body, self.settings.example_domains_allowed).map(|mail| MailList {
                 mails: vec![mail],
                 errors: None,

@@ -25,13 +25,13 @@ fn call<'a>(key: &'a str, body: &'a str) -> Call<'a> {
         user_agent: Some("test/1"),
         idempotency_key: Some(key),
         body: body.as_bytes(),
-        list: None,
+        batch: None,
     }
 }
 
 /// Runs both steps of a send: `arrive` responds at once or returns a ticket, with which `finish` completes the send. If
 /// a mail is accepted, it gets `id`.
-fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> Outcome {
+fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> WireResponse {
     let now = Millis::new(now_ms);
     match model.arrive(now, &call(key, body)).next {
         Next::Responded(outcome) => outcome,
@@ -39,7 +39,7 @@ fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> O
     }
 }
 
-fn send(model: &mut Model, key: &str, body: &str, id: &str) -> Outcome {
+fn send(model: &mut Model, key: &str, body: &str, id: &str) -> WireResponse {
     send_at(model, 0, key, body, id)
 }
 
@@ -51,7 +51,7 @@ fn start_send(model: &mut Model, key: &str, body: &str) -> (Ticket, bool) {
     }
 }
 
-fn error_name(outcome: &Outcome) -> String {
+fn error_name(outcome: &WireResponse) -> String {
     let body: Value = serde_json::from_str(&outcome.reply.body).unwrap();
     body["name"].as_str().unwrap().to_owned()
 }

@@ -107,9 +107,12 @@ fn send(provider: &Provider, to: &str) {
     provider.control("POST", "/_/clock", &json!({ "advanceMs": FIRST_WAIT_MS }));
 }
 
-/// Waits until the event counters (`news` in `/_/state`) have these values.
-fn wait_for_event_counts(provider: &Provider, sent: u64, refused: u64, given_up: u64, waiting: u64) {
-    let wanted = json!({ "sent": sent, "refused": refused, "givenUp": given_up, "waiting": waiting });
+/// Waits until the event counters (`news` in `/_/state`) have these values, and the others are 0.
+fn wait_for_event_counts(provider: &Provider, counts: &[(&str, u64)]) {
+    let mut wanted = json!({ "sent": 0, "refused": 0, "givenUp": 0, "waiting": 0 });
+    for &(name, count) in counts {
+        wanted[name] = json!(count);
+    }
     provider.until("/_/state", |state| state["news"] == wanted);
 }
 
@@ -122,7 +125,7 @@ fn an_accepted_mail_gets_its_events_automatically() {
     assert_eq!(events.each_ref().map(Event::kind), ["email.sent", "email.bounced"]);
     assert!(events.iter().all(Event::is_signed));
     assert_ne!(events[0].id, events[1].id);
-    wait_for_event_counts(&provider, 2, 0, 0, 0);
+    wait_for_event_counts(&provider, &[("sent", 2)]);
 }
 
 #[test]
@@ -145,7 +148,7 @@ fn repeated_and_refused_requests_cause_no_events() {
         [hook.next(200).kind(), hook.next(200).kind()],
         ["email.sent", "email.delivered"]
     );
-    wait_for_event_counts(&provider, 2, 0, 0, 0);
+    wait_for_event_counts(&provider, &[("sent", 2)]);
 }
 
 #[test]
@@ -154,7 +157,7 @@ fn no_events_are_posted_without_auto() {
     let provider = Provider::start();
     provider.control("POST", "/_/webhook", &json!({ "url": hook.url, "secret": SECRET }));
     send(&provider, "ada@acme.test");
-    wait_for_event_counts(&provider, 0, 0, 0, 0);
+    wait_for_event_counts(&provider, &[]);
     assert!(hook.arrived.try_recv().is_err());
 }
 
@@ -165,12 +168,12 @@ fn an_event_without_a_2xx_response_is_retried_unchanged() {
     send(&provider, "ada@acme.test");
     let first = hook.next(500);
     assert_eq!(hook.next(204).kind(), "email.delivered");
-    wait_for_event_counts(&provider, 1, 1, 0, 1);
+    wait_for_event_counts(&provider, &[("sent", 1), ("refused", 1), ("waiting", 1)]);
     provider.control("POST", "/_/clock", &json!({ "advanceMs": RETRY_WAITS_MS[0] }));
     let again = hook.next(200);
     assert_eq!((&again.id, &again.body), (&first.id, &first.body));
     assert!(first.is_signed() && again.is_signed());
-    wait_for_event_counts(&provider, 2, 1, 0, 0);
+    wait_for_event_counts(&provider, &[("sent", 2), ("refused", 1)]);
 }
 
 #[test]
@@ -181,11 +184,11 @@ fn events_for_an_unreachable_receiver_are_finally_dropped() {
     send(&provider, "ada@acme.test");
     let mut refused = 2;
     for wait_ms in RETRY_WAITS_MS {
-        wait_for_event_counts(&provider, 0, refused, 0, 2);
+        wait_for_event_counts(&provider, &[("refused", refused), ("waiting", 2)]);
         provider.control("POST", "/_/clock", &json!({ "advanceMs": wait_ms }));
         refused += 2;
     }
-    wait_for_event_counts(&provider, 0, refused, 2, 0);
+    wait_for_event_counts(&provider, &[("refused", refused), ("givenUp", 2)]);
 }
 
 #[test]

@@ -208,27 +208,28 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
 fn read_family(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
     let has_prefix = table.get("prefix").is_some();
     // The Resend-compatible API (`/emails`) has a built-in family, whose settings `[family.emails]` without a `key`
-    // overrides. That family allows batches and attachments by default. It has no key fields, which `check` would
-    // refuse, so a dummy field is added here and removed afterwards.
+    // overrides. That family has no key fields, and allows batches and attachments by default.
     let is_built_in = name == "emails" && table.get("key").is_none();
     if is_built_in && let Some(table) = table.as_table_mut() {
-        table.insert("key".to_owned(), vec!["none"].into());
+        table.insert("key".to_owned(), toml::Value::Array(Vec::new()));
         for setting in ["batch", "attachments"] {
             table.entry(setting).or_insert(true.into());
         }
     }
     let mut family: FileFamily = table.try_into().map_err(|error| error.to_string())?;
+    check_name(name)?;
     if !has_prefix {
-        family.prefix = prefix_of(name);
+        family.prefix = if is_built_in { "em".to_owned() } else { prefix_of(name) };
+    } else if !is_prefix(&family.prefix) {
+        return Err(format!(
+            "prefix must be {PREFIX_CHARS_MIN} to {PREFIX_CHARS_MAX} lower-case letters"
+        ));
     }
-    check(name, &family)?;
-    if is_built_in {
-        family.key.clear();
-        if !has_prefix {
-            // The built-in prefix is shorter than `check` allows, so it is set afterwards.
-            "em".clone_into(&mut family.prefix);
-        }
+    check_template_settings(&family)?;
+    if !is_built_in {
+        check_key(&family.key)?;
     }
+    check_sending_rules(&family)?;
     match others.iter().find(|(_, known)| known.prefix == family.prefix) {
         Some((other, _)) => Err(format!(
             "prefix {:?} is already taken by family {other:?}",
@@ -251,19 +252,17 @@ fn prefix_of(name: &str) -> String {
     letters.take(4).chain(hashed.take(4)).collect()
 }
 
-/// Validates one family, and returns the first broken rule as the error.
-fn check(name: &str, family: &FileFamily) -> Result<(), String> {
+fn check_name(name: &str) -> Result<(), String> {
     if !is_snake_case(name) {
         return Err(format!(
             "the name must be snake_case: a lower-case letter, then lower-case letters, digits and single \
              underscores, at most {NAME_CHARS_MAX} characters"
         ));
     }
-    if !is_prefix(&family.prefix) {
-        return Err(format!(
-            "prefix must be {PREFIX_CHARS_MIN} to {PREFIX_CHARS_MAX} lower-case letters"
-        ));
-    }
+    Ok(())
+}
+
+fn check_template_settings(family: &FileFamily) -> Result<(), String> {
     if family.template.as_deref().is_some_and(|folder| !is_folder(folder)) {
         return Err("template must be a folder below templates/, of letters, digits, _ and -".to_owned());
     }
@@ -273,20 +272,28 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
                 .to_owned(),
         );
     }
-    if family.key.is_empty() || family.key.len() > KEY_FIELDS_MAX {
+    Ok(())
+}
+
+fn check_key(key: &[String]) -> Result<(), String> {
+    if key.is_empty() || key.len() > KEY_FIELDS_MAX {
         return Err(format!("key must name 1 to {KEY_FIELDS_MAX} fields"));
     }
-    for (position, field) in family.key.iter().enumerate() {
+    for (position, field) in key.iter().enumerate() {
         if !is_camel_case(field) {
             return Err(format!(
                 "key field {field:?} must be camelCase: a lower-case letter, then letters and digits, at most \
                  {KEY_FIELD_CHARS_MAX} characters"
             ));
         }
-        if family.key.iter().take(position).any(|earlier| earlier == field) {
+        if key.iter().take(position).any(|earlier| earlier == field) {
             return Err(format!("key names the field {field:?} twice"));
         }
     }
+    Ok(())
+}
+
+fn check_sending_rules(family: &FileFamily) -> Result<(), String> {
     if !(1..=RETRY_LIMIT_MAX).contains(&family.retry_limit) {
         return Err(format!("retry_limit must be 1 to {RETRY_LIMIT_MAX}"));
     }

@@ -1,5 +1,4 @@
-//! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
-//! file names in `extends`, `include` and `import`.
+//! The part of the build-time template analysis that handles calls of macros, methods and functions.
 //!
 //! Whether a macro's argument is required, and which type it must have, depends on the macro's body. So the body is
 //! analysed anew at each call:
@@ -9,16 +8,16 @@
 //! {{ button(offer.page) }}
 //! ```
 //!
-//! Passing `offer.page` requires nothing yet (`Use::Forwarded`), and allows every type (`Kind::Tested`). But in the
-//! body, `url` refers to `offer.page`, which thereby becomes a required link.
+//! Passing `offer.page` demands nothing of it yet (`Use::Forwarded`, `Kind::Tested`). But in the body, `url` refers to
+//! `offer.page`, which thereby becomes a required link. A value that cannot be traced into a body gets `Kind::Any`:
+//! every type is allowed as well, but the value may be printed.
 
 use std::mem::replace;
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Call, CallArg, Expr, Macro};
-use serde_json::json;
 
-use super::expressions::{Use, items_of, literal_text, name_of, value_of};
+use super::expressions::{Use, name_of, value_of};
 use super::{Referent, Scope, Usage};
 use crate::Callable;
 use crate::rewrite::{Edit, Rank};
@@ -28,40 +27,47 @@ impl<'a> Usage<'a, '_> {
     /// Analyses a call, reports an unknown callee, and returns what the result refers to.
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();
-        let callee = if let Expr::GetAttr(method) = &call.expr {
-            // `self.title()` prints the template's own version (number 0) of the block `title`.
-            if name_of(&method.expr) == Some("self") {
-                if !self.blocks.contains_key(method.name) {
-                    self.report_error(span, &format!("there is no block {}. Correct its name.", method.name));
-                }
-                self.visit_printed_block(method.name, 0);
-                return Referent::Computed;
+        match &call.expr {
+            // `self.title()` prints the block `title`.
+            Expr::GetAttr(member) if name_of(&member.expr) == Some("self") => self.call_block(member.name, span),
+            Expr::GetAttr(member) => {
+                let receiver = self.resolve(&member.expr, Use::Required, Kind::Tested);
+                let Referent::Module(module) = receiver else {
+                    return self.method(&receiver, member.name, call, span);
+                };
+                let imported = self.look_up_export(module, member.name, span);
+                self.call_value(imported, &call.args);
             }
-            match self.resolve(&method.expr, Use::Required, Kind::Tested) {
-                Referent::Module(module) => self.look_up_export(module, method.name, span),
-                receiver => return self.method(&receiver, method.name, call, span),
+            Expr::Var(name) if self.look_up(name.id).is_none() => {
+                self.built_in_function(name.id, span);
+                self.visit_arguments(&call.args, Use::Forwarded);
             }
-        } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
-            self.built_in_function(name, span);
-            Referent::Computed
-        } else {
-            self.resolve(&call.expr, Use::Required, Kind::Tested)
-        };
-        if let Referent::Macro(file, definition) = callee {
-            self.call_macro(file, definition, &call.args);
-        } else {
-            for argument in &call.args {
-                self.visit_expression(value_of(argument), Use::Forwarded, Kind::Any);
+            expression => {
+                let callee = self.resolve(expression, Use::Required, Kind::Tested);
+                self.call_value(callee, &call.args);
             }
         }
         Referent::Computed
     }
 
+    fn call_value(&mut self, callee: Referent<'a>, arguments: &'a [CallArg<'a>]) {
+        match callee {
+            Referent::Macro(file, definition) => self.call_macro(file, definition, arguments),
+            _ => self.visit_arguments(arguments, Use::Forwarded),
+        }
+    }
+
+    /// Analyses the arguments of a callee whose body cannot be analysed, and which may do anything with them.
+    fn visit_arguments(&mut self, arguments: &'a [CallArg<'a>], usage: Use) {
+        for argument in arguments {
+            self.visit_expression(value_of(argument), usage, Kind::Any);
+        }
+    }
+
     /// Analyses the call of a name that the template has not defined.
     fn built_in_function(&mut self, name: &str, span: Span) {
-        match (name, self.block) {
-            // `super()` prints the layout's version of the current block.
-            ("super", Some((block, version))) => self.visit_printed_block(block, version + 1),
+        match (name, self.current_block) {
+            ("super", Some(block)) => self.visit_overridden_block(block),
             // Jinja itself provides `caller()`, which prints the body of a `{% call %}` block.
             ("caller", _) => {}
             // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
@@ -90,19 +96,35 @@ impl<'a> Usage<'a, '_> {
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
         let kind = if is_of_map { Kind::Map } else { Kind::Any };
         self.record_use(receiver, Use::Required, kind);
-        let (usage, result) = match name {
+        if name == "get" {
             // The arguments and the result of `get` may be missing.
-            "get" => (Use::Forwarded, Referent::UntracedData),
-            _ => (Use::Required, Referent::Computed),
-        };
-        for argument in &call.args {
-            self.visit_expression(value_of(argument), usage, Kind::Any);
+            self.visit_arguments(&call.args, Use::Forwarded);
+            return Referent::UntracedData;
         }
-        result
+        self.visit_arguments(&call.args, Use::Required);
+        Referent::Computed
     }
 
     /// Analyses a macro's body with its parameters bound to the arguments of this call.
     fn call_macro(&mut self, file: &'a str, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) {
+        let scope = self.bind_arguments(definition, arguments);
+        // An imported macro sees the top-level names of its own file. Any other macro sees the current scopes.
+        let macro_scopes = match self.modules.get(file) {
+            Some(top_level) => vec![top_level.clone()],
+            None => self.scopes.clone(),
+        };
+        let outer = replace(&mut self.scopes, macro_scopes);
+        self.enter(file, Some(definition.name), |walk| {
+            for default in &definition.defaults {
+                walk.visit_expression(default, Use::Optional, Kind::Any);
+            }
+            walk.visit_body(scope, &definition.body);
+        });
+        self.scopes = outer;
+    }
+
+    /// Returns the scope of a macro's body, in which each parameter refers to its argument.
+    fn bind_arguments(&mut self, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) -> Scope<'a> {
         let names: Vec<&str> = definition.args.iter().filter_map(name_of).collect();
         let first_default = names.len().saturating_sub(definition.defaults.len());
         let mut scope: Scope<'a> = names
@@ -127,65 +149,6 @@ impl<'a> Usage<'a, '_> {
                 scope.insert(name, referent);
             }
         }
-        // An imported macro sees the top-level names of its own file. Any other macro sees the current scopes.
-        let macro_scopes = match self.modules.get(file) {
-            Some(top_level) => vec![top_level.clone()],
-            None => self.scopes.clone(),
-        };
-        let outer = replace(&mut self.scopes, macro_scopes);
-        self.enter(file, definition.name, |walk| {
-            for default in &definition.defaults {
-                walk.visit_expression(default, Use::Optional, Kind::Any);
-            }
-            walk.visit_body(scope, &definition.body);
-        });
-        self.scopes = outer;
-    }
-
-    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole
-    /// path.
-    pub(super) fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
-        // Of a list of names, Jinja uses the first file that exists, so each may be missing.
-        if let Some(names) = items_of(name) {
-            return names.iter().flat_map(|name| self.files_named(name, true)).collect();
-        }
-        if let Expr::IfExpr(choice) = name {
-            self.visit_condition(&choice.test_expr);
-            let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
-            return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
-        }
-        let (Expr::Const(_), Some(written)) = (name, literal_text(name)) else {
-            return self.candidate_files(name);
-        };
-        let (span, found) = (name.span(), self.files.resolve(&written, self.file));
-        match found {
-            Some(file) => self.edit(
-                Edit::insert(span.start_offset as usize, Rank::First, json!(file).to_string())
-                    .replacing_until(span.end_offset as usize),
-            ),
-            None if may_be_missing => {}
-            None => self.report_error(
-                span,
-                &format!("there is no file {written:?}. Give its path from templates/."),
-            ),
-        }
-        Vec::from_iter(found)
-    }
-
-    /// The files that a computed name such as `"parts/" ~ name` may mean: all that begin with its literal prefix.
-    fn candidate_files(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
-        self.visit_expression(name, Use::Required, Kind::Printable);
-        let mut first = name;
-        while let Expr::BinOp(joined) = first {
-            first = &joined.left;
-        }
-        let prefix = literal_text(first).unwrap_or_default();
-        let is_candidate = |file: &&str| file.starts_with(&prefix) && !file.ends_with(".json");
-        // Without a prefix every file is a candidate, so skip those that do not parse: they may not be templates.
-        let readable = self
-            .parsed
-            .iter()
-            .filter(|(_, parsed)| parsed.is_ok() || !prefix.is_empty());
-        readable.map(|(file, _)| *file).filter(is_candidate).collect()
+        scope
     }
 }

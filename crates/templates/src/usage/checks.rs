@@ -1,5 +1,14 @@
-//! Inserts a checking filter after a value in a template's source. When rendering fails, the Worker uses the filter's
-//! argument to report which value of the data was missing or invalid (`sealpost::render::blame`).
+//! Collects the *checks* to insert into a template's source. A check is a filter behind a value, which validates the
+//! value when a mail is rendered. From the filter's argument, the Worker finds out which value of the mail's data was
+//! missing or invalid (`sealpost::render::blame`).
+//!
+//! For example, `price * 2` becomes `price|_number("price #120 cents") * 2`:
+//!
+//! - `price` is the value's name in the template.
+//! - `#` is the sign of the expected type, and `120` is the check's byte offset in the file.
+//! - `cents` is the value's name in the data, as after `{% set price = order.cents %}`.
+
+use std::collections::BTreeMap;
 
 use minijinja::machinery::ast::Expr;
 
@@ -8,57 +17,62 @@ use super::{Referent, Usage};
 use crate::rewrite::{Edit, Rank};
 use crate::shape::{ITEM, Kind};
 
-impl<'a> Usage<'a, '_> {
-    /// Inserts a filter such as `|_needed("price #120 cents")` after `value`. In this example:
-    ///
-    /// - `price` is the value's name in the template.
-    /// - `#` is the expected type, and `120` is the check's byte offset in the file.
-    /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
-    ///   arguments.
-    ///
-    /// `after` is written behind the filter. It is empty, or `)` if the caller has put a `(` before the value.
-    pub(super) fn insert_check(
-        &mut self,
-        filter: &str,
-        value: &Expr<'_>,
-        referent: &Referent<'a>,
-        kind: Kind,
-        after: &str,
-    ) {
-        // `#` is a number, `$` a number or numeric string, and `?` any type. `!` leaves the type check to the filter
-        // that formats the value.
-        let sign = match kind {
-            Kind::Number | Kind::Summand => '#',
-            Kind::Amount => '$',
-            Kind::Time | Kind::Currency | Kind::Link => '!',
-            _ => '?',
-        };
-        let (at, dotted_name) = (value.span().end_offset as usize, dotted_name(value));
-        // The inserted text is `head`, then the names in the data, then `tail`, which closes the filter's call.
-        let (head, tail) = (format!("|{filter}(\"{dotted_name} {sign}{at}"), format!("\"){after}"));
-        let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
-        // `edits` is sorted by offset and then by rank. These two empty edits are never applied: they are only the
-        // bounds of the range that holds all insertions of rank `First` at this offset.
-        let checks_at_offset = Edit::insert(at, Rank::First, "")..Edit::insert(at, Rank::Closing, "");
-        // A macro's body is analysed once per call, so the value may have a check already. Remove that check and cut
-        // off its `tail`, so that this call can append a name: `price #120 cents` becomes `price #120 cents total`.
-        let existing = edits
-            .extract_if(checks_at_offset, |edit| edit.text.starts_with(&head))
-            .next();
-        let mut text = existing
-            .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
-            .unwrap_or(head);
-        // `referent` says where the value comes from. If that is a known path in the mail's data, append the path's
-        // last name (`ITEM` for a list item), unless it is already listed or has characters that would break the
-        // argument.
-        if let Referent::Data(path) = referent
-            && let Some(name) = path.last()
-            && (name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_'))
-            && !text.split(['"', '.', ' ']).any(|existing| existing == name)
-        {
-            text = format!("{text} {name}");
+/// A file's checks, each with its value's names in the data. In a macro, every call can add another name.
+pub(crate) type Checks = BTreeMap<Check, Vec<String>>;
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Check {
+    offset: usize,
+    filter: &'static str,
+    name_in_template: String,
+    type_sign: char,
+    /// Text to insert directly behind the filter, such as `)`.
+    pub(super) suffix: &'static str,
+}
+
+impl Check {
+    pub(super) fn new(filter: &'static str, value: &Expr<'_>, kind: Kind) -> Self {
+        Self {
+            offset: value.span().end_offset as usize,
+            filter,
+            name_in_template: dotted_name(value),
+            type_sign: match kind {
+                Kind::Number | Kind::Summand => '#',
+                // A number or a numeric string.
+                Kind::Amount => '$',
+                // The filter that formats the value also validates it.
+                Kind::Time | Kind::Currency | Kind::Link => '!',
+                _ => '?',
+            },
+            suffix: "",
         }
-        edits.insert(Edit::insert(at, Rank::First, text + &tail));
+    }
+
+    pub(crate) fn to_edit(&self, names_in_data: &[String]) -> Edit {
+        let mut argument = format!("{} {}{}", self.name_in_template, self.type_sign, self.offset);
+        argument.extend(names_in_data.iter().map(|name| format!(" {name}")));
+        Edit::insert(
+            self.offset,
+            Rank::First,
+            format!("|{}(\"{argument}\"){}", self.filter, self.suffix),
+        )
+    }
+}
+
+impl Usage<'_, '_> {
+    /// Adds a check to the current file, unless it is there already, and notes the value's name in the data.
+    pub(super) fn add_check(&mut self, check: Check, value: &Referent<'_>) {
+        let checks = self.findings.checks.entry(self.file.to_owned()).or_default();
+        let names_in_data = checks.entry(check.clone()).or_default();
+        if let Referent::Data(path) = value
+            && let Some(name) = path.last()
+        {
+            let is_listed = names_in_data.contains(name) || check.name_in_template.split('.').any(|step| step == name);
+            let is_safe_in_argument = name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_');
+            if is_safe_in_argument && !is_listed {
+                names_in_data.push(name.clone());
+            }
+        }
     }
 }
 

@@ -17,6 +17,7 @@
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
 
+use super::checks::Check;
 use super::{Needs, Referent, Usage};
 use crate::Callable;
 use crate::shape::{ITEM, Kind};
@@ -60,19 +61,12 @@ impl<'a> Usage<'a, '_> {
         self.record_use(&referent, usage, kind);
         // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
-        // A required value fails if it is missing. An optional one fails only by having the wrong type, and every type
-        // can be tested or printed.
-        let may_fail = usage.is_required() || !matches!(kind, Kind::Tested | Kind::Printable);
-        if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::UntracedData) {
-            // The Worker defines these filters. `_seen` rejects nothing, and only records the value for error reports.
-            let filter = match (usage, kind) {
-                (Use::Optional | Use::Forwarded, _) => "_seen",
-                (Use::Looped, _) => "_looped",
-                (Use::MoneyOperand, _) | (_, Kind::Number) => "_number",
-                _ => "_needed",
-            };
-            // This writes `expression|filter(…)`, with no further text after it.
-            self.insert_check(filter, expression, &referent, kind, "");
+        let is_data = matches!(referent, Referent::Data(_) | Referent::UntracedData);
+        if is_data
+            && !is_checked_within
+            && let Some(filter) = checking_filter(usage, kind)
+        {
+            self.add_check(Check::new(filter, expression, kind), &referent);
         }
         referent
     }
@@ -221,6 +215,19 @@ impl<'a> Usage<'a, '_> {
             Referent::Loop | Referent::Macro(..) | Referent::MissingImport(..) => Referent::Computed,
             Referent::UntracedData | Referent::Computed => Referent::UntracedData,
         }
+    }
+}
+
+/// Returns the Worker's filter that checks a value for this use, or `None` if the use cannot fail.
+fn checking_filter(usage: Use, kind: Kind) -> Option<&'static str> {
+    match (usage, kind) {
+        // The value may be missing, and every type can be tested or printed.
+        (Use::Optional | Use::Forwarded, Kind::Tested | Kind::Printable) => None,
+        // `_seen` rejects nothing. It records the value, in case its type makes the expression fail.
+        (Use::Optional | Use::Forwarded, _) => Some("_seen"),
+        (Use::Looped, _) => Some("_looped"),
+        (Use::MoneyOperand, _) | (Use::Required, Kind::Number) => Some("_number"),
+        (Use::Required, _) => Some("_needed"),
     }
 }
 

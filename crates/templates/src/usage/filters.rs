@@ -9,7 +9,7 @@ use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter, Spanned};
 use super::expressions::{Use, value_of};
 use super::{Referent, Usage};
 use crate::Callable;
-use crate::languages::{DESCRIPTION_PLACEHOLDER, Plural};
+use crate::languages::Plural;
 use crate::shape::{ITEM, Kind, Path};
 
 fn input_kind_of(filter: &str) -> Kind {
@@ -30,31 +30,51 @@ fn input_kind_of(filter: &str) -> Kind {
 }
 
 impl<'a> Usage<'a, '_> {
-    /// Analyses a filter's input and arguments. `usage` and `kind` describe how the filter's result is used.
+    /// Analyses `input|name(arguments)`. `usage` and `kind` describe how the filter's result is used.
     pub(super) fn filter(&mut self, filter: &'a Spanned<Filter<'a>>, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
             let hint = "Correct its name, or have the app send the formatted value";
             self.report_error(filter.span(), &format!("there is no filter {name}. {hint}."));
         }
-        if matches!(name, "default" | "d") {
-            // In `a|default(b)`, neither is required: `a` may be missing, and `b` is used only then.
-            if let Some(value) = &filter.expr {
-                self.visit_optional(value, usage, kind);
-            }
-            for substitute in &filter.args {
-                self.visit_alternative(value_of(substitute), usage, kind);
-            }
-            return Referent::Computed;
+        match name {
+            "default" | "d" => self.default_filter(filter, usage, kind),
+            "refuse" => self.refuse_filter(filter),
+            // These accept a missing input: `tojson` prints null, and `bool` returns false.
+            "tojson" | "bool" => drop(self.filter_operands(filter, Use::Optional)),
+            _ => match (name, self.filter_operands(filter, usage.for_operands())) {
+                // These pick a part of their input.
+                ("first" | "last" | "min" | "max" | "attr", _) => return Referent::UntracedData,
+                ("sum" | "join", Referent::Data(list)) => self.record_aggregated_items(filter, list),
+                ("plural", _) => self.record_plural(filter),
+                _ => {}
+            },
         }
+        Referent::Computed
+    }
+
+    /// In `a|default(b)`, neither is required: `a` may be missing, and `b` is used only then.
+    fn default_filter(&mut self, filter: &'a Filter<'a>, usage: Use, kind: Kind) {
+        if let Some(value) = &filter.expr {
+            self.visit_optional(value, usage, kind);
+        }
+        for substitute in &filter.args {
+            self.visit_alternative(value_of(substitute), usage, kind);
+        }
+    }
+
+    /// A template puts `value|refuse` in the branch for unexpected values, where it rejects the mail.
+    fn refuse_filter(&mut self, filter: &'a Filter<'a>) {
+        // The filter itself rejects a missing value. So the value is required, but needs no check for its presence.
+        let value = self.filter_operands(filter, Use::Optional);
+        self.record_use(&value, Use::Required, Kind::Choice);
+        self.needs.refuses = true;
+    }
+
+    /// Analyses a filter's input and arguments, and returns what the input refers to.
+    fn filter_operands(&mut self, filter: &'a Filter<'a>, operand_use: Use) -> Referent<'a> {
+        let name = filter.name;
         let input_kind = input_kind_of(name);
-        // These filters handle a missing input themselves, so it needs no check before them: `tojson` prints null,
-        // `bool` returns false, and `refuse` rejects the mail.
-        let operand_use = if matches!(name, "tojson" | "bool" | "refuse") {
-            Use::Optional
-        } else {
-            usage.for_operands()
-        };
         let value = match &filter.expr {
             // In `(a + b)|money`, both must be numbers, because `+` would concatenate numeric strings.
             Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
@@ -64,20 +84,7 @@ impl<'a> Usage<'a, '_> {
             None => Referent::Computed,
         };
         self.filter_arguments(filter, operand_use);
-        match (name, value) {
-            // These pick a part of their input.
-            ("first" | "last" | "min" | "max" | "attr", _) => return Referent::UntracedData,
-            ("sum" | "join", Referent::Data(list)) => self.record_aggregated_items(filter, list),
-            ("plural", _) => self.record_plural(filter),
-            // A template puts `value|refuse` in the branch for unexpected values, where it rejects the mail. A missing
-            // value would end up there too, so the value is required.
-            ("refuse", value) => {
-                self.record_use(&value, Use::Required, input_kind);
-                self.needs.refuses = true;
-            }
-            _ => {}
-        }
-        Referent::Computed
+        value
     }
 
     fn filter_arguments(&mut self, Filter { name, args, .. }: &'a Filter<'a>, usage: Use) {
@@ -97,7 +104,7 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
-    /// Records the supplied forms (`one=`, `other=`), and prepares a warning in case the language needs more.
+    /// Records the supplied forms (`one=`, `other=`), for a warning in case the language needs more.
     fn record_plural(&mut self, filter: &Spanned<Filter<'_>>) {
         let mut forms = Vec::new();
         for argument in &filter.args {
@@ -105,8 +112,8 @@ impl<'a> Usage<'a, '_> {
             let CallArg::Kwarg(form, _) = argument else { return };
             forms.push(form.to_string());
         }
-        let warning = self.describe(self.file, filter.span(), DESCRIPTION_PLACEHOLDER);
-        self.features.plurals.push(Plural { warning, forms });
+        let location = self.locate(self.file, filter.span());
+        self.features.plurals.push(Plural { location, forms });
     }
 
     /// Records what `sum` or `join` expects of the list at `path`. `items|sum(attribute="price")` requires each item to
@@ -125,6 +132,7 @@ impl<'a> Usage<'a, '_> {
         }
         self.shape.require(&path, item_depth);
         let kind = if is_sum { Kind::Number } else { Kind::Printable };
+        // The list may be empty, so the mail as a whole does not require this path.
         self.record_use(&Referent::Data(path), Use::Optional, kind);
     }
 }

@@ -23,6 +23,8 @@ mod calls;
 mod checks;
 mod expressions;
 mod filters;
+mod imports;
+mod layouts;
 mod operators;
 mod statements;
 
@@ -30,14 +32,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{replace, take};
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{Block, Expr, Macro, Spanned, Stmt};
+use minijinja::machinery::ast::{Expr, Macro, Stmt};
 
+use crate::Callable;
 use crate::files::{Files, Parsed};
 use crate::languages::LanguageFeatures;
+use crate::mistake::Location;
 use crate::rewrite::Edit;
 use crate::shape::{Kind, Path, Shape};
-use crate::{Callable, mistake};
+use checks::Checks;
 use expressions::Use;
+use layouts::{BlockVersion, Inheritance};
 
 /// How deep files and macros are followed into each other. The Worker has a limit of its own.
 const DEPTH_MAX: usize = 32;
@@ -87,10 +92,11 @@ impl Needs {
     }
 }
 
-/// The source edits (by file), errors and warnings collected from all templates of a project.
+/// The source edits and checks (by file), errors and warnings collected from all templates of a project.
 #[derive(Default)]
 pub(crate) struct Findings {
     pub(crate) edits: BTreeMap<String, BTreeSet<Edit>>,
+    pub(crate) checks: BTreeMap<String, Checks>,
     pub(crate) mistakes: BTreeSet<String>,
     pub(crate) warnings: BTreeSet<String>,
 }
@@ -127,17 +133,10 @@ pub(crate) struct Usage<'a, 'f> {
     needs: Needs,
     /// Whether a `break` or `continue` may skip the current statement.
     may_be_skipped: bool,
-    /// The stack of (file, macro) being analysed, to stop recursion. The macro is empty at a file's top level.
-    visit_stack: Vec<(&'a str, &'a str)>,
-
-    // Inheritance: a file that `extends` a layout replaces the layout's blocks with its own versions.
-    /// Each block's versions with their files, from the template's own to that of the outermost layout.
-    blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Spanned<Block<'a>>)>>,
-    printed_blocks: BTreeSet<&'a str>,
-    /// The current block's name, and the index of its version in `blocks`.
-    block: Option<(&'a str, usize)>,
-    /// The layouts that the current file extends: none before its `extends`, and several if the data chooses one.
-    layouts: Vec<&'a str>,
+    /// The files being analysed, each with the macro or block in it, if any. This stops recursion.
+    visit_stack: Vec<(&'a str, Option<&'a str>)>,
+    inheritance: Inheritance<'a>,
+    current_block: Option<BlockVersion<'a>>,
 }
 
 impl<'a, 'f> Usage<'a, 'f> {
@@ -164,10 +163,8 @@ impl<'a, 'f> Usage<'a, 'f> {
             needs: Needs::default(),
             may_be_skipped: false,
             visit_stack: Vec::new(),
-            blocks: BTreeMap::new(),
-            printed_blocks: BTreeSet::new(),
-            block: None,
-            layouts: Vec::new(),
+            inheritance: Inheritance::default(),
+            current_block: None,
         }
     }
 
@@ -192,24 +189,14 @@ impl<'a, 'f> Usage<'a, 'f> {
 
     /// Analyses a file and its layouts with a fresh set of blocks, and warns of blocks that no layout prints.
     fn include(&mut self, name: &'a str) {
-        let outer = (
-            take(&mut self.blocks),
-            take(&mut self.printed_blocks),
-            take(&mut self.layouts),
-        );
+        let outer = take(&mut self.inheritance);
         let mistakes_before = self.findings.mistakes.len();
         self.visit_file(name);
-        for (name, versions) in take(&mut self.blocks) {
-            // Warn only of a block that no layout defines, and only if there was no error that could explain it.
-            if let [(file, block)] = versions.as_slice()
-                && !self.printed_blocks.contains(name)
-                && self.findings.mistakes.len() == mistakes_before
-            {
-                let what = format!("the layout has no block {name:?}, so this is never printed. Correct its name.");
-                self.findings.warnings.insert(self.describe(file, block.span(), &what));
-            }
+        // An error could be the reason why a block is not printed.
+        if self.findings.mistakes.len() == mistakes_before {
+            self.warn_of_unprinted_blocks();
         }
-        (self.blocks, self.printed_blocks, self.layouts) = outer;
+        self.inheritance = outer;
     }
 
     /// Analyses a file's translation for the current language, and then the layouts that it extends.
@@ -226,18 +213,10 @@ impl<'a, 'f> Usage<'a, 'f> {
         if self.files.is_translation(file) {
             self.features.translations.push(file.to_owned());
         }
-        self.enter(file, "", |usage| {
-            usage.collect_blocks(statements);
-            usage.statements(statements);
-            let layouts = take(&mut usage.layouts);
-            // If the data chooses among several layouts, none of their values is certain to be required.
-            let has_choice = layouts.len() > 1;
-            for layout in layouts {
-                let needs = usage.visit_branch(|usage| usage.visit_file(layout));
-                if !has_choice {
-                    usage.add_needs(needs);
-                }
-            }
+        self.enter(file, None, |walk| {
+            walk.collect_blocks(statements);
+            walk.statements(statements);
+            walk.visit_layouts();
         });
     }
 
@@ -248,10 +227,10 @@ impl<'a, 'f> Usage<'a, 'f> {
             .unwrap_or(name)
     }
 
-    /// Runs `walk` in a file or one of its macros, unless that would recurse or nest too deeply.
-    fn enter(&mut self, file: &'a str, name: &'a str, walk: impl FnOnce(&mut Self)) {
-        if self.visit_stack.len() < DEPTH_MAX && !self.visit_stack.contains(&(file, name)) {
-            self.visit_stack.push((file, name));
+    /// Runs `walk` in a file or one of its macros or blocks, unless that would recurse or nest too deeply.
+    fn enter(&mut self, file: &'a str, macro_or_block: Option<&'a str>, walk: impl FnOnce(&mut Self)) {
+        if self.visit_stack.len() < DEPTH_MAX && !self.visit_stack.contains(&(file, macro_or_block)) {
+            self.visit_stack.push((file, macro_or_block));
             let outer = replace(&mut self.file, file);
             walk(self);
             self.file = outer;
@@ -287,14 +266,9 @@ impl<'a, 'f> Usage<'a, 'f> {
         self.scopes.pop();
     }
 
-    /// Analyses text that is captured to be printed elsewhere, such as the body of a macro or block.
-    ///
-    /// In a file that extends a layout, text outside a block causes a warning, because it is never printed. Captured
-    /// text can be printed later, so `layouts` is emptied during the walk to prevent that warning.
-    fn visit_captured(&mut self, walk: impl FnOnce(&mut Self)) {
-        let layouts = take(&mut self.layouts);
-        walk(self);
-        self.layouts = layouts;
+    /// Analyses the body of a block or macro, in a scope of its own.
+    fn visit_body(&mut self, scope: Scope<'a>, body: &'a [Stmt<'a>]) {
+        self.with_output_captured(|walk| walk.with_scope(scope, |walk| walk.statements(body)));
     }
 
     /// Analyses code that runs only conditionally. Its required values are returned instead of being added to the
@@ -319,15 +293,12 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     fn report_error(&mut self, span: Span, what: &str) {
-        self.findings.mistakes.insert(self.describe(self.file, span, what));
+        self.findings
+            .mistakes
+            .insert(self.locate(self.file, span).describe(what));
     }
 
-    fn warn_of_lost_text(&mut self, span: Span) {
-        let what = "this file extends a layout, so text outside its blocks is never printed. Move it into a block.";
-        self.findings.warnings.insert(self.describe(self.file, span, what));
-    }
-
-    fn describe(&self, file: &str, span: Span, what: &str) -> String {
-        mistake::at(file, self.files.text(file), span.start_offset as usize, what)
+    fn locate(&self, file: &str, span: Span) -> Location {
+        Location::new(file, self.files.text(file), span.start_offset as usize)
     }
 }

@@ -6,6 +6,8 @@
 
 use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
 
+use super::checks::Check;
+use super::expressions::Use::{Optional, Required};
 use super::expressions::{Use, items_of, literal_text};
 use super::{Referent, Usage};
 use crate::rewrite::{Edit, Rank};
@@ -16,10 +18,10 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn slice(&mut self, slice: &'a Slice<'a>, usage: Use) -> Referent<'a> {
         let whole = match start_of_path(&slice.expr) {
             // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
-            Some(start) if usage != Use::Optional => {
+            Some(start) if usage != Optional => {
                 self.edit(Edit::insert(start, Rank::Opening, "("));
                 self.edit(Edit::insert(slice.expr.span().end_offset as usize, Rank::Closing, ")"));
-                self.visit_expression(&slice.expr, Use::Required, Kind::Any)
+                self.visit_expression(&slice.expr, Required, Kind::Any)
             }
             _ => self.resolve(&slice.expr, usage, Kind::Any),
         };
@@ -32,11 +34,13 @@ impl<'a> Usage<'a, '_> {
     /// Analyses `-operand`.
     pub(super) fn negation(&mut self, operand: &'a Expr<'a>, usage: Use) {
         let number = self.resolve(operand, usage, Kind::Number);
-        self.record_use(&number, Use::Required, Kind::Number);
+        self.record_use(&number, Required, Kind::Number);
         // `-a|check` would negate before checking, so write `-(a|check)`.
         if let Some(start) = start_of_path(operand) {
             self.edit(Edit::insert(start, Rank::Opening, "("));
-            self.insert_check("_seen", operand, &number, Kind::Number, ")");
+            let mut check = Check::new("_seen", operand, Kind::Number);
+            check.suffix = ")";
+            self.add_check(check, &number);
         }
     }
 
@@ -48,63 +52,69 @@ impl<'a> Usage<'a, '_> {
         kind: Kind,
     ) -> Referent<'a> {
         let (left, right) = (&operation.left, &operation.right);
-        let ([left_use, right_use], kind) = match operation.op {
-            // The short-circuiting `or` and `and`. The left side may be missing.
-            BinOpKind::ScOr | BinOpKind::ScAnd => {
-                let is_or = matches!(operation.op, BinOpKind::ScOr);
-                self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
-                // The right side may not be evaluated, so its required values are discarded.
+        let mut visit_operands = |left_use, right_use, kind| {
+            self.visit_expression(left, left_use, kind);
+            self.visit_expression(right, right_use, kind);
+        };
+        match operation.op {
+            // In the short-circuiting `or` and `and`, the left side may be missing, and the right may not be evaluated.
+            BinOpKind::ScOr => {
+                self.visit_optional(left, usage, kind);
                 self.visit_alternative(right, usage, kind);
-                return if is_or {
-                    Referent::UntracedData
-                } else {
-                    Referent::Computed
-                };
+                // The result is one of the two sides.
+                return Referent::UntracedData;
+            }
+            BinOpKind::ScAnd => {
+                self.visit_optional(left, usage, Kind::Tested);
+                self.visit_alternative(right, usage, kind);
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
-                // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
-                for (side, other) in [(left, right), (right, left)] {
-                    if let Referent::Data(path) = self.visit_expression(side, Use::Optional, Kind::Tested) {
-                        let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
-                        self.shape
-                            .at(&path)
-                            .choices
-                            .extend(choices.iter().filter_map(literal_text));
-                    }
-                }
-                return Referent::Computed;
+                self.visit_compared(left, right);
+                self.visit_compared(right, left);
             }
             // A missing value sorts before all others. Without a `count`, `count > 0` is harmlessly false, but
             // `count < 2` would be true, so the smaller side is required.
-            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Optional], Kind::Printable),
-            BinOpKind::Gt | BinOpKind::Gte => ([Use::Optional, Use::Required], Kind::Printable),
-            // After a string literal, `%` formats values, as in `"%s of %s" % (page, pages)`.
-            BinOpKind::Rem if literal_text(left).is_some() => {
-                self.format_with_filter(operation);
-                let items = match right {
-                    Expr::Map(_) => None,
-                    _ => items_of(right),
-                };
-                for item in items.unwrap_or(core::slice::from_ref(right)) {
-                    self.visit_expression(item, usage.for_operands(), Kind::Printable);
-                }
-                return Referent::Computed;
-            }
-            BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
+            BinOpKind::Lt | BinOpKind::Lte => visit_operands(Required, Optional, Kind::Printable),
+            BinOpKind::Gt | BinOpKind::Gte => visit_operands(Optional, Required, Kind::Printable),
+            BinOpKind::Concat => visit_operands(usage.for_operands(), usage.for_operands(), Kind::Printable),
             // `+` joins texts as well as adding numbers, so its operands' type depends on the context.
-            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Any),
-            BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
-            BinOpKind::Add => ([Use::Required; 2], Kind::Summand),
+            BinOpKind::Add if has_text(left) || has_text(right) => visit_operands(Required, Required, Kind::Any),
+            BinOpKind::Add if usage == Use::MoneyOperand => visit_operands(usage, usage, Kind::Summand),
+            BinOpKind::Add => visit_operands(Required, Required, Kind::Summand),
+            BinOpKind::Rem if literal_text(left).is_some() => self.string_formatting(operation, usage),
             BinOpKind::Sub
             | BinOpKind::Mul
             | BinOpKind::Div
             | BinOpKind::FloorDiv
             | BinOpKind::Rem
-            | BinOpKind::Pow => ([Use::Required; 2], Kind::Number),
-        };
-        self.visit_expression(left, left_use, kind);
-        self.visit_expression(right, right_use, kind);
+            | BinOpKind::Pow => visit_operands(Required, Required, Kind::Number),
+        }
         Referent::Computed
+    }
+
+    /// Analyses one side of a comparison such as `plan == "pro"`, and records the other's strings for its TypeScript
+    /// type.
+    fn visit_compared(&mut self, side: &'a Expr<'a>, other: &'a Expr<'a>) {
+        if let Referent::Data(path) = self.visit_expression(side, Optional, Kind::Tested) {
+            let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
+            self.shape
+                .at(&path)
+                .choices
+                .extend(choices.iter().filter_map(literal_text));
+        }
+    }
+
+    /// Analyses `"%s of %s" % (page, pages)`.
+    fn string_formatting(&mut self, operation: &'a Spanned<BinOp<'a>>, usage: Use) {
+        let right = &operation.right;
+        self.format_with_filter(operation);
+        let items = match right {
+            Expr::Map(_) => None,
+            _ => items_of(right),
+        };
+        for item in items.unwrap_or(core::slice::from_ref(right)) {
+            self.visit_expression(item, usage.for_operands(), Kind::Printable);
+        }
     }
 
     /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.

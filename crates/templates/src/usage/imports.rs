@@ -1,0 +1,143 @@
+//! The part of the build-time template analysis that follows `include` and `import` into other files.
+//!
+//! A mail's data can choose the file, as in `{% include "parts/" ~ name %}`. A name therefore resolves to a list of
+//! possible files, and all of them are analysed.
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{Expr, FromImport, Import, Include};
+use serde_json::json;
+
+use super::expressions::{Use, items_of, literal_text, name_of};
+use super::{Referent, Scope, Usage};
+use crate::rewrite::{Edit, Rank};
+use crate::shape::Kind;
+
+impl<'a> Usage<'a, '_> {
+    pub(super) fn include_statement(&mut self, include: &'a Include<'a>) {
+        let has_fixed_name = matches!(include.name, Expr::Const(_));
+        for file in self.files_named(&include.name, include.ignore_missing) {
+            if has_fixed_name {
+                self.include(file);
+            } else {
+                // Another file may be chosen, so the values that this one prints stay optional.
+                self.visit_branch(|walk| walk.include(file));
+            }
+        }
+    }
+
+    /// Analyses `{% import "file" as module %}`.
+    pub(super) fn import_module(&mut self, import: &'a Import<'a>) {
+        let module = self.load_module(&import.expr);
+        self.bind(&import.name, module.map_or(Referent::Computed, Referent::Module));
+    }
+
+    /// Analyses `{% from "file" import name as alias %}`.
+    pub(super) fn import_names(&mut self, import: &'a FromImport<'a>) {
+        let module = self.load_module(&import.expr);
+        for (name, alias) in &import.names {
+            let referent = match module.zip(name_of(name)) {
+                Some((module, name)) => self
+                    .export(module, name)
+                    .unwrap_or(Referent::MissingImport(module, name)),
+                None => Referent::Computed,
+            };
+            self.bind(alias.as_ref().unwrap_or(name), referent);
+        }
+    }
+
+    /// Analyses an imported file, and stores the names that it defines. Returns its path, unless it has errors or the
+    /// data chooses among several files.
+    fn load_module(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
+        let candidates = self.required_files_named(name);
+        for candidate in &candidates {
+            self.scopes.push(Scope::new());
+            self.with_output_captured(|walk| walk.include(candidate));
+            let exports = self.scopes.pop().unwrap_or_default();
+            let file = self.translated(candidate);
+            self.modules.insert(file, exports);
+            self.note_translated_import(file);
+        }
+        let [only] = candidates.as_slice() else { return None };
+        let file = self.translated(only);
+        self.parsed.get(file)?.is_ok().then_some(file)
+    }
+
+    /// A subject or body that directly imports a translated file counts as translated in the build's warnings.
+    fn note_translated_import(&mut self, file: &str) {
+        let is_in_subject_or_body = self
+            .visit_stack
+            .first()
+            .is_some_and(|(outermost_file, _)| *outermost_file == self.file);
+        if is_in_subject_or_body && self.files.is_translation(file) {
+            self.features.imports.push(file.to_owned());
+        }
+    }
+
+    fn export(&self, module: &str, name: &str) -> Option<Referent<'a>> {
+        self.modules.get(module)?.get(name).cloned()
+    }
+
+    /// Looks up a name that an imported file defines. A missing name, as in an incomplete translation, is a build
+    /// error.
+    pub(super) fn look_up_export(&mut self, module: &'a str, name: &str, span: Span) -> Referent<'a> {
+        self.export(module, name).unwrap_or_else(|| {
+            self.report_error(
+                span,
+                &format!("{module} has no {name}. Add it there, with set or macro."),
+            );
+            Referent::Computed
+        })
+    }
+
+    /// As `files_named`, where a missing file is an error.
+    pub(super) fn required_files_named(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
+        self.files_named(name, false)
+    }
+
+    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole
+    /// path.
+    fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
+        // Of a list of names, Jinja uses the first file that exists, so each may be missing.
+        if let Some(names) = items_of(name) {
+            return names.iter().flat_map(|name| self.files_named(name, true)).collect();
+        }
+        if let Expr::IfExpr(choice) = name {
+            self.visit_condition(&choice.test_expr);
+            let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
+            return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
+        }
+        let (Expr::Const(_), Some(written)) = (name, literal_text(name)) else {
+            return self.candidate_files(name);
+        };
+        let (span, found) = (name.span(), self.files.resolve(&written, self.file));
+        match found {
+            Some(file) => self.edit(
+                Edit::insert(span.start_offset as usize, Rank::First, json!(file).to_string())
+                    .replacing_until(span.end_offset as usize),
+            ),
+            None if may_be_missing => {}
+            None => self.report_error(
+                span,
+                &format!("there is no file {written:?}. Give its path from templates/."),
+            ),
+        }
+        Vec::from_iter(found)
+    }
+
+    /// The files that a computed name such as `"parts/" ~ name` may mean: all that begin with its literal prefix.
+    fn candidate_files(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
+        self.visit_expression(name, Use::Required, Kind::Printable);
+        let mut first = name;
+        while let Expr::BinOp(joined) = first {
+            first = &joined.left;
+        }
+        let prefix = literal_text(first).unwrap_or_default();
+        let is_candidate = |file: &&str| file.starts_with(&prefix) && !file.ends_with(".json");
+        // Without a prefix every file is a candidate, so skip those that do not parse: they may not be templates.
+        let readable = self
+            .parsed
+            .iter()
+            .filter(|(_, parsed)| parsed.is_ok() || !prefix.is_empty());
+        readable.map(|(file, _)| *file).filter(is_candidate).collect()
+    }
+}
