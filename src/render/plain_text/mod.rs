@@ -127,7 +127,7 @@ impl Converter {
         true
     }
 
-    /// When the possible preview line ends, erases it if it was one paragraph without a link. It is all the text so far.
+    /// When the possible preview line ends, erases it if it was one paragraph without a link. No text precedes it.
     fn track_possible_preview(&mut self, token: &Token) {
         let Some(element) = &mut self.possible_preview else {
             return;

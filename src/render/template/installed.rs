@@ -9,9 +9,9 @@ use super::{Context, Intl, InvalidData, RenderError, Rendered, Templates};
 
 /// The templates compiled into the native program. A Worker installs its own.
 #[cfg(feature = "built-in-project")]
-const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/templates.json"));
+pub(super) const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/templates.json"));
 #[cfg(not(feature = "built-in-project"))]
-const BUILT_IN: &str = "";
+pub(super) const BUILT_IN: &str = "";
 
 static TEMPLATES: OnceLock<Templates> = OnceLock::new();
 

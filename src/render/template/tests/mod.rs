@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
+use super::installed::BUILT_IN;
 use super::*;
 use crate::mail::family::families;
 use crate::render::filters::LINK_BYTES_MAX;
