@@ -77,7 +77,7 @@ fn event(kind: &str, to: &[&str], extra: Map<String, Value>) -> Value {
         user_agent: Some("t/1"),
         idempotency_key: None,
         body: body.as_bytes(),
-        list: None,
+        batch: None,
     };
     // The fake provider reports events only for mails that it has accepted, so send the mail first.
     let Next::Running { ticket, .. } = model.arrive(Millis::new(0), &call).next else {

@@ -153,7 +153,7 @@ impl Program {
             user_agent: Some("sealpost-tests"),
             idempotency_key: Some(&key),
             body: body.as_bytes(),
-            list: (request["batch"] == true).then_some(Validation::Strict),
+            batch: (request["batch"] == true).then_some(Validation::Strict),
         };
         let at = Millis::new(unix_ms(&mail["acceptedAt"]));
         let mut model = self.world.mailer.model.borrow_mut();
