@@ -37,7 +37,7 @@ pub(super) struct LookUp {
 }
 
 impl LookUp {
-    pub(super) fn place(&self) -> Vec<String> {
+    pub(super) fn path(&self) -> Vec<String> {
         self.parent.iter().cloned().chain([self.key.to_string()]).collect()
     }
 }
@@ -123,6 +123,6 @@ impl Tracer {
 }
 
 /// Returns the path of a traced list or map.
-pub(super) fn place_of_object(value: &Value) -> Option<Vec<String>> {
+pub(super) fn path_of_object(value: &Value) -> Option<Vec<String>> {
     Some(value.downcast_object_ref::<Traced>()?.path.to_vec())
 }

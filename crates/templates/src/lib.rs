@@ -24,7 +24,7 @@ use families::{FILE, FileFamily};
 use files::{Files, language_key};
 use serde_json::{Value as Json, json};
 use template::Template;
-use usage::{Findings, Usage};
+use usage::{Analyser, Findings};
 
 /// The file of a template's samples.
 const SAMPLE_FILE: &str = "sample.json";
@@ -96,8 +96,8 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         let template = templates.entry(name).or_insert_with(|| {
             let sharing_families = families.iter().filter(|(_, other)| other.template == family.template);
             let default_languages = Vec::from_iter(sharing_families.map(|(_, other)| default_language(other)));
-            let usage = Usage::new(&files, &parsed, is_known, &mut findings);
-            Template::compile(name, &default_languages, &files, usage)
+            let analyser = Analyser::new(&files, &parsed, is_known, &mut findings);
+            Template::compile(name, &default_languages, &files, analyser)
         });
         let family_language = default_language(family);
         language_uses.extend(languages::check_translations(

@@ -17,7 +17,7 @@ use crate::families::FileFamily;
 use crate::files::Files;
 use crate::languages::LanguageFeatures;
 use crate::shape::{Kind, Shape};
-use crate::usage::{Needs, Usage};
+use crate::usage::{Analyser, Needs};
 
 /// The parts of a mail. It needs a subject and one of the bodies.
 const PARTS: [&str; 3] = ["subject.txt", "body.html", "body.txt"];
@@ -55,9 +55,9 @@ pub(crate) struct Template<'a> {
 
 impl<'a> Template<'a> {
     /// Analyses the template in each language that any of its files is translated into. `locales` are the default
-    /// languages of the families that use it. `usage` visits the files, and collects the values and files that they
+    /// languages of the families that use it. `analyser` visits the files, and collects the values and files that they
     /// use.
-    pub(crate) fn compile(name: &'a str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
+    pub(crate) fn compile(name: &'a str, locales: &[String], files: &'a Files, mut analyser: Analyser<'a, '_>) -> Self {
         let part_files = PARTS.map(|part| format!("{name}/{part}"));
         let mut languages = BTreeMap::new();
         let mut part_features = BTreeMap::new();
@@ -65,13 +65,13 @@ impl<'a> Template<'a> {
         let mut default_languages = BTreeSet::new();
         let mut needs_by_language = Vec::new();
         // Analysing one language can reveal more included files, whose translations add more languages.
-        while let Some(language) = next_language(files, &part_files, &usage.used, &visited_languages) {
+        while let Some(language) = next_language(files, &part_files, &analyser.used, &visited_languages) {
             visited_languages.insert(language.clone());
             let is_default_language = locales.iter().any(|locale| is_same_language(locale, &language));
             let Some(parts) = choose_parts(files, &part_files, &language, is_default_language) else {
                 continue;
             };
-            let (needs, features) = usage.visit_mail(parts, &language, is_default_language);
+            let (needs, features) = analyser.visit_mail(parts, &language, is_default_language);
             needs_by_language.push(needs);
             if is_default_language {
                 default_languages.insert(language.clone());
@@ -81,16 +81,16 @@ impl<'a> Template<'a> {
         }
         // A mail is rendered in one language only, so the languages are alternatives, like the branches of an `if`.
         let needs = needs_by_language.into_iter().reduce(Needs::either).unwrap_or_default();
-        let (data, secret) = split_data_and_secret(usage.shape, &needs);
+        let (data, secret) = split_data_and_secret(analyser.shape, &needs);
         Self {
             name,
             languages,
             default_languages,
             part_features,
-            used: usage.used,
+            used: analyser.used,
             data,
             secret,
-            tests_language: LANGUAGE_VALUES.iter().any(|name| usage.tested.contains(*name)),
+            tests_language: LANGUAGE_VALUES.iter().any(|name| analyser.tested.contains(*name)),
         }
     }
 

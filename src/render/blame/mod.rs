@@ -1,4 +1,4 @@
-//! Finds the value in a mail's data that made rendering fail, so that the error can give its path (its *place*).
+//! Finds the value in a mail's data that made rendering fail, so that the error can give its path.
 //!
 //! Suppose a loop prints `{{ item.price - discount }}`, and the third price is `"free"`. The engine reports only that
 //! the subtraction failed. The part is therefore rendered a second time, with a *trace* of two things:
@@ -9,7 +9,7 @@
 //!   type (`#` is a number), and its offset in the file.
 //!
 //! Of the failed expression's operands, only `"free"` contradicts its site. The look-up that gave this very string has
-//! the place `items.2.price`. If several values may be at fault, their common parent is reported.
+//! the path `items.2.price`. If several values may be at fault, their common parent is reported.
 
 mod expression;
 mod operands;
@@ -21,12 +21,12 @@ use minijinja::{Error, ErrorKind, Value};
 
 use crate::render::error::{InvalidData, RenderError};
 use crate::render::refusal::Refusal;
-use crate::render::trace::{LookUp, Trace, place_of_object};
+use crate::render::trace::{LookUp, Trace, path_of_object};
 use expression::expression_of;
 use operands::{Verdict, checked_operands, name_in_site, suspects_among, type_verdict};
 
 /// A value's path in the data.
-type Place = Vec<String>;
+type Path = Vec<String>;
 
 /// The name that the template compiler uses for any item of a list.
 pub(super) const ITEM: &str = "[]";
@@ -45,14 +45,14 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
         code,
         expression: expression_of(error).unwrap_or_default(),
     };
-    let place = if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) {
+    let path = if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) {
         // No single value causes these errors.
         None
     } else if let Some(refusal) = refusal {
         search.rejected_value(refusal, missing_name)
     } else if error.kind() == ErrorKind::CannotUnpack {
         // `{% for a, b in list %}` failed on the item that was read last.
-        trace.look_ups.last().map(LookUp::place)
+        trace.look_ups.last().map(LookUp::path)
     } else if let Some(name) = missing_name {
         search.missing_value(name)
     } else {
@@ -61,7 +61,7 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
     };
     InvalidData {
         error: code,
-        path: place.unwrap_or_default(),
+        path: path.unwrap_or_default(),
         source: error
             .name()
             .zip(error.line())
@@ -90,7 +90,7 @@ struct Search<'a> {
 
 impl Search<'_> {
     /// Finds a rejected value in the data, or else the values that it was computed from.
-    fn rejected_value(&self, Refusal { value, site, .. }: &Refusal, name_from_engine: Option<&str>) -> Option<Place> {
+    fn rejected_value(&self, Refusal { value, site, .. }: &Refusal, name_from_engine: Option<&str>) -> Option<Path> {
         if value.is_undefined() {
             let name_from_check = name_in_site(site);
             return match name_from_engine {
@@ -105,7 +105,7 @@ impl Search<'_> {
 
     /// Finds the missing value that the template calls `name`. For `offer.name`, the path ends in `offer.name` even if
     /// `offer` itself is missing.
-    fn missing_value(&self, name: &str) -> Option<Place> {
+    fn missing_value(&self, name: &str) -> Option<Path> {
         let Some(failed) = self
             .look_up_of_absent_key(name)
             .or(self.look_up_of_non_object_parent(name))
@@ -116,9 +116,9 @@ impl Search<'_> {
             .split('.')
             .skip_while(|step| Some(*step) != failed.key.as_str())
             .skip(1);
-        let mut place = failed.path();
-        place.extend(steps_after_failure.map(str::to_owned));
-        Some(place)
+        let mut path = failed.path();
+        path.extend(steps_after_failure.map(str::to_owned));
+        Some(path)
     }
 
     fn look_up_of_absent_key(&self, name: &str) -> Option<&LookUp> {
@@ -139,9 +139,9 @@ impl Search<'_> {
     ///
     /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest
     /// look-up whose key occurs in `source`.
-    fn locate(&self, value: &Value, source: &str) -> Option<Place> {
+    fn locate(&self, value: &Value, source: &str) -> Option<Path> {
         if value.as_object().is_some() {
-            return place_of_object(value);
+            return path_of_object(value);
         }
         let is_same_value = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
             Some((text, found)) => core::ptr::eq(text, found),
@@ -155,11 +155,11 @@ impl Search<'_> {
     }
 
     /// Finds the common path of the operands that may have made the expression fail.
-    fn faulty_operands(&self) -> Option<Place> {
+    fn faulty_operands(&self) -> Option<Path> {
         let operands = checked_operands(self.trace, self.expression);
         if operands.is_empty() {
             let last_look_up = self.trace.look_ups.last()?;
-            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.place());
+            return is_mentioned_in(last_look_up, self.expression).then(|| last_look_up.path());
         }
         let suspects = suspects_among(&operands, self.code, self.expression);
         let present = suspects.iter().filter(|operand| !operand.value.is_undefined());
@@ -168,7 +168,7 @@ impl Search<'_> {
 
     /// Finds the string from which an earlier tag made `derived`, such as `url` after `{% set tidy = url|trim %}`. It
     /// recognises arithmetic, trimming and changes of case.
-    fn source_of_string(&self, derived: &str) -> Option<Place> {
+    fn source_of_string(&self, derived: &str) -> Option<Path> {
         self.trace.operands.iter().rev().find_map(|operand| {
             let text = operand.value.as_str()?;
             let is_source = if type_verdict(operand) == Verdict::Invalid {
@@ -197,9 +197,9 @@ fn is_mentioned_in(look_up: &LookUp, text: &str) -> bool {
 }
 
 /// Returns the longest common prefix of the paths.
-fn common_prefix(places: impl Iterator<Item = Place>) -> Option<Place> {
-    places.reduce(|mut common, place| {
-        while !place.starts_with(&common) {
+fn common_prefix(paths: impl Iterator<Item = Path>) -> Option<Path> {
+    paths.reduce(|mut common, path| {
+        while !path.starts_with(&common) {
             common.pop();
         }
         common

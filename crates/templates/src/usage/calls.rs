@@ -18,12 +18,12 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Call, CallArg, Expr, Macro};
 
 use super::expressions::{Use, name_of, value_of};
-use super::{Referent, Scope, Usage};
+use super::{Analyser, Referent, Scope};
 use crate::Callable;
 use crate::rewrite::{Edit, Rank};
 use crate::shape::Kind;
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     /// Analyses a call, reports an unknown callee, and returns what the result refers to.
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use minijinja::machinery::ast::Expr;
 
 use super::expressions::name_of;
-use super::{Referent, Usage};
+use super::{Analyser, Referent};
 use crate::rewrite::{Edit, Rank};
 use crate::shape::{ITEM, Kind};
 
@@ -59,7 +59,7 @@ impl Check {
     }
 }
 
-impl Usage<'_, '_> {
+impl Analyser<'_, '_> {
     /// Adds a check to the current file, unless it is there already, and notes the value's name in the data.
     pub(super) fn add_check(&mut self, check: Check, value: &Referent<'_>) {
         let checks = self.findings.checks.entry(self.file.to_owned()).or_default();

@@ -18,7 +18,7 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
 
 use super::checks::Check;
-use super::{Needs, Referent, Usage};
+use super::{Analyser, Needs, Referent};
 use crate::Callable;
 use crate::shape::{ITEM, Kind};
 
@@ -48,7 +48,7 @@ impl Use {
     }
 }
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     /// Analyses an expression that is only tested, so its value may be missing.
     pub(super) fn visit_condition(&mut self, expression: &'a Expr<'a>) {
         self.visit_expression(expression, Use::Optional, Kind::Tested);

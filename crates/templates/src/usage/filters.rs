@@ -7,7 +7,7 @@
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter, Spanned};
 
 use super::expressions::{Use, value_of};
-use super::{Referent, Usage};
+use super::{Analyser, Referent};
 use crate::Callable;
 use crate::languages::Plural;
 use crate::shape::{ITEM, Kind, Path};
@@ -29,7 +29,7 @@ fn input_kind_of(filter: &str) -> Kind {
     }
 }
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     /// Analyses `input|name(arguments)`. `usage` and `kind` describe how the filter's result is used.
     pub(super) fn filter(&mut self, filter: &'a Spanned<Filter<'a>>, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;

@@ -8,11 +8,11 @@ use minijinja::machinery::ast::{Expr, FromImport, Import, Include};
 use serde_json::json;
 
 use super::expressions::{Use, items_of, literal_text, name_of};
-use super::{Referent, Scope, Usage};
+use super::{Analyser, Referent, Scope};
 use crate::rewrite::{Edit, Rank};
 use crate::shape::Kind;
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     pub(super) fn include_statement(&mut self, include: &'a Include<'a>) {
         let has_fixed_name = matches!(include.name, Expr::Const(_));
         for file in self.files_named(&include.name, include.ignore_missing) {

@@ -10,7 +10,7 @@ use std::mem::take;
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Block, Expr, Spanned, Stmt};
 
-use super::{Scope, Usage};
+use super::{Analyser, Scope};
 
 /// The blocks of one file and of the layouts around it.
 #[derive(Default)]
@@ -29,7 +29,7 @@ pub(super) struct BlockVersion<'a> {
     index: usize,
 }
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     /// Adds every `{% block %}` in these statements, however deeply nested, to the versions of the block of that name.
     pub(super) fn collect_blocks(&mut self, statements: &'a [Stmt<'a>]) {
         for statement in statements {

@@ -102,7 +102,7 @@ pub(crate) struct Findings {
 }
 
 /// The state of the analysis of one template.
-pub(crate) struct Usage<'a, 'f> {
+pub(crate) struct Analyser<'a, 'f> {
     files: &'a Files,
     parsed: &'a Parsed<'a>,
     /// Whether the Worker has a filter, test, function or method of this name.
@@ -139,7 +139,7 @@ pub(crate) struct Usage<'a, 'f> {
     current_block: Option<BlockVersion<'a>>,
 }
 
-impl<'a, 'f> Usage<'a, 'f> {
+impl<'a, 'f> Analyser<'a, 'f> {
     pub(crate) fn new(
         files: &'a Files,
         parsed: &'a Parsed<'a>,

@@ -9,11 +9,11 @@ use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
 use super::checks::Check;
 use super::expressions::Use::{Optional, Required};
 use super::expressions::{Use, items_of, literal_text};
-use super::{Referent, Usage};
+use super::{Analyser, Referent};
 use crate::rewrite::{Edit, Rank};
 use crate::shape::Kind;
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     /// Analyses `whole[start:stop:step]`, whose items are those of `whole`.
     pub(super) fn slice(&mut self, slice: &'a Slice<'a>, usage: Use) -> Referent<'a> {
         let whole = match start_of_path(&slice.expr) {

@@ -12,10 +12,10 @@ use std::mem::replace;
 use minijinja::machinery::ast::{BinOpKind, CallBlock, EmitExpr, EmitRaw, Expr, ForLoop, IfCond, Spanned, Stmt};
 
 use super::expressions::{self, Use};
-use super::{Referent, Scope, Usage};
+use super::{Analyser, Referent, Scope};
 use crate::shape::{ITEM, Kind};
 
-impl<'a> Usage<'a, '_> {
+impl<'a> Analyser<'a, '_> {
     pub(super) fn statements(&mut self, statements: &'a [Stmt<'a>]) {
         statements.iter().for_each(|statement| self.statement(statement));
     }
