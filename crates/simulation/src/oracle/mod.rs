@@ -50,8 +50,8 @@ use std::rc::Rc;
 
 pub use calls::{Call, CallId};
 pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
-pub use full_messages::Recipient;
 pub use provider_events::ReportedEvent;
+pub use request_content::Recipient;
 
 use super::report::{Invariant, Report};
 use super::store::{AttemptRow, OutboxRow, Store};
