@@ -94,7 +94,7 @@ async fn world_with_old_mails(stored: usize) -> TestWorld {
         send(&world, &format!("old{request}"), "notice").await;
     }
     // Let eight days pass, one day at a time.
-    world.run_for(8 * DAY, DAY).await;
+    world.run_without_redelivery_for(8 * DAY, DAY).await;
     let copies = stored / STORED[0] - 1;
     // The events of such old mails have been deleted, so drop the trigger that would create events for the copies.
     let trigger_sql = world
@@ -138,7 +138,7 @@ async fn send(world: &TestWorld, name: &str, family: &str) {
     let mails: Vec<Json> = (0..REQUEST_MAILS).map(mail).collect();
     world.intake(&mails).await.expect("recorded");
     world.tick().await;
-    let decisions = world.deliver().await;
+    let decisions = world.consume_all_once().await;
     assert_eq!(decisions.len(), REQUEST_MAILS);
 }
 

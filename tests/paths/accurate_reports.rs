@@ -23,7 +23,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     let page = browser.open(&url).await;
     assert!(page.contains("3 of its 4 recipients") && page.contains("is suppressed, and left out"));
     browser.submit("Send the mail again", &[]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     browser.open(&url).await;
     browser.click("Lift the suppression").await;
     browser.submit("Lift the suppression", &[("note", "mended")]).await;
@@ -37,7 +37,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
         3
     );
     browser.submit("Send the mail again", &[]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // Each entry has the initials of one mail's recipients, as `to/cc/bcc`.
     assert_eq!(recipient_initials(&world), ["ab/c/d", "b/c/d", "a//"]);
 
@@ -113,7 +113,7 @@ async fn forget_counts_or_erases_other_peoples_mails_that_mention_the_person() {
         forget(true).await,
         json!({ "erased": 13, "stillWaiting": 1, "leftAlone": 0, "warns": true })
     );
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         forget(true).await,
         json!({ "erased": 1, "stillWaiting": 0, "leftAlone": 0, "warns": false })
@@ -170,7 +170,7 @@ async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
     let id = world.record_notice().await;
     // The provider accepts the mail but its response is lost, which leaves the mail "in doubt".
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     let assert_explained_as_possibly_sent = async |why: &str| {
         let explained = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
         let text = explained["text"].as_str().unwrap();

@@ -5,13 +5,13 @@ use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::internals::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
-use sealpost_testkit::{MINUTE, SECOND, TestWorld, file, notice_with_key, report, state};
+use sealpost_testkit::{MINUTE, SECOND, TestWorld, file, notice_with_key, report_intent, state};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
 fn received_attachments(world: &TestWorld) -> Vec<Json> {
     world
         .mailer
-        .messages()
+        .accepted_json()
         .iter()
         .map(|mail| mail["attachments"].clone())
         .collect()
@@ -24,8 +24,8 @@ fn two_files() -> Json {
 #[tokio::test]
 async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
     let world = TestWorld::new().await;
-    let mut intents = vec![report("w0", two_files()), notice_with_key("n0")];
-    intents.extend((1..20).map(|run| report(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
+    let mut intents = vec![report_intent("w0", two_files()), notice_with_key("n0")];
+    intents.extend((1..20).map(|run| report_intent(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
     world.transport.reset_round_trips();
     let ids = world.record(&intents).await;
     assert_eq!(
@@ -33,7 +33,7 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
         2,
         "recorded, and marked as published"
     );
-    world.deliver().await;
+    world.consume_all_once().await;
     // Any batch takes three round trips: claiming the mails, storing their requests, and writing the results.
     assert_eq!(world.transport.take_round_trips(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 21]);
@@ -53,7 +53,7 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
 async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_bytes() {
     let world = TestWorld::new().await;
     for run in ["w1", "w2", "w3"] {
-        let largest = report(run, json!([file("a.pdf", DATABASE_BYTES_MAX)]));
+        let largest = report_intent(run, json!([file("a.pdf", DATABASE_BYTES_MAX)]));
         assert!(largest.to_string().len() < INTAKE_BYTES_MAX);
         world.record(&[largest]).await;
     }
@@ -63,15 +63,15 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
         world.transport.reset_round_trips();
         assert!(world.deliver_due().await > 0);
         assert_eq!(
-            world.mailer.calls(),
+            world.mailer.call_count(),
             calls,
             "a consumer loads only one mail of this size at a time"
         );
         assert_eq!(world.transport.take_round_trips(), 3);
         world.clock.advance(SECOND);
     }
-    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (3, 4));
+    world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
+    assert_eq!((world.count_in_state("sent").await, world.mailer.call_count()), (3, 4));
     assert!(
         received_attachments(&world)
             .iter()
@@ -90,13 +90,15 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
 #[tokio::test]
 async fn a_mail_with_a_missing_or_corrupt_attachment_becomes_a_dead_letter() {
     let world = TestWorld::new().await;
-    let intents: Vec<Json> = (0..4).map(|run| report(&format!("w{run}"), two_files())).collect();
+    let intents: Vec<Json> = (0..4)
+        .map(|run| report_intent(&format!("w{run}"), two_files()))
+        .collect();
     let ids = world.record(&intents).await;
     // The number is the attachment's position. The fourth mail stays intact.
     world.lose_attachment(&ids[0], 0).await;
     world.lose_attachment(&ids[1], 1).await;
     world.corrupt_attachment(&ids[2], 1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let causes = [
         "attachments_missing",
         "attachments_missing",
@@ -107,5 +109,5 @@ async fn a_mail_with_a_missing_or_corrupt_attachment_becomes_a_dead_letter() {
         let status = if cause == "accepted" { "sent" } else { "dead_letter" };
         assert_eq!(world.state(id).await, state(status, cause));
     }
-    assert_eq!(world.mailer.calls(), 1);
+    assert_eq!(world.mailer.call_count(), 1);
 }

@@ -147,7 +147,7 @@ fn intent_for(family: &str, name: &str) -> Value {
 async fn send_and_get_status(world: &TestWorld, intent: Value) -> String {
     let id = world.record_one(intent).await;
     // The arguments are how long to run, and the interval of the cron job.
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     world.status(&id).await
 }
 
@@ -197,7 +197,7 @@ async fn pause(world: &TestWorld, scope: &str) {
 
 async fn lift_pause_and_run(world: &TestWorld) {
     ok(operator_post(world, "/v1/pauses/*/lift", &json!({})).await);
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
@@ -245,7 +245,7 @@ async fn unsubscribes_and_complaints_work_for_a_mail_that_a_restore_removed() {
     restore(&world, &backup).await;
     lift_pause_and_run(&world).await;
     // Click the announcement's unsubscribe link, although the restore has removed that mail.
-    let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
+    let header = world.mailer.accepted_json()[0]["headers"]["List-Unsubscribe"].clone();
     let link = header.as_str().unwrap().trim_matches(['<', '>']);
     let (path, query) = link
         .trim_start_matches("https://mail.example.com")
@@ -300,7 +300,7 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
         "retry"
     );
     lift_pause_and_run(&world).await;
-    assert_eq!(world.mailer.accepted(), 2, "that lift was for the later pause");
+    assert_eq!(world.mailer.accepted_count(), 2, "that lift was for the later pause");
     lift_pause_and_run(&world).await;
     assert_eq!(world.status(&held).await, "sent");
     let remaining_pauses = list_items(&world, "/v1/pauses").await;
@@ -321,8 +321,8 @@ async fn a_scheduled_urgent_mail_of_the_backup_waits_for_the_lift() {
     reminder["notBefore"] = world.clock.now().plus(10 * MINUTE).to_string().into();
     world.record(&[reminder]).await;
     restore(&world, &snapshot(&world).await).await;
-    world.run_for(12 * MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 0);
+    world.run_without_redelivery_for(12 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 0);
     lift_pause_and_run(&world).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }

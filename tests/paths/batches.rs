@@ -51,7 +51,7 @@ struct Call {
 }
 
 fn calls(world: &TestWorld) -> Vec<Call> {
-    let sends = world.mailer.sends().into_iter();
+    let sends = world.mailer.send_requests().into_iter();
     sends
         .map(|request| Call {
             path: request.path,
@@ -64,7 +64,7 @@ fn calls(world: &TestWorld) -> Vec<Call> {
 /// Asserts that the provider accepted `accepted` mails, and that each sent mail has stored the right message id. The
 /// provider's copy is recognised by its tag.
 async fn assert_message_ids_match(world: &TestWorld, ids: &[String], accepted: usize) {
-    assert_eq!(world.mailer.accepted(), accepted);
+    assert_eq!(world.mailer.accepted_count(), accepted);
     for id in ids {
         let intent = world.mail_details(id).await;
         if intent["status"] == "sent" {
@@ -85,7 +85,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     let ids = record_and_queue(&world, &mails).await;
     // Count the database round trips of the delivery alone.
     world.transport.reset_round_trips();
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_round_trips(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 100]);
     let mut paths = world.mailer.paths();
@@ -105,14 +105,14 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
         mail["content"]["text"] = json!("x".repeat(sealpost::provider::BATCH_BYTES_MAX / 6));
     }
     let single_ids = record_and_queue(&world, &mails[..1]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.mailer.paths(), ["/emails"]);
     let ids = record_and_queue(&world, &mails[1..]).await;
-    world.deliver().await;
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 6]);
     // One call for the single mail, and at least two for the six large ones.
-    assert!(world.mailer.calls() >= 3, "{} calls", world.mailer.calls());
+    assert!(world.mailer.call_count() >= 3, "{} calls", world.mailer.call_count());
     assert_message_ids_match(&world, &single_ids, 7).await;
 }
 
@@ -121,7 +121,7 @@ async fn world_with_batch_in_doubt() -> (TestWorld, Vec<String>) {
     let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 5]);
     (world, ids)
 }
@@ -193,8 +193,8 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
         assert_eq!(world.statuses(&ids).await, ["unknown"; 5], "{label}");
         assert_eq!(world.logs.count("outcome_unknown"), 5, "{label}: an alarm for each");
         assert!(cause.is_empty() || world.cause(&ids[0]).await == cause, "{label}");
-        world.run_for(HOUR, 10 * MINUTE).await;
-        assert_eq!(world.mailer.calls(), calls, "{label}");
+        world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
+        assert_eq!(world.mailer.call_count(), calls, "{label}");
         for contact in ["c0", "c1", "c2", "c3", "c4"] {
             report_delivery(&world, contact).await;
         }
@@ -220,14 +220,14 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
         let world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.script_response(200, &json!({ "data": response }));
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.statuses(&ids).await, expected_statuses, "{response}");
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{response}");
         let requests = calls(&world);
         assert!(
-            requests.len() == 2 && requests[0] == requests[1] && world.mailer.accepted() == 3,
+            requests.len() == 2 && requests[0] == requests[1] && world.mailer.accepted_count() == 3,
             "{response}"
         );
     }
@@ -238,12 +238,12 @@ async fn a_batch_member_with_an_earlier_mails_message_id_becomes_unknown() {
     // The response contains an id that already belongs to a mail of an earlier call.
     let world = world_without_quiet_hours(&[]).await;
     let first = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let known = world.mail_details(&first).await["providerMessageId"].clone();
     let ids = campaign(&world, 3).await;
     let response = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
     world.mailer.script_response(200, &json!({ "data": response }));
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "sent"]);
     assert_eq!(world.cause(&ids[1]).await, "message_id_conflict");
     report_delivery(&world, "c1").await;
@@ -258,7 +258,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     let ids = record_and_queue(&world, &mails).await;
     world.suppress("c0@example.com").await;
     world.mailer.fault_once("rate_limit");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         world.statuses(&ids).await,
         ["suppressed", "retry", "retry", "retry", "retry"]
@@ -289,13 +289,13 @@ async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
     let world = world_without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;
     world.mailer.fault_once("rate_limit");
-    world.deliver().await;
+    world.consume_all_once().await;
     // One recipient unsubscribes. The batch's stored request remains until a consumer discards it.
     click_unsubscribe_link(&world, &ids[0]).await;
     assert_eq!(world.statuses(&ids).await, ["suppressed", "retry", "retry"]);
     world.clock.advance(5 * MINUTE);
     deliver(&world, &ids[..1]).await;
-    assert_eq!(world.mailer.calls(), 1, "only the rate-limited call was made");
+    assert_eq!(world.mailer.call_count(), 1, "only the rate-limited call was made");
     // The first delivery discards the stored batch, and the second sends the other two mails.
     for _ in 0..2 {
         deliver(&world, &ids[1..]).await;
@@ -316,14 +316,14 @@ async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_acc
         let mut world = world_without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.fault_once(fault);
-        world.deliver().await;
+        world.consume_all_once().await;
         let first = world.config.clone();
         world.config.provider_scope = config_with(&[("PROVIDER_SCOPE", scope)]).provider_scope;
         world.clock.advance(5 * MINUTE);
         deliver(&world, &ids).await;
         if scope == "other" {
             assert_eq!(world.cause(&ids[0]).await, "provider_scope_changed");
-            assert_eq!(world.mailer.calls(), 1);
+            assert_eq!(world.mailer.call_count(), 1);
             world.config = first;
             world.clock.advance(2 * HOUR);
             deliver(&world, &ids).await;
@@ -345,7 +345,7 @@ async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     let ids = record_and_queue(&world, &mails).await;
     world.mailer.fault_once("daily_quota");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
     world.clock.advance(11 * MINUTE);
     deliver(&world, &ids[1..2]).await;
@@ -361,7 +361,7 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
         let ids = record_and_queue(&world, &mails).await;
         // The provider refuses every call that contains the second mail.
         world.mailer.fault_always_for("c1@", refused);
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
@@ -399,11 +399,11 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     )
     .await;
     world.transport.reset_round_trips();
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.transport.take_round_trips(), 3, "no more round trips");
     assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
     // One batch is for New York and US/Eastern, and one for Tokyo and Seoul.
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
 }
 
 #[tokio::test]
@@ -413,8 +413,8 @@ async fn time_zones_that_diverge_the_next_day_share_no_batch() {
     let day_before_dst = Millis::parse_rfc3339("2026-03-28T12:00:00Z").expect("a time");
     world.clock.advance(day_before_dst.since(world.clock.now()));
     queue_mails_to_zones(&world, &["UTC", "Europe/London", "UTC", "Europe/London"]).await;
-    world.deliver().await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (4, 2));
+    world.consume_all_once().await;
+    assert_eq!((world.count_in_state("sent").await, world.mailer.call_count()), (4, 2));
 }
 
 /// Quiet hours are turned on after the first call, and at any hour they apply to one of these recipients.
@@ -453,11 +453,11 @@ async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
         let mut world = world_without_quiet_hours(&[]).await;
         let ids = queue_mails_to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
         world.mailer.fault_once(fault);
-        world.deliver().await;
+        world.consume_all_once().await;
         world.config = config_with(&[]);
-        world.run_for(HOUR, 5 * MINUTE).await;
+        world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
         assert_eq!(world.statuses(&ids).await, after_an_hour, "{fault}");
-        world.run_for(24 * HOUR, 20 * MINUTE).await;
+        world.run_without_redelivery_for(24 * HOUR, 20 * MINUTE).await;
         assert_eq!(world.statuses(&ids).await, [final_status; 3], "{fault}");
         assert_message_ids_match(&world, &ids, accepted).await;
     }
@@ -485,12 +485,12 @@ async fn batches_to_other_domains_do_not_wait_for_each_other() {
     }
     let began = world.clock.now();
     world.tick().await;
-    while world.mailer.accepted() < PEOPLE && world.clock.now().since(began) < 10 * MINUTE {
+    while world.mailer.accepted_count() < PEOPLE && world.clock.now().since(began) < 10 * MINUTE {
         if world.deliver_due().await == 0 {
             world.clock.advance(SECOND);
         }
     }
     let took = world.clock.now().since(began);
-    assert_eq!((world.mailer.accepted(), world.mailer.calls()), (PEOPLE, 4));
+    assert_eq!((world.mailer.accepted_count(), world.mailer.call_count()), (PEOPLE, 4));
     assert!(took < 20 * SECOND, "{took:?}");
 }

@@ -177,8 +177,8 @@ async fn held_mails_go_out_when_the_daily_limit_is_lifted_but_not_when_the_app_i
         } in cases
         {
             world.config = config(apps, rules);
-            world.run_queue_for(2 * MINUTE, MINUTE).await;
-            assert_eq!(world.mailer.accepted(), total_sent, "{apps}; {rules}");
+            world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
+            assert_eq!(world.mailer.accepted_count(), total_sent, "{apps}; {rules}");
         }
     }
 }
@@ -188,7 +188,7 @@ async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
     for url in ["https://app.example", "shop:https://app.example"] {
         let mut world = TestWorld::with(config_with(&[("BINDING_APPS", "shop"), ("APP_WEBHOOK_URL", url)])).await;
         send(&world, "shop", "k").await;
-        world.deliver().await;
+        world.consume_all_once().await;
         // The URL has no signing secret, so the event stays undelivered.
         world.run_webhook().await;
         world.config = config_with(&[("BINDING_APPS", "shop"), ("APP_EVENTS", "a binding")]);

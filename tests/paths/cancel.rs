@@ -24,7 +24,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
     ] {
         ids.extend(world.record(&[notice_with_key(key)]).await);
         world.mailer.fault_once(fault);
-        world.deliver().await;
+        world.consume_all_once().await;
     }
     ids.extend(world.record(&[notice_with_key("waits")]).await);
     let path = format!("/v1/intents/{}/cancel", ids[4]);
@@ -49,13 +49,13 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
         assert_eq!(status_and_code(&world.cancel(&ids[3]).await), (409, "too_late"));
         world.clock.advance(MINUTE);
     }
-    world.deliver().await;
-    world.run_for(HOUR, 10 * MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.statuses(&ids).await,
         ["canceled", "canceled", "unknown", "sent", "canceled"]
     );
-    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(world.mailer.call_count(), 3);
     let again = world.intake(&[notice_with_key("waits")]).await.expect("known");
     assert!(again.mails[0].duplicate, "the key of a canceled mail stays known");
 }
@@ -67,13 +67,13 @@ async fn a_mail_that_is_being_sent_cannot_be_canceled() {
     // Hold back the provider's response, and cancel while the call is in flight.
     world.mailer.hold_next_response.set(true);
     let meanwhile = async {
-        while world.mailer.calls() == 0 {
+        while world.mailer.call_count() == 0 {
             tokio::task::yield_now().await;
         }
         assert_eq!(status_and_code(&world.cancel(&id).await), (409, "being_sent"));
         world.mailer.release_held_response.set(true);
     };
-    tokio::join!(world.deliver(), meanwhile);
+    tokio::join!(world.consume_all_once(), meanwhile);
     assert_eq!(world.status(&id).await, "sent");
 }
 
@@ -91,10 +91,10 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
         (&json!(false), &json!("unknown")),
         "the first one may have gone out"
     );
-    world.deliver().await;
-    world.run_for(HOUR, 10 * MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
     assert_eq!(world.statuses(&[id, copy_id]).await, ["unknown", "canceled"]);
-    assert_eq!(world.mailer.calls(), 1);
+    assert_eq!(world.mailer.call_count(), 1);
 }
 
 #[tokio::test]
@@ -117,7 +117,7 @@ async fn a_discarded_dead_letter_is_not_retried_automatically() {
         1
     );
     world.clock.advance(DAY);
-    world.run_for(10 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
     // The other two dead letters have the same timestamp, so either may have been discarded.
     let mut final_statuses = world.statuses(&ids).await;
     assert_eq!(final_statuses.remove(0), "canceled");
@@ -130,7 +130,7 @@ async fn repeating_a_lift_leaves_a_newer_complaint_in_force() {
     const LIFT: &str = "/v1/suppressions/lift";
     let world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let mail = message_ids(&world).remove(0);
     world.suppress("n0@example.com").await;
     let list = async || operator_get(&world, "/v1/suppressions").await.body["items"].clone();

@@ -33,7 +33,7 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let ids = world.record_notices(3).await;
     // Every call gets a 503.
     world.mailer.fault_always("service_unavailable");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
     let outage = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!((&outage["since"], &outage["family"]), (&json!(since), &json!("notice")));
@@ -50,11 +50,11 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     assert_eq!(status_and_code(&sent), (422, "query_invalid"));
 
     // The three mails fail once more. A second later a new mail succeeds, which shows that the provider has recovered.
-    world.deliver().await;
+    world.consume_all_once().await;
     world.mailer.clear_faults();
     world.clock.advance(SECOND);
     world.record(&[notice_with_key("well")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(causes(&world).await, [cause("recovering", "service_unavailable", 3)]);
 }
 
@@ -74,7 +74,7 @@ async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() 
     world.clock.advance(3 * MINUTE);
     assert_eq!(causes(&world).await, [cause("queue", "published", 3)]);
     world.mailer.fault_always("invalid_key");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(causes(&world).await, [cause("paused", "paused", 3)]);
     let pause = list_items(&world, "/v1/causes").await.remove(0);
     assert_eq!(

@@ -21,7 +21,10 @@ const CLAIM_EXPIRY: Duration = Duration::from_secs(300);
 async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     let world = TestWorld::new().await;
     let id = world.record_notice().await;
-    assert_eq!(crash_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
+    assert_eq!(
+        crash_when(|| world.mailer.accepted_count() == 1, world.consume_all_once()).await,
+        None
+    );
     world.clock.advance(30 * SECOND);
     let decisions = world.deliver_ids(&[&id]).await;
     let AckOrRetry::Retry { delay_seconds } = decisions[0] else {
@@ -30,13 +33,13 @@ async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     // The queue message is delayed until just after the claim expires.
     assert_eq!(delay_seconds, 26, "the mail is retried within a minute of the crash");
     assert_eq!(
-        (world.status(&id).await.as_str(), world.mailer.calls()),
+        (world.status(&id).await.as_str(), world.mailer.call_count()),
         ("processing", 1)
     );
     world.clock.advance(Duration::from_secs(delay_seconds.into()));
     assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&id).await, "sent");
-    assert_eq!((world.mailer.calls(), world.mailer.accepted()), (2, 1));
+    assert_eq!((world.mailer.call_count(), world.mailer.accepted_count()), (2, 1));
     let body_hashes = world.mailer.body_hashes_by_key();
     assert!(body_hashes.len() == 1 && body_hashes.values().all(|bodies| bodies[0] == bodies[1]));
 }
@@ -59,10 +62,14 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
                 world.transport.fault_next(DatabaseFault::Pass);
             }
             world.transport.fault_next(fault.clone());
-            assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {fault:?}");
+            assert_eq!(
+                world.consume_all_once().await,
+                [AckOrRetry::Acknowledge],
+                "{name}, {fault:?}"
+            );
             let intent = world.mail_details(&id).await;
             assert_eq!((&intent["status"], &intent["claimCount"]), (&json!("sent"), &json!(1)));
-            assert_eq!(world.mailer.calls(), 1, "{name}, {fault:?}");
+            assert_eq!(world.mailer.call_count(), 1, "{name}, {fault:?}");
         }
     }
 }
@@ -82,7 +89,7 @@ async fn failing_to_write_the_result_causes_no_second_mail() {
         ] {
             world.transport.fault_next(fault);
         }
-        let decisions = world.deliver().await;
+        let decisions = world.consume_all_once().await;
         assert!(
             matches!(decisions[0], AckOrRetry::Retry { .. }),
             "{fault:?}: {decisions:?}"
@@ -92,7 +99,7 @@ async fn failing_to_write_the_result_causes_no_second_mail() {
         // This is the first message id that the fake provider assigns.
         let first = json!("00000000-0000-4000-8000-000000000001");
         assert_eq!(world.mail_details(&id).await["providerMessageId"], first, "{fault:?}");
-        assert_eq!(world.mailer.accepted(), 1);
+        assert_eq!(world.mailer.accepted_count(), 1);
     }
 }
 
@@ -115,7 +122,7 @@ async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     assert_eq!(decisions, [ack, retry, retry, retry, ack, ack]);
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!(world.deliver_bodies(&bodies).await, [ack; 6]);
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
     let quarantined = all_pages(&world, "/v1/parking", 100).await;
     // The fourth entry is the message for a mail that does not exist.
     assert_eq!(quarantined.len(), 4, "{quarantined:?}");
@@ -139,7 +146,10 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_round_trips(), 3);
     // Of the 90 distinct mails, one is suppressed and one is corrupt.
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (88, 88));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.call_count()),
+        (88, 88)
+    );
     assert_eq!(world.state(&ids[0]).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(world.state(&ids[50]).await, state("dead_letter", "letter_unreadable"));
 }
@@ -156,10 +166,13 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
         }
         assert_eq!(world.deliver_due().await, 100);
         // Of the 50 subrequests, 8 are reserved, which leaves 42 for provider calls.
-        assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
+        assert_eq!((world.mailer.call_count(), world.broker.len()), (42, 58));
         assert_eq!(world.transport.take_round_trips(), 3 + lost_responses);
-        world.run_queue_for(10 * SECOND, 2 * SECOND).await;
-        assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (100, 100));
+        world.run_with_redelivery_for(10 * SECOND, 2 * SECOND).await;
+        assert_eq!(
+            (world.count_in_state("sent").await, world.mailer.call_count()),
+            (100, 100)
+        );
     }
 }
 
@@ -174,7 +187,7 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
     // `PROVIDER_SCOPE` names the provider account, so this switches to another account.
     world.config = config_with(&[("PROVIDER_SCOPE", "other"), ("MAIL_FROM", "New <mail@new.example>")]);
-    world.run_queue_for(2 * HOUR, 5 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 5 * MINUTE).await;
     assert_eq!(
         world.status(&ids[0]).await,
         "sent",
@@ -182,13 +195,13 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
     );
     let waiting_state = state("retry", "provider_scope_changed");
     assert_eq!(world.state(&ids[1]).await, waiting_state, "the old account may have it");
-    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(world.mailer.call_count(), 3);
     world.config = config_with(&[]);
-    world.run_queue_for(2 * HOUR, 5 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 5 * MINUTE).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
     // The first mail got a new idempotency key with its new request, so there are three keys.
     assert_eq!(
-        (world.mailer.accepted(), world.mailer.body_hashes_by_key().len()),
+        (world.mailer.accepted_count(), world.mailer.body_hashes_by_key().len()),
         (2, 3)
     );
 }
@@ -209,9 +222,9 @@ async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
         (world.count_in_state("sent").await, world.count_in_state("retry").await),
         (4, 6)
     );
-    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
+    world.run_with_redelivery_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 10]);
-    assert_eq!(world.mailer.accepted(), 10);
+    assert_eq!(world.mailer.accepted_count(), 10);
 }
 
 #[tokio::test]
@@ -226,7 +239,7 @@ async fn calls_run_side_by_side_up_to_the_limit_of_the_setting_or_of_the_platfor
         let settings: Vec<(&str, &str)> = settings.iter().map(|(name, value)| (*name, value.as_str())).collect();
         let world = TestWorld::with(config_with(&settings)).await;
         world.record_notices(20).await;
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.mailer.peak_in_flight.get(), at_once);
         assert_eq!(world.count_in_state("sent").await, 20);
     }
@@ -239,7 +252,7 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
     // Each call lasts its whole timeout, and at most five such calls fit into the claim.
     world.mailer.latency.set(10 * SECOND);
     world.deliver_due().await;
-    let calls_within_claim = world.mailer.calls();
+    let calls_within_claim = world.mailer.call_count();
     assert!(
         (4..=5).contains(&calls_within_claim),
         "calls within a lease: {calls_within_claim}"
@@ -250,9 +263,9 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
         (&json!("lease_too_short"), &json!(0))
     );
     world.mailer.latency.set(SECOND);
-    world.run_queue_for(10 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(10 * MINUTE, 10 * SECOND).await;
     assert_eq!(
-        (world.statuses(&ids).await, world.mailer.calls()),
+        (world.statuses(&ids).await, world.mailer.call_count()),
         (vec!["sent".to_owned(); 10], 10)
     );
 }
@@ -292,7 +305,7 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
         // The first consumer's response is held back until its claim has expired and a second consumer has tried.
         world.mailer.hold_next_response.set(true);
         let second_consumer = async {
-            while world.mailer.calls() == 0 {
+            while world.mailer.call_count() == 0 {
                 tokio::task::yield_now().await;
             }
             world.clock.advance(CLAIM_EXPIRY + SECOND);
@@ -301,7 +314,7 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
             assert_eq!(world.status(&id).await, "retry", "{delayed_call_fault}");
             world.mailer.release_held_response.set(true);
         };
-        tokio::join!(world.deliver(), second_consumer);
+        tokio::join!(world.consume_all_once(), second_consumer);
         assert_eq!(
             world.status(&id).await,
             final_status,
@@ -330,7 +343,7 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
     ]))
     .await;
     world.record_notices(8).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // The rate limit spaces calls 10 s apart. The claim lasts 53 s. Less 10 s for the call's timeout and 2 s for clock
     // skew, the last call must start by 41 s.
     assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);

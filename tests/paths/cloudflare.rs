@@ -21,7 +21,7 @@ async fn delivery(world: &TestWorld, id: &str) -> Json {
 async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_queue() {
     let world = with_provider("cloudflare").await;
     let id = world.record_notice().await;
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge]);
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.paths()),
         ("sent", vec!["/binding".to_owned()])
@@ -35,7 +35,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     // This provider has no API to look a mail up, and the operation reports that.
     world.mailer.fault_once("accept_then_drop");
     let lost = world.record_one(notice_with_key("lost")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let response = operator_post(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
     assert_eq!(response.body["result"], "not_offered");
 }
@@ -56,7 +56,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
     // Sending pauses briefly, because each further mail could become unknown too.
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(
-        (world.status(&ids[1]).await.as_str(), world.mailer.calls()),
+        (world.status(&ids[1]).await.as_str(), world.mailer.call_count()),
         ("retry", 1)
     );
     world.clock.advance(10 * SECOND);
@@ -69,7 +69,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
     queue_provider_event(&world, &messages[0], "email.delivered").await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "proved_by_receipt"));
     assert_eq!(delivery(&world, &ids[0]).await, "delivered");
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -77,7 +77,7 @@ async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
     let id = world.record_notice().await;
     // The consumer crashes just after the provider accepts, so the call still seems to be running.
-    let crash = crash_when(|| world.mailer.accepted() == 1, world.deliver());
+    let crash = crash_when(|| world.mailer.accepted_count() == 1, world.consume_all_once());
     assert_eq!(crash.await, None);
     let message = message_ids(&world).remove(0);
     let redelivery = AckOrRetry::Retry { delay_seconds: 60 };
@@ -85,20 +85,23 @@ async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
         queue_provider_event(&world, &message, "email.delivered").await,
         redelivery
     );
-    world.run_for(10 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
     assert_eq!(
         queue_provider_event(&world, &message, "email.delivered").await,
         AckOrRetry::Acknowledge
     );
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 1)
+    );
 }
 
 /// Reports go through Resend, and notices through Cloudflare.
 #[tokio::test]
 async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fails() {
     let world = with_provider("resend, notice:cloudflare").await;
-    let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
+    let report = sealpost_testkit::report_intent("r", json!([sealpost_testkit::file("a.csv", 10)]));
     let report = world.record_one(report).await;
     let notice = world.record_notice().await;
     world.mailer.fault_once("invalid_key");
@@ -114,15 +117,15 @@ async fn a_possibly_accepted_mail_is_retried_with_its_original_provider() {
     let mut world = with_provider("resend").await;
     let id = world.record_notice().await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     let next = world.record_one(notice_with_key("next")).await;
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&[id, next]).await, ["sent"; 2]);
     let mut paths = world.mailer.paths();
     paths.sort();
     assert_eq!(paths, ["/binding", "/emails", "/emails"]);
-    assert_eq!(world.mailer.accepted(), 2, "the repetition made no second mail");
+    assert_eq!(world.mailer.accepted_count(), 2, "the repetition made no second mail");
 }
 
 #[tokio::test]
@@ -228,7 +231,7 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         let world = with_provider("resend, notice:cloudflare").await;
         let id = world.record_notice().await;
         world.mailer.fail_binding_once(cloudflare_code);
-        world.deliver().await;
+        world.consume_all_once().await;
         // An error about one recipient delays only that mail. The others pause sending.
         let is_paused = reason != "testing_recipient";
         assert_eq!(
@@ -239,9 +242,9 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(cause[if is_paused { "pauseReason" } else { "cause" }], reason);
         assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");
-        world.run_for(2 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
         assert_eq!(
-            (world.status(&id).await.as_str(), world.mailer.accepted()),
+            (world.status(&id).await.as_str(), world.mailer.accepted_count()),
             ("sent", 1),
             "{cloudflare_code}"
         );
@@ -252,14 +255,14 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
 async fn a_complaint_suppresses_after_the_account_has_changed() {
     let mut world = with_provider("cloudflare").await;
     let id = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // Switch to another account at the provider.
     "second".clone_into(&mut world.config.provider_scope);
     queue_provider_event(&world, &message_ids(&world)[0], "email.complained").await;
     assert_eq!(delivery(&world, &id).await, "complained");
     let next = notice_to("next", "n0@example.com");
     let next = world.record_one(next).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&next).await, "suppressed");
 }
 
@@ -328,14 +331,17 @@ async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
     let mut world = with_provider("resend").await;
     let id = world.record_notice().await;
     world.mailer.fault_once("invalid_key");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.mail_details(&id).await["cause"], "paused");
     // Resend's settings remain after the switch.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     let lifted = operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(lifted.status, 200);
-    world.run_for(5 * MINUTE, MINUTE).await;
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 1)
+    );
     assert_eq!(world.mailer.paths(), ["/emails", "/binding"]);
 }
 
@@ -344,13 +350,13 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let mut world = with_provider("resend").await;
     let id = world.record_notice().await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     // The first mail must stay with Resend, which refuses the API key on the next three retries.
     world
         .mailer
         .add_fault_rule(&json!({ "kind": "invalid_key", "count": 3, "match": { "to": "n0@" } }));
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     let intent = world.mail_details(&id).await;
     assert_eq!(
         (&intent["status"], &intent["cause"]),
@@ -359,8 +365,11 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let next = world.record_one(notice_with_key("next")).await;
     world.deliver_ids(&[&next]).await;
     assert_eq!(world.status(&next).await, "sent");
-    world.run_for(10 * MINUTE, MINUTE).await;
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 2));
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 2)
+    );
 }
 
 #[tokio::test]
@@ -368,7 +377,7 @@ async fn a_failing_mail_at_the_old_provider_does_not_prolong_the_new_providers_p
     let mut world = with_provider("resend").await;
     let old = world.record_notice().await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
     // The new provider's account fails once, and everything is paused.
     world.mailer.fault_once("unverified_domain");
@@ -377,7 +386,7 @@ async fn a_failing_mail_at_the_old_provider_does_not_prolong_the_new_providers_p
     assert_eq!(world.mail_details(&new).await["cause"], "paused");
     // Resend refuses the API key from here on, and its mail is first in line to test whether the pause can end.
     world.mailer.fault_always_for("n0@", "invalid_key");
-    world.run_for(3 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&new).await, "sent");
     assert_eq!(world.status(&old).await, "retry");
 }
@@ -390,12 +399,12 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
         world.mailer.fault_always_for("barred@", "testing_address");
         let to_barred = |number| notice_to(&format!("barred{number}"), "barred@example.com");
         let barred = world.record(&(0..12).map(to_barred).collect::<Vec<_>>()).await;
-        world.deliver().await;
+        world.consume_all_once().await;
         let other = world.record_notice().await;
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.status(&other).await, "sent", "{provider}");
         // Thirteen hours would normally use up the family's attempts.
-        world.run_for(13 * HOUR, HOUR).await;
+        world.run_without_redelivery_for(13 * HOUR, HOUR).await;
         assert_eq!(world.statuses(&barred).await, ["retry"; 12], "{provider}");
         assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
         let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
@@ -404,9 +413,9 @@ async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
             (&json!("testing_recipient"), &json!(["try_now"]))
         );
         world.mailer.clear_faults();
-        world.run_for(70 * MINUTE, 10 * MINUTE).await;
+        world.run_without_redelivery_for(70 * MINUTE, 10 * MINUTE).await;
         assert_eq!(
-            (world.count_in_state("sent").await, world.mailer.accepted()),
+            (world.count_in_state("sent").await, world.mailer.accepted_count()),
             (13, 13),
             "{provider}"
         );
@@ -418,12 +427,12 @@ async fn a_mail_refused_for_resends_test_sender_goes_out_after_the_sender_change
     let mut world = TestWorld::with(config_with(&[("MAIL_FROM", "onboarding@resend.dev")])).await;
     let id = world.record_notice().await;
     world.mailer.fault_always("testing_address");
-    world.deliver().await;
-    world.run_for(3 * MINUTE, MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     world.config = config_with(&[("MAIL_FROM", "post@example.net")]);
     world.mailer.clear_faults();
-    world.run_for(10 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
     let model = world.mailer.model.borrow();
     let senders: Vec<&str> = model
         .ledger()
@@ -486,12 +495,12 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
         for _ in 0..refusals {
             world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
         }
-        world.deliver().await;
-        world.run_for(10 * MINUTE, 5 * MINUTE).await;
+        world.consume_all_once().await;
+        world.run_without_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
         assert_eq!(world.state(&id).await, state(status, cause));
-        assert_eq!((world.mailer.calls(), world.logs.count("copies_left_out")), (2, 1));
+        assert_eq!((world.mailer.call_count(), world.logs.count("copies_left_out")), (2, 1));
         let sent_recipients = || {
-            let mail = world.mailer.messages().remove(0);
+            let mail = world.mailer.accepted_json().remove(0);
             json!([mail["to"], mail["cc"], mail["bcc"]])
         };
         if status == "sent" {
@@ -502,7 +511,7 @@ async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_oth
             // An operator has found out which recipient Cloudflare suppresses.
             world.suppress("b@example.com").await;
             operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;
-            world.run_for(MINUTE, MINUTE).await;
+            world.run_without_redelivery_for(MINUTE, MINUTE).await;
             assert_eq!(
                 sent_recipients(),
                 json!([["a@example.com"], ["sales@example.com"], ["archive@example.com"]])
@@ -516,7 +525,7 @@ async fn a_message_id_is_found_as_cloudflares_dashboard_or_a_mail_header_shows_i
     let world = with_provider("cloudflare").await;
     world.mailer.fault_once("accept_then_drop");
     let id = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let verdict = json!({ "verdict": "sent", "messageId": "<Ab3+x@mail.example.com>", "note": "found" });
     assert_eq!(resolve(&world, &id, &verdict).await.status, 200);
     for query in [

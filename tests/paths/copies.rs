@@ -41,7 +41,7 @@ async fn world_with_dead_letter_for_two() -> (TestWorld, String) {
 async fn dead_letter_queued_notices(world: &mut TestWorld) {
     let original_config = world.config.clone();
     world.config = config_without_family("notice", &original_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = original_config;
 }
 
@@ -93,7 +93,7 @@ async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
         run_half_an_hour(&world).await;
         assert_eq!(world.status(copy.as_str().unwrap()).await, "canceled");
-        assert_eq!(world.mailer.accepted(), 0);
+        assert_eq!(world.mailer.accepted_count(), 0);
     }
 }
 
@@ -137,7 +137,7 @@ async fn only_one_of_two_copies_from_an_earlier_version_goes_to_the_same_recipie
     reopen_as_dead_letter(&world).await;
     assert_eq!(retry_dead_letter(&world, &first).await, "canceled");
     run_half_an_hour(&world).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 #[tokio::test]

@@ -67,10 +67,10 @@ async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
             crash_after(&world, &[&id], round_trips_before_later_crashes).await;
             assert_eq!(world.status(&id).await, "processing", "{label}");
         }
-        world.run_for(HOUR, 5 * MINUTE).await;
+        world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
         let final_state = state(final_status, "claims_exhausted");
         assert_eq!(world.state(&id).await, final_state, "{label}");
-        assert_eq!((world.mailer.calls(), world.logs.count(alarm)), (0, 1), "{label}");
+        assert_eq!((world.mailer.call_count(), world.logs.count(alarm)), (0, 1), "{label}");
     }
 }
 
@@ -94,7 +94,10 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
         world.crash_in_batch_when(crash_condition, MINUTE).await;
     }
     assert_eq!(world.cause(&ids[4]).await, "claims_exhausted");
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (10, 10));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.call_count()),
+        (10, 10)
+    );
 }
 
 #[tokio::test]
@@ -137,7 +140,7 @@ async fn a_mail_is_sent_after_a_crash_despite_full_batches_a_small_budget_or_a_p
             assert_eq!(operator_post(&world, "/v1/pauses", &body).await.status, 200);
             world.deliver_ids(&[&id]).await;
             assert_eq!(world.cause(&id).await, "paused");
-            world.run_for(15 * MINUTE, 5 * MINUTE).await;
+            world.run_without_redelivery_for(15 * MINUTE, 5 * MINUTE).await;
             assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
         }
         for round in 0..3 {
@@ -176,9 +179,9 @@ async fn retrying_crashed_mails_singly_stays_within_the_subrequest_budget() {
     world.clock.advance(CLAIM_EXPIRY);
     world.transport.reset_round_trips();
     world.deliver_ids(&ids).await;
-    let used = world.transport.take_round_trips() + world.mailer.calls();
+    let used = world.transport.take_round_trips() + world.mailer.call_count();
     // More than 19 calls means that some of the four crashed mails went out beside the 19 healthy ones.
-    assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
+    assert!(used <= 50 && world.mailer.call_count() > 19, "{used} requests");
 }
 
 /// The provider has no idempotency keys here, so the calls in flight during the crash cannot be retried.
@@ -187,14 +190,14 @@ async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
     world.record_notices(12).await;
     // Crash during the second round of five calls. `crash_when` returns `None` if the crash happened.
-    let decisions = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
+    let decisions = crash_when(|| world.mailer.accepted_count() > 5, world.consume_all_once()).await;
     assert!(decisions.is_none());
-    world.run_for(HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
     let sent = world.count_in_state("sent").await;
     let unknown = world.count_in_state("unknown").await;
     assert!(
         (1..=5).contains(&unknown) && sent + unknown == 12,
         "{sent} sent, {unknown} unknown"
     );
-    assert!(world.mailer.accepted() <= 12, "nothing is sent twice");
+    assert!(world.mailer.accepted_count() <= 12, "nothing is sent twice");
 }

@@ -50,8 +50,8 @@ async fn record_with_time(world: &TestWorld, field: &str, time: Duration) -> Str
 
 /// Advances the clock, runs the relay and the queue once, and returns the total that the provider has accepted.
 async fn total_sent_after(world: &TestWorld, time: Duration) -> usize {
-    world.run_queue_for(time, time).await;
-    world.mailer.accepted()
+    world.run_with_redelivery_for(time, time).await;
+    world.mailer.accepted_count()
 }
 
 #[tokio::test]
@@ -62,7 +62,7 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     world
         .transport
         .fault_next_containing("INSERT INTO attempts", DatabaseFault::LoseResponse);
-    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
@@ -98,7 +98,7 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
 
     // A higher limit releases two more mails today and seven tomorrow. Removing it releases the last two.
     world.config = config("shop: per_day=7");
-    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
     assert_eq!(total_sent_after(&world, DAY).await, 15);
     world.config = config("");
@@ -137,7 +137,7 @@ async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never(
         notice_to("over", "a@example.com"),
     ];
     let ids = record(&world, "shop", &mails).await;
-    world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 30 * MINUTE).await;
     // The third mail starts below the limit, so it is sent whole although it exceeds it.
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent", "sent", "retry"]);
     assert_eq!(world.state(&scheduled).await, state("retry", "app_limit"));
@@ -194,12 +194,12 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
         let other = submit(&world, "blog", 0..1).await.remove(0);
         world.mailer.fault_once(first_call_fault);
         world.deliver_due().await;
-        assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (1, 4));
+        assert_eq!((world.mailer.call_count(), world.count_in_state("retry").await), (1, 4));
         world.config = Config {
             policy,
             ..config(rules_after)
         };
-        world.run_queue_for(10 * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
         assert_eq!(
             world.count_in_state("sent").await,
             sent,
@@ -218,7 +218,7 @@ async fn held_mails_that_were_already_counted_use_no_more_quota() {
     world.deliver_due().await;
     world.config = config("shop: per_day=0");
     submit(&world, "shop", 1..3).await;
-    world.run_queue_for(10 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.count_in_state("retry").await, 3);
     world.config = config("shop: per_day=2");
     assert_eq!(total_sent_after(&world, MINUTE).await, 2);
@@ -235,9 +235,9 @@ async fn a_call_delayed_past_midnight_uses_the_new_days_quota() {
         submit(&world, "shop", key..key + 1).await;
     }
     world.deliver_due().await;
-    assert_eq!(world.mailer.accepted(), 1);
-    world.run_queue_for(5 * MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 3);
+    assert_eq!(world.mailer.accepted_count(), 1);
+    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 3);
 }
 
 #[tokio::test]
@@ -322,8 +322,8 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
             json!([purged, 3 - purged])
         );
         world.lift_pause("*").await;
-        world.run_queue_for(10 * MINUTE, MINUTE).await;
-        assert_eq!(world.mailer.accepted(), sent);
+        world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
+        assert_eq!(world.mailer.accepted_count(), sent);
         assert_eq!(world.status(&other).await, "sent");
     }
 }
@@ -358,7 +358,7 @@ async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
     for held in [2_000, 20_000] {
         let mut world = TestWorld::with(config("shop: per_day=1")).await;
         submit(&world, "shop", 0..2).await;
-        world.deliver().await;
+        world.consume_all_once().await;
         // Copy the one held mail `held` times.
         let insert_copies = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
           INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,

@@ -28,7 +28,7 @@ pub async fn world_with_problems() -> TestWorld {
     world
         .record(&notices_with_keys(&["silent", "delivered", "bounced"]))
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let mut messages = message_ids(&world);
     let bounce = json!({ "bounce": { "type": "Permanent" } });
     post_provider_event(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
@@ -42,12 +42,12 @@ pub async fn world_with_problems() -> TestWorld {
     let original_config = world.config.clone();
     world.record(&notices_with_keys(&["dead"])).await;
     world.config = config_without_family("notice", &original_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = original_config;
     // A provider outage, a queued mail, a pause, and a failing webhook.
     world.record(&notices_with_keys(&["failing"])).await;
     world.mailer.fault_once("service_unavailable");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.record(&notices_with_keys(&["due"])).await;
     world.pause("campaign", HOUR).await;
     world.app.responds(|_| Ok(500));
@@ -133,7 +133,7 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
         "attachments": [file(&format!("{}.pdf", with_markup("file")), 10)],
     });
     let id = world.record_one(mail).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_event(&world, "e1", &with_markup("event")).await;
     let mut browser = Browser::sign_in(&world).await;
     browser.open(&format!("/dashboard/mail/{id}")).await;
@@ -255,8 +255,8 @@ async fn a_bounced_mail_goes_to_a_corrected_address_once() {
             .await
             .contains("This was done before")
     );
-    world.deliver().await;
-    let sent = world.mailer.messages();
+    world.consume_all_once().await;
+    let sent = world.mailer.accepted_json();
     assert_eq!((sent.len(), &sent[1]["to"]), (2, &json!(["right@example.com"])));
 }
 
@@ -313,7 +313,7 @@ async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
     let world = TestWorld::new().await;
     world.suppress("d@three.example.com").await;
     let id = world.record_one(crate::recipients::mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     for (name, kind) in [("a", "email.delivered"), ("b", "email.bounced")] {
         let to = json!({ "to": [format!("{name}@one.example.com")] });
         post_provider_event(&world, name, &message_ids(&world)[0], kind, to).await;

@@ -14,12 +14,12 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     // A mail is `unknown` if nobody can tell whether the provider accepted it.
     let unknown = unknown_mail(&world).await;
     let sent = world.record_one(notice_with_key("sent")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let claimed = world.record_one(notice_with_key("held")).await;
     // The consumer crashes just after claiming this mail, which stays `processing`.
     let before = world.transport.executed();
     assert_eq!(
-        crash_when(|| world.transport.executed() > before, world.deliver()).await,
+        crash_when(|| world.transport.executed() > before, world.consume_all_once()).await,
         None
     );
     let mut tomorrow = notice_with_key("tomorrow");
@@ -67,6 +67,6 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     // The waiting mail and the crashed consumer's mail go out. The mail scheduled for tomorrow does not.
     world.clock.advance(MINUTE);
     assert_eq!(world.tick().await.published, 2);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent", "sent", "retry", "sent"]);
 }

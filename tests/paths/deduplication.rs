@@ -97,7 +97,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
             (&json!(expected_secret), &json!("stored")),
             "{first_mail}"
         );
-        let mails = world.mailer.mails();
+        let mails = world.mailer.accepted_texts();
         let [.., to_ada, to_bob] = mails.as_slice() else {
             panic!("{mails:?}")
         };
@@ -128,15 +128,15 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
     world.transport.fault_next(DatabaseFault::LoseResponse);
     assert_eq!(submit_both().await, ["new", "id"]);
     assert_eq!(submit_both().await, ["key", "id"]);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         submit_both().await,
         ["key", "new"],
         "the first mail is sent, so its id blocks nothing"
     );
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
-        (submit_both().await, world.mailer.accepted()),
+        (submit_both().await, world.mailer.accepted_count()),
         (["key".to_owned(), "key".to_owned()], 2)
     );
 }
@@ -174,9 +174,9 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
             "{name}: forecast, response and stored count"
         );
     }
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     // The two first notices and the mail "new".
-    assert_eq!(world.mailer.accepted(), 3);
+    assert_eq!(world.mailer.accepted_count(), 3);
 }
 
 #[tokio::test]
@@ -212,9 +212,9 @@ async fn a_backfill_stops_mails_that_another_system_has_sent() {
         (&later["duplicate"], &later["status"]),
         (&json!(true), &json!("external"))
     );
-    world.run_for(HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 20 * MINUTE).await;
     assert_eq!(
-        (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
+        (world.status(&ids[1]).await.as_str(), world.mailer.accepted_count()),
         ("sent", 2),
         "nothing went out anew"
     );
@@ -231,15 +231,15 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
         world.deliver_ids(&[&ids[0]]).await;
         set_notice_mode(&mut world, mode);
         let meanwhile = world.record_one(notice_with_key("meanwhile")).await;
-        world.run_for(24 * HOUR, 2 * HOUR).await;
-        assert_eq!(world.mailer.calls(), 1, "{mode:?}");
+        world.run_without_redelivery_for(24 * HOUR, 2 * HOUR).await;
+        assert_eq!(world.mailer.call_count(), 1, "{mode:?}");
         assert_eq!(
             world.status(&ids[0]).await,
             "unknown",
             "it may have gone out, and the provider has forgotten its idempotency key"
         );
         set_notice_mode(&mut world, Mode::Live);
-        world.run_for(5 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&ids[1]).await, "sent", "{mode:?}");
         assert_eq!(world.status(&meanwhile).await, recorded_meanwhile);
     }
@@ -252,12 +252,15 @@ async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
     let id = world.record_notice().await;
     // The provider accepts the mail but the response is lost ("in doubt"). Another account would not recognise its key.
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = config_with(&[("PROVIDER_SCOPE", "other")]);
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.state(&id).await, state("retry", "provider_scope_changed"));
-    assert_eq!(world.mailer.calls(), 1);
+    assert_eq!(world.mailer.call_count(), 1);
     world.config = original_config;
-    world.run_for(5 * MINUTE, MINUTE).await;
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 1)
+    );
 }

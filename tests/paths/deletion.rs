@@ -27,7 +27,7 @@ async fn mail_count(world: &TestWorld) -> i64 {
 
 /// Advances the clock by `days`, runs the relay once, and asserts that its clean-up succeeded.
 async fn advance_days_and_tick(world: &TestWorld, days: u32) {
-    world.run_for(days * DAY, days * DAY).await;
+    world.run_without_redelivery_for(days * DAY, days * DAY).await;
     assert_eq!(world.logs.count("prune_failed"), 0);
 }
 
@@ -41,7 +41,7 @@ fn announcement(key: &str, to: &str) -> Json {
 /// Sends a mail, and returns its state.
 async fn send(world: &TestWorld, intent: Json) -> String {
     let id = world.record_one(intent).await;
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     world.status(&id).await
 }
 
@@ -65,7 +65,7 @@ async fn the_database_does_not_grow_over_200_days_of_steady_traffic() {
         let replay = json!({ "batch": "nightly", "intents": [notice_with_key(&key("replay"))] });
         assert_eq!(world.post("/v1/replays", APP, &replay).await.status, 202);
         world.tick().await;
-        world.deliver().await;
+        world.consume_all_once().await;
         let last = message_ids(&world).pop().unwrap();
         post_provider_event(&world, &key("event"), &last, "email.delivered", json!({})).await;
         // The app gets five `email.sent` events and one `email.delivered`.
@@ -100,14 +100,17 @@ async fn the_database_does_not_grow_over_200_days_of_steady_traffic() {
         query_integer(&world, "SELECT max(abs(recorded - counted)) FROM reconciliations").await,
         0
     );
-    assert_eq!((world.mailer.accepted(), world.logs.count("prune_failed")), (1_000, 0));
+    assert_eq!(
+        (world.mailer.accepted_count(), world.logs.count("prune_failed")),
+        (1_000, 0)
+    );
 }
 
 #[tokio::test]
 async fn nothing_is_deleted_or_indexed_without_the_setting() {
     let world = TestWorld::new().await;
     let ids = world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     advance_days_and_tick(&world, 4_000).await;
     // The same request still finds the same mail.
     assert_eq!(world.record_notices(1).await, ids);
@@ -130,7 +133,7 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
 async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_number() {
     let world = world_with_deletion().await;
     let first = world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     advance_days_and_tick(&world, 9).await;
     assert_eq!(world.record_notices(1).await, first);
     let last_event = query_integer(&world, "SELECT max(seq) FROM events").await;
@@ -147,7 +150,7 @@ async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_
     assert_eq!(
         (
             query_integer(&world, "SELECT seq FROM outbox").await,
-            world.mailer.accepted()
+            world.mailer.accepted_count()
         ),
         (2, 2)
     );
@@ -161,7 +164,7 @@ async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_
 async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
     let world = world_with_deletion().await;
     world.record_notices(3).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     advance_days_and_tick(&world, 10).await;
     // Three mails have been deleted. Record two more, and remove the first of them as if by accident.
     world.lose_row(&world.record_notices(2).await[0]).await;
@@ -198,7 +201,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
         let mut world = TestWorld::new().await;
         let newsletter = |key| announcement(key, "ada@example.com");
         send(&world, newsletter("first")).await;
-        let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
+        let header = world.mailer.accepted_json()[0]["headers"]["List-Unsubscribe"].clone();
         let link = header.as_str().unwrap().trim_matches(['<', '>']);
         let (path, query) = link
             .trim_start_matches("https://mail.example.com")
@@ -305,7 +308,7 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
     ] {
         assert_eq!(world.post(&format!("/v1/flows/{flow}"), APP, &body).await.status, 202);
     }
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     assert_eq!(
         crate::send_again::request_copy(&world, &ids[2], json!({})).await.status,
         202
@@ -342,7 +345,7 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
     advance_days_and_tick(&world, 2).await;
     assert_eq!(mail_count(&world).await, 1);
     world.sql("UPDATE outbox_backup SET reading = NULL", vec![]).await;
-    world.run_for(HOUR, HOUR).await;
+    world.run_without_redelivery_for(HOUR, HOUR).await;
     assert_eq!(mail_count(&world).await, 0);
 }
 

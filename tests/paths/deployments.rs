@@ -11,8 +11,8 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, report,
-    status_and_code, tokens_of,
+    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with,
+    report_intent, status_and_code, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -58,7 +58,7 @@ pub fn invitation(revision: u32) -> Json {
 pub fn requests() -> Vec<(&'static str, Json)> {
     let mut with_two_reply_addresses = email("ada");
     with_two_reply_addresses["reply_to"] = json!(["a@example.com", "b@example.com"]);
-    let with_files = report("run", json!([file("a.txt", 3)]));
+    let with_files = report_intent("run", json!([file("a.txt", 3)]));
     vec![
         ("/v1/intents", json!({ "intents": [notice_with_key("k"), with_files] })),
         (
@@ -170,7 +170,7 @@ async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner
             world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
         };
         submit_notice(&world, 0, 3).await;
-        world.run_for(2 * DAY, DAY / 2).await;
+        world.run_without_redelivery_for(2 * DAY, DAY / 2).await;
         // A correction looks up the keys of revision 0 and of the 16 revisions below its own. Revision 40 must cancel
         // this waiting revision 1 although it is outside that range.
         let waiting = submit_notice(&world, 1, 20).await;
@@ -278,7 +278,7 @@ async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
         let id = record(&world, SHOP, &notice_with_key("k")).await;
         world.config = config_with_shop(Some("store"), rules);
         world.config.app_endpoints = crate::webhook::config().app_endpoints;
-        world.deliver().await;
+        world.consume_all_once().await;
         let feed = world.get("/v1/events", BLOG).await.body;
         assert_eq!(feed["items"].as_array().unwrap().len(), events);
         assert_eq!(world.run_webhook().await.len(), events);
@@ -293,7 +293,7 @@ async fn a_request_with_large_files_is_still_a_duplicate_after_the_file_store_is
         .await
         .with_file_store();
     let intents: Json = ["a", "b"]
-        .map(|run| report(run, json!([file("a.txt", 1_600_000)])))
+        .map(|run| report_intent(run, json!([file("a.txt", 1_600_000)])))
         .into();
     let body = json!({ "intents": intents });
     let first = submit_for_ids(&world, SHOP, "/v1/intents", &body).await;

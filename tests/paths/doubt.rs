@@ -20,7 +20,7 @@ async fn create_mails_in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
     world
         .mailer
         .fault_times("accept_then_drop", i64::try_from(count).unwrap());
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, vec!["retry"; count]);
     ids
 }
@@ -39,12 +39,12 @@ async fn a_mail_in_doubt_is_not_retried_after_its_idempotency_key_expires() {
             .await,
         [AckOrRetry::Acknowledge]
     );
-    world.run_for(48 * HOUR, 8 * HOUR).await;
+    world.run_without_redelivery_for(48 * HOUR, 8 * HOUR).await;
     for id in &ids {
         assert_eq!(world.state(id).await, window_closed());
         assert_eq!(world.attempts(id).await.len(), 1);
     }
-    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(world.mailer.call_count(), 3);
 }
 
 #[tokio::test]
@@ -55,9 +55,9 @@ async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_cl
     world.mailer.fault_always("service_unavailable");
     let began = world.clock.now();
     world.deliver_all_due().await;
-    world.run_queue_for(26 * HOUR, 10 * MINUTE).await;
+    world.run_with_redelivery_for(26 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, window_closed());
-    assert!(world.mailer.calls() > 12, "more than any limit on attempts");
+    assert!(world.mailer.call_count() > 12, "more than any limit on attempts");
     let model = world.mailer.model.borrow();
     let last = model.ledger().requests().back().expect("calls").at.since(began);
     assert!(
@@ -91,7 +91,7 @@ async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_c
     }
     // The second attempt was closed without a call, so only the two original calls were made.
     assert_eq!(world.attempts(&ids[1]).await[1].0, "not_sent");
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
 }
 
 #[tokio::test]
@@ -99,16 +99,19 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     let lost = world.record_notice().await;
     world.mailer.fault_once("accept_then_drop");
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
     assert_eq!(world.logs.count("outcome_unknown"), 1);
     // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
     world.clock.advance(10 * SECOND);
     let crashed = world.record_one(notice_with_key("dead")).await;
-    assert_eq!(crash_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);
-    world.run_for(HOUR, 5 * MINUTE).await;
+    assert_eq!(
+        crash_when(|| world.mailer.accepted_count() == 2, world.consume_all_once()).await,
+        None
+    );
+    world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.state(&crashed).await, window_closed());
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
 }
 
 #[tokio::test]
@@ -118,9 +121,9 @@ async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed()
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.fault_once_for(to, kind);
     }
-    world.run_for(HOUR, 5 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["unknown"; 3]);
-    assert_eq!(world.mailer.calls(), 6);
+    assert_eq!(world.mailer.call_count(), 6);
 }
 
 #[tokio::test]
@@ -131,7 +134,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         intents[1]["notAfter"] = "2026-01-01T00:01:00Z".into();
         let ids = world.record(&intents).await;
         world.mailer.fault_times("accept_then_drop", 4);
-        world.deliver().await;
+        world.consume_all_once().await;
         // Each mail meets one obstacle: a suppression, the `notAfter` above (`window_missed`), or the loss or
         // corruption of its frozen request. That is the provider request stored for retries, which the causes call a
         // `seal`.
@@ -141,7 +144,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         world.clock.advance(2 * MINUTE);
         if by_relay {
             world.tick().await;
-            world.deliver().await;
+            world.consume_all_once().await;
         } else {
             let list: Vec<&str> = ids.iter().map(String::as_str).collect();
             assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 4]);
@@ -153,6 +156,6 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
             let unknown = state("unknown", cause);
             assert_eq!(world.state(id).await, unknown, "by the relay: {by_relay}");
         }
-        assert_eq!(world.mailer.calls(), 4);
+        assert_eq!(world.mailer.call_count(), 4);
     }
 }

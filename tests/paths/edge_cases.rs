@@ -15,7 +15,7 @@ async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
     let refused_index = 16;
     // A trigger makes the database refuse to mark this one mail as sent.
     world.refuse_sent_update(&ids[refused_index]).await;
-    let decisions = world.deliver().await;
+    let decisions = world.consume_all_once().await;
     for (number, decision) in decisions.iter().enumerate() {
         assert_eq!(
             *decision == AckOrRetry::Acknowledge,
@@ -32,11 +32,11 @@ async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
     );
     // Remove the trigger. The retry has the same idempotency key, so the provider sends no second mail.
     world.allow_sent_updates().await;
-    world.run_for(15 * MINUTE, 5 * MINUTE).await;
+    world.run_without_redelivery_for(15 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
         (
             world.status(&ids[refused_index]).await.as_str(),
-            world.mailer.accepted()
+            world.mailer.accepted_count()
         ),
         ("sent", 40)
     );
@@ -76,8 +76,8 @@ async fn a_mail_in_doubt_is_retried_early_despite_a_retry_after_of_a_day() {
     world
         .mailer
         .add_fault_rule(&json!({ "kind": "service_unavailable", "retryAfter": 86_400 }));
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&id).await, "retry");
-    world.run_for(2 * HOUR, 30 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "sent");
 }

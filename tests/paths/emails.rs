@@ -40,7 +40,7 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
     let first = id_of(&post_with_key(&world, "/emails", &mail).await);
     // Until the last millisecond of its day, the key returns the first mail and refuses a changed one.
     let last_moment = world.clock.now().plus(24 * HOUR - Duration::from_millis(1));
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     world.clock.advance(last_moment.since(world.clock.now()));
     assert_eq!(id_of(&post_with_key(&world, "/emails", &mail).await), first);
     // This tag selects the kind of mail, and so the prefix `ntc_` of its id.
@@ -55,9 +55,9 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
     for _ in 0..2 {
         world.post("/emails", APP, &mail).await;
     }
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     // Two mails under the key, and two without one.
-    assert_eq!(world.mailer.accepted(), 4);
+    assert_eq!(world.mailer.accepted_count(), 4);
 }
 
 #[tokio::test]
@@ -97,9 +97,12 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
     world
         .deliver_bodies(&[bodies[57].clone(), queue_message_for(&other)])
         .await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (101, 2));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.call_count()),
+        (101, 2)
+    );
     world.deliver_bodies(&bodies[..100]).await;
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
     let last = response.body["data"][99]["id"].as_str().unwrap();
     assert_eq!(
         world.get(&format!("/emails/{last}"), APP).await.body["to"],
@@ -151,9 +154,9 @@ async fn every_mail_of_a_batch_is_sent_even_if_it_needs_several_calls() {
             world.mailer.fault_once(fault);
         }
         world.post("/emails/batch", APP, &batch).await;
-        world.run_for(3 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
         assert_eq!(
-            (world.count_in_state("sent").await, world.mailer.calls()),
+            (world.count_in_state("sent").await, world.mailer.call_count()),
             (3, calls),
             "{provider} {fault:?}"
         );
@@ -196,9 +199,9 @@ async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
         ),
         (200, 200)
     );
-    world.run_for(4 * MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 0);
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(4 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 0);
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     for (id, expected) in ids.iter().zip(["scheduled", "sent", "canceled"]) {
         assert_eq!(last_event(&world, id).await, expected);
     }
@@ -209,9 +212,9 @@ async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
     ] {
         assert_eq!(error(&too_late), (422, "validation_error"));
     }
-    world.run_for(55 * MINUTE, 5 * MINUTE).await;
+    world.run_without_redelivery_for(55 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
-        (last_event(&world, &ids[0]).await, world.mailer.accepted()),
+        (last_event(&world, &ids[0]).await, world.mailer.accepted_count()),
         (json!("sent"), 2)
     );
 }
@@ -224,7 +227,7 @@ async fn last_event_follows_the_mails_state_and_provider_events() {
     let sent = id_of(&world.post("/emails", APP, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
     world.clock.advance(MINUTE);
-    world.deliver().await;
+    world.consume_all_once().await;
     for kind in ["delivery_delayed", "delivered", "opened", "clicked", "complained"] {
         world.clock.advance(MINUTE);
         post_provider_event(
@@ -289,8 +292,8 @@ async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
     mail["headers"] = json!({ "Message-Id": "<own@example.com>" });
     // A base URL with a trailing slash produces this double slash.
     world.post("//emails", APP, &mail).await;
-    world.deliver().await;
-    let sent = world.mailer.messages().remove(0);
+    world.consume_all_once().await;
+    let sent = world.mailer.accepted_json().remove(0);
     // The first two tags are Sealpost's own.
     assert_eq!(
         (&sent["tags"][2], &sent["headers"]),
@@ -360,7 +363,7 @@ async fn a_message_id_is_left_out_where_cloudflare_sets_its_own() {
     let mut mail = email("ada");
     mail["headers"] = json!({ "Message-ID": "<own@example.com>" });
     let id = id_of(&world.post("/emails", APP, &mail).await);
-    world.deliver().await;
+    world.consume_all_once().await;
     let details = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
         (&details["last_event"], &details["message_id"]),

@@ -5,13 +5,14 @@
 //!
 //! A family is a kind of mail. A mail is "in doubt" if its provider may have accepted it, as after a lost response
 //! (`accept_then_drop`), a 503 or a timeout (`stall`). A tick is one run of the cron job, which makes the health
-//! checks. `run_queue_for(time, step)` lets `time` pass, with a tick and the due queue messages after each `step`.
+//! checks. `run_with_redelivery_for(time, step)` lets `time` pass, with a tick and the due queue messages after each
+//! `step`.
 
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
     Config, Lifted, MINUTE, SECOND, TestWorld, config_with, integer, list_items, notice_with_key, operator_get,
-    policy_with, report, state,
+    policy_with, report_intent, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -57,7 +58,7 @@ async fn send_urgent(world: &TestWorld, key: &str) -> String {
 }
 
 fn ordinary_mail(key: &str) -> Json {
-    report(key, Json::Null)
+    report_intent(key, Json::Null)
 }
 
 async fn status_and_provider(world: &TestWorld, id: &str) -> (Json, Json) {
@@ -89,7 +90,7 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
         assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"), "{fault}");
         assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         // The alarm is raised once the pause has lasted 30 s.
-        world.run_queue_for(40 * SECOND, 40 * SECOND).await;
+        world.run_with_redelivery_for(40 * SECOND, 40 * SECOND).await;
         assert_eq!(listed_field(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
         assert_eq!(
             listed_field(&world, "/v1/causes", "pausedFor").await,
@@ -106,20 +107,20 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
     let first = send_urgent(&world, "a").await;
     let second = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &second).await, sent_by("cloudflare"));
-    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(
         status_and_provider(&world, &first).await,
         (json!("retry"), json!("resend"))
     );
     // End the outage.
     world.mailer.outages.borrow_mut().clear();
-    world.run_queue_for(5 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(5 * MINUTE, 10 * SECOND).await;
     assert_eq!(status_and_provider(&world, &first).await, sent_by("resend"));
     assert_eq!(
         status_and_provider(&world, &send_urgent(&world, "c").await).await,
         sent_by("resend")
     );
-    assert_eq!(world.mailer.accepted(), 3);
+    assert_eq!(world.mailer.accepted_count(), 3);
     assert!(list_items(&world, "/v1/alarms").await.is_empty());
 }
 
@@ -128,13 +129,13 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world_with_fallback(&[]).await;
     start_outage(&world, "resend", "invalid_key");
     send_urgent(&world, "a").await;
-    world.run_queue_for(40 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(40 * MINUTE, MINUTE).await;
     let id = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
     world.mailer.outages.borrow_mut().clear();
-    world.run_queue_for(16 * MINUTE, 4 * MINUTE).await;
+    world.run_with_redelivery_for(16 * MINUTE, 4 * MINUTE).await;
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -169,13 +170,13 @@ async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
         let world = world_with_at_least_once(&[]).await;
         world.mailer.fault_once(fault);
         send_urgent(&world, "a").await;
-        world.run_queue_for((minutes - 2) * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for((minutes - 2) * MINUTE, MINUTE).await;
         assert_eq!(
             status_and_provider(&world, &send_urgent(&world, "b").await).await,
             sent_by("cloudflare"),
             "{fault}"
         );
-        world.run_queue_for(3 * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
         assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         assert_eq!(
             status_and_provider(&world, &send_urgent(&world, "c").await).await,
@@ -194,7 +195,7 @@ async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
     let id = send_urgent(&world, "a").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(list_items(&world, "/v1/pauses").await.len(), 2);
-    world.run_queue_for(5 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("resend"));
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
@@ -206,14 +207,14 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
     start_outage(&world, "cloudflare", "daily_quota");
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(5 * SECOND).await;
-    let before = world.mailer.calls();
+    let before = world.mailer.call_count();
     assert_eq!(
         world.lift_pause("provider%3Aresend").await,
         Lifted { woken: 3, remaining: 0 }
     );
     let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
     tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
-    assert_eq!(world.mailer.calls(), before + 1);
+    assert_eq!(world.mailer.call_count(), before + 1);
 }
 
 /// The first copy may have arrived, so the mail ends as `unknown` even if the fallback refuses the second.
@@ -226,9 +227,9 @@ async fn a_failed_second_copy_leaves_the_mail_unknown_and_causes_no_third() {
         let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "second_copy"));
         world.mailer.fault_always(fault);
-        world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+        world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
         assert_eq!(
-            (world.status(&id).await.as_str(), world.mailer.accepted()),
+            (world.status(&id).await.as_str(), world.mailer.accepted_count()),
             ("unknown", copies)
         );
     }
@@ -249,7 +250,7 @@ async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
                     sent_by(fallback),
                     "{primary} {fault} {number}"
                 );
-                world.run_queue_for(3 * MINUTE, MINUTE).await;
+                world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
             }
             let waits = urgent_mail_delays(&world).await;
             println!("{primary}, {fault}: {waits:?} ms");
@@ -322,7 +323,7 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
         1
     );
     world.mailer.outages.borrow_mut().clear();
-    world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(3 * MINUTE, 10 * SECOND).await;
     for id in &ids {
         assert_eq!(status_and_provider(&world, id).await, sent_by("resend"));
     }
@@ -334,14 +335,14 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     start_outage(&world, "resend", "daily_quota");
     start_outage(&world, "cloudflare", "unverified_domain");
     let id = send_urgent(&world, "a").await;
-    world.run_queue_for(30 * SECOND, 5 * SECOND).await;
+    world.run_with_redelivery_for(30 * SECOND, 5 * SECOND).await;
     assert_eq!(
         operator_get(&world, "/health").await.body["troubles"],
         json!(["sending_paused", "urgent_mail_held"])
     );
-    assert_eq!(world.mailer.calls(), 2);
+    assert_eq!(world.mailer.call_count(), 2);
     world.mailer.outages.borrow_mut().remove("cloudflare");
-    world.run_queue_for(MINUTE, 5 * SECOND).await;
+    world.run_with_redelivery_for(MINUTE, 5 * SECOND).await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
 }
 
@@ -360,7 +361,7 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     assert!(
         world
             .mailer
-            .sends()
+            .send_requests()
             .iter()
             .all(|request| request.at.since(start) < SECOND)
     );
@@ -380,7 +381,7 @@ async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "retry"]);
-    world.run_queue_for(90 * SECOND, 10 * SECOND).await;
+    world.run_with_redelivery_for(90 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
 }
 
@@ -410,17 +411,17 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
         }
         let sent_during_outage = world.count_in_state("sent").await;
         world.mailer.outages.borrow_mut().clear();
-        world.run_queue_for(20 * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
         let distinct_mails: BTreeSet<String> = world
             .mailer
-            .messages()
+            .accepted_json()
             .iter()
             .map(|mail| format!("{}{}", mail["subject"], mail["headers"]))
             .collect();
         assert_eq!(
             (
                 world.count_in_state("sent").await,
-                world.mailer.accepted(),
+                world.mailer.accepted_count(),
                 distinct_mails.len()
             ),
             (1_100, 1_100, 1_100)
@@ -447,7 +448,7 @@ async fn each_provider_can_have_a_rate_limit_of_its_own() {
     start_outage(&world, "resend", "invalid_key");
     world.record(&["a", "b", "c", "d"].map(ordinary_mail)).await;
     world.run_without_ticks(10 * SECOND).await;
-    let sends = world.mailer.sends();
+    let sends = world.mailer.send_requests();
     let times = Vec::from_iter(
         sends
             .iter()

@@ -46,7 +46,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let recorded_at = world.clock.now().to_string();
     let response = world.post("/emails", APP, &mail).await;
     world.run_background_work(&response).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let id = response.body["id"].as_str().unwrap();
     let message_id = message_ids(&world).remove(0);
     let click =
@@ -106,7 +106,7 @@ async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
     let mut intent = notice_with_key("ada");
     intent["to"] = json!(["ada@example.com", "eve@example.com"]);
     world.record(&[intent]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     queue_provider_event(&world, &message_ids(&world)[0], "email.bounced").await;
     let events = all_events(&world).await;
     assert_eq!(types(&events), ["email.sent", "email.bounced"]);
@@ -128,7 +128,7 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     world.cancel(&ids[0]).await;
     world.suppress("eve@example.com").await;
     world.clock.advance(61 * SECOND);
-    world.deliver().await;
+    world.consume_all_once().await;
     let (events, end) = read_feed(&world, APP, "", 100).await;
     let mut found = types(&events);
     found.sort_unstable();
@@ -157,7 +157,7 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
     world
         .run_background_work(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let events = all_events(&world).await;
     assert_eq!(types(&events), ["sealpost.unknown", "email.sent"]);
     assert!(events.iter().all(|event| event["data"]["email_id"] == id));
@@ -188,7 +188,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     let world = TestWorld::new().await;
     let (_, first) = read_feed(&world, APP, "", 1).await;
     let ids = world.record_notices(5).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     let (events, end) = read_feed(&world, APP, &first, 2).await;
     assert_eq!((events.len(), &events), (6, &all_events(&world).await));
@@ -232,7 +232,7 @@ async fn an_isolated_app_reads_only_its_own_events_and_no_other_app_reads_them()
             .await;
         world.run_background_work(&response).await;
     }
-    world.deliver().await;
+    world.consume_all_once().await;
     for app in ["shop", "blog"] {
         let (events, _) = read_feed(&world, &format!("Bearer {app}"), "", 1).await;
         let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();
@@ -249,7 +249,7 @@ async fn a_token_restricted_to_families_pages_past_the_events_of_other_families(
     ];
     let world = TestWorld::with(config_with(&settings)).await;
     let foreign = world.record_notices(3).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // Insert more events of another family than one request for a page examines.
     let insert_events = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100)
         INSERT INTO events (outbox_id, to_status, cause, at) SELECT id, 'sent', 'accepted', created_at
@@ -258,7 +258,7 @@ async fn a_token_restricted_to_families_pages_past_the_events_of_other_families(
     for to in ["ada", "eve"] {
         let response = world.post("/emails", "Bearer blog", &crate::emails::email(to)).await;
         world.run_background_work(&response).await;
-        world.deliver().await;
+        world.consume_all_once().await;
     }
     let (events, _) = read_feed(&world, "Bearer shop", "", 1).await;
     let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();

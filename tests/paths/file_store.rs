@@ -4,7 +4,8 @@
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
 use sealpost_testkit::{
-    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, report, state, status_and_code, text,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, report_intent, state, status_and_code,
+    text,
 };
 use serde_json::json;
 
@@ -18,7 +19,7 @@ async fn world_with_file_store() -> TestWorld {
 /// Submits a report with one attachment of each size. `run` is part of its idempotency key.
 async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
     let files = sizes.iter().map(|bytes| file("a.pdf", *bytes)).collect();
-    world.submit(APP, &[report(run, files)]).await
+    world.submit(APP, &[report_intent(run, files)]).await
 }
 
 async fn record(world: &TestWorld, run: &str) -> String {
@@ -45,9 +46,9 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
     assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
     // The first call gets a 502, so the mail needs two attempts.
     world.mailer.fault_once("bad_gateway_html");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     let body_hashes = world.mailer.body_hashes_by_key().into_values().next().unwrap();
     assert_eq!(
         (world.status(&id).await.as_str(), body_hashes.len(), &body_hashes[0]),
@@ -57,10 +58,10 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
     // The provider gets the same attachments from a world without a file store.
     let plain = TestWorld::new().await;
     post(&plain, "1", &sizes).await;
-    plain.deliver().await;
+    plain.consume_all_once().await;
     assert_eq!(
-        world.mailer.messages()[0]["attachments"],
-        plain.mailer.messages()[0]["attachments"]
+        world.mailer.accepted_json()[0]["attachments"],
+        plain.mailer.accepted_json()[0]["attachments"]
     );
 }
 
@@ -80,8 +81,8 @@ async fn a_repeated_request_is_a_duplicate_with_or_without_the_store_and_leaves_
 async fn without_the_store_a_refusal_names_the_binding() {
     let world = TestWorld::new().await;
     let two_mails = [
-        report("1", json!([file("a", 1_600_000)])),
-        report("2", json!([file("a", 1_600_000)])),
+        report_intent("1", json!([file("a", 1_600_000)])),
+        report_intent("2", json!([file("a", 1_600_000)])),
     ];
     // One file is too large for the database, and so are two mails together.
     for (response, expected) in [
@@ -106,14 +107,14 @@ async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded(
         (503, "files_unavailable")
     );
     let plain = world.record_notice().await;
-    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("retry", "files_unavailable"));
     assert_eq!(
         (world.status(&plain).await.as_str(), world.attempts(&id).await),
         ("sent", vec![])
     );
     world.files().is_down.set(false);
-    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(
         (world.status(&id).await.as_str(), world.files().keys()),
         ("sent", vec![format!("test/{id}/0")])
@@ -139,13 +140,13 @@ async fn a_mail_never_goes_out_with_a_file_that_is_gone_or_changed() {
         .put(&format!("test/{changed}/0"), &Bytes::from(&[0; LARGE][..]))
         .await
         .unwrap();
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.state(&gone).await, state("dead_letter", "attachments_missing"));
     assert_eq!(
         world.state(&changed).await,
         state("dead_letter", "attachments_unreadable")
     );
-    assert_eq!(world.mailer.calls(), 0);
+    assert_eq!(world.mailer.call_count(), 0);
 }
 
 #[tokio::test]
@@ -156,7 +157,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     let id = record(&world, "1").await;
     // The response is lost, and an operator sends the mail again. The new mail shares the first one's file.
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     let resend = operator_post(
         &world,
         &format!("/v1/unknown/{id}/resolve"),
@@ -175,7 +176,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     // Erasing the recipient's data clears the first mail, but must keep the file for the waiting one.
     assert_eq!(forget(false).await.body["removed"]["attachments"], 1);
     // The lost response has paused sending for some seconds.
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     assert_eq!(
         text(&world.sql("SELECT status FROM outbox WHERE resend = 1", vec![]).await[0][0]),
         "sent"
@@ -188,8 +189,8 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
 
     // Without an erasure, a sent mail's file stays until the retention period ends.
     record(&world, "2").await;
-    world.deliver().await;
-    world.run_for(2 * HOUR, HOUR).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(2 * HOUR, HOUR).await;
     assert_eq!(world.files().keys().len(), 1);
     world.clock.advance(world.config.timing.retention);
     world.tick().await;
@@ -218,10 +219,10 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
     for number in 0..450 {
         put(format!("test/new_{number}/0")).await;
     }
-    world.run_for(3 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
     // Only the file that is an hour old has been deleted.
     assert_eq!(world.files().keys().len(), 451);
-    world.run_for(2 * HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.files().keys(), ["production/em_1/0"]);
 
     // Sweeping an empty store costs no database request.

@@ -109,7 +109,7 @@ async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
 async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
     let world = TestWorld::new().await;
     let ids = world.record(&[mail("ada@example.com", "Hello")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(found_ids(&world, "hell").await, ids);
     let log = operator_get(&world, "/v1/audit").await.body;
     assert_eq!(log["items"][0]["action"], "mails_searched");

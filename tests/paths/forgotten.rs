@@ -19,7 +19,7 @@ const ISOLATED: &str = "mails=own";
 
 /// Lets an hour pass so that waiting mails go out, and then erases Ada's data.
 async fn forget_ada(world: &TestWorld) {
-    world.run_for(HOUR, 30 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 30 * MINUTE).await;
     let response = forget_address(world, "ada@example.com").await;
     assert_eq!(response.status, 200, "{}", response.body);
 }

@@ -59,8 +59,8 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     for name in ["a", "b"] {
         world.record(&hundred_mails(name)).await;
     }
-    world.run_for(24 * HOUR, 10 * MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 201);
+    world.run_without_redelivery_for(24 * HOUR, 10 * MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 201);
     assert_within_a_quarter(&world).await;
 
     // Measure again with 300 overdue mails, and then with 1,000 scheduled ones as well.

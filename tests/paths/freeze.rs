@@ -29,7 +29,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     ]);
     world.change_contents("Ada", "Eve").await;
     ids.extend(world.record(&[notice_with_key("n2")]).await);
-    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     // Each idempotency key was always sent with the same body.
     let body_hashes = world.mailer.body_hashes_by_key();
@@ -69,13 +69,16 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let id = world.record_one(mail_with_deadline("2026-01-01T00:00:10Z")).await;
     world.exhaust_rate_limit_for(15 * SECOND).await;
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
-    assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge]);
+    assert_eq!(
+        (world.state(&id).await, world.mailer.call_count()),
+        (expired.clone(), 0)
+    );
     // The deadline passes between two attempts.
     let world = TestWorld::new().await;
     let id = world.record_one(mail_with_deadline("2026-01-01T00:01:00Z")).await;
     world.mailer.fault_always("rate_limit");
-    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
+    world.run_with_redelivery_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.state(&id).await, expired);
     let model = world.mailer.model.borrow();
     let last = model.ledger().requests().back().expect("a call").at.to_string();
@@ -88,14 +91,14 @@ async fn a_mail_whose_frozen_request_was_lost_or_changed_is_not_made_anew() {
     let ids = world.record_notices(2).await;
     // The provider declines both first calls.
     world.mailer.fault_times("security_error", 2);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.lose_frozen_request(&ids[0]).await;
     world.corrupt_frozen_request(&ids[1]).await;
-    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     // Both mails wait for an operator. In these codes, "seal" means the frozen request.
     for (id, cause) in ids.iter().zip(["seal_missing", "seal_corrupt"]) {
         assert_eq!(world.state(id).await, state("dead_letter", cause));
     }
-    assert_eq!(world.mailer.calls(), 2, "no second request");
+    assert_eq!(world.mailer.call_count(), 2, "no second request");
     assert_eq!(world.logs.count("row_unreadable"), 2);
 }

@@ -42,7 +42,7 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
     // first of the nineteen finds no transaction running.
     assert_eq!(world.transport.take_round_trips(), 2 + 3);
     assert_eq!(world.count_in_state("enqueued").await, 20);
-    world.deliver().await;
+    world.consume_all_once().await;
     let ids = message_ids(&world);
     for kind in ["email.delivered", "email.bounced"] {
         world.transport.reset_round_trips();

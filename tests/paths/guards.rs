@@ -9,7 +9,7 @@
 use sealpost::config::Config;
 use sealpost_testkit::{
     DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, integer, list_items, notice_to, notice_with_key, operator_get,
-    policy_with, record_bulk_mails, report, state, tokens_of,
+    policy_with, record_bulk_mails, report_intent, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -176,9 +176,9 @@ async fn a_refused_sender_pauses_only_the_family_that_uses_it() {
     let mut world = world_with_urgent_notices(&[]).await;
     // Only reports have a sender of their own, whose domain the provider refuses.
     world.config.policy = policy_with(|family| family.from = (family.name == "report").then_some("a@new.example"));
-    world.record(&[report("a", Json::Null)]).await;
+    world.record(&[report_intent("a", Json::Null)]).await;
     world.mailer.fault_once("unverified_domain");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(list_items(&world, "/v1/pauses").await[0]["scope"], "report");
 }
 
@@ -187,14 +187,14 @@ async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole
     let world = TestWorld::with(config_with(CLOUDFLARE)).await;
     let ids = world.record_notices(30).await;
     world.mailer.fault_always("daily_quota");
-    world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
+    world.run_with_redelivery_for(3 * HOUR, 2 * MINUTE).await;
     // Only a few mails are woken to test (probe) the quota, so consumers rarely pick up the later half.
     let claims = world
         .sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![])
         .await;
     assert!(integer(&claims[0][0]) <= 9, "{claims:?}");
     world.mailer.clear_faults();
-    world.run_queue_for(13 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(13 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 30]);
 }
 
@@ -217,12 +217,12 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
         });
         submit(
             &world,
-            &Vec::from_iter((0..50).map(|key| report(&format!("r{key}"), Json::Null))),
+            &Vec::from_iter((0..50).map(|key| report_intent(&format!("r{key}"), Json::Null))),
         )
         .await;
         for day in 0..2 {
-            world.run_queue_for(4 * MINUTE, MINUTE).await;
-            assert_eq!(world.mailer.accepted(), day * 20 + mailing_quota);
+            world.run_with_redelivery_for(4 * MINUTE, MINUTE).await;
+            assert_eq!(world.mailer.accepted_count(), day * 20 + mailing_quota);
             for number in mailing_quota..20 {
                 let id = submit(&world, &[notice_with_key(&format!("c{day}{number}"))]).await;
                 assert_eq!(world.status(&id).await, "sent");
@@ -236,7 +236,7 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
                 operator_get(&world, "/health").await.body["troubles"],
                 json!(["urgent_mail_held"])
             );
-            world.run_queue_for(HOUR, HOUR).await;
+            world.run_with_redelivery_for(HOUR, HOUR).await;
             let explanation = explain(&world, &id).await;
             assert_eq!([&explanation["why"], &explanation["heldBy"]], ["expired", "app_limit"]);
             assert!(explanation["advice"].as_str().unwrap().contains("daily limit"));
@@ -254,14 +254,17 @@ async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
     });
     submit(
         &world,
-        &Vec::from_iter((0..9).map(|key| report(&format!("r{key}"), Json::Null))),
+        &Vec::from_iter((0..9).map(|key| report_intent(&format!("r{key}"), Json::Null))),
     )
     .await;
     let id = submit(&world, &[notice_with_key("receipt")]).await;
     world.config.daily_limits[0].per_day = 5;
-    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     // The receipt goes first. Bulk mails stop at 80% of the quota, which is four mails.
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 4));
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 4)
+    );
 }
 
 #[tokio::test]
@@ -272,9 +275,9 @@ async fn yesterdays_urgent_mails_leave_quota_for_todays() {
         &Vec::from_iter((0..30).map(|key| notice_with_key(&format!("c{key}")))),
     )
     .await;
-    world.run_queue_for(DAY + HOUR, 5 * HOUR).await;
+    world.run_with_redelivery_for(DAY + HOUR, 5 * HOUR).await;
     // Ten went out on the first day and nine on the second, which keeps a tenth of its quota for new mails.
-    assert_eq!(world.mailer.accepted(), 19);
+    assert_eq!(world.mailer.accepted_count(), 19);
     assert_eq!(
         world.status(&submit(&world, &[notice_with_key("new")]).await).await,
         "sent"
@@ -286,7 +289,7 @@ async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quo
     let world = world_with_shop_rules("shop: per_day=1").await;
     // Another consumer claims (leases) a report, which reserves the day's only place.
     world
-        .claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another")
+        .claim(&[&submit(&world, &[report_intent("a", Json::Null)]).await], "another")
         .await;
     let id = submit(&world, &[notice_with_key("code")]).await;
     // `paced` is a short wait, as for the rate limit. A mail held with `app_limit` would wait for a tick.
@@ -333,8 +336,8 @@ async fn a_run_of_failures_is_an_alarm_until_its_family_sends_again() {
         world
             .record(&[notice_to(&format!("k{number}"), "ada@example.com")])
             .await;
-        world.record(&[report(&format!("r{number}"), Json::Null)]).await;
-        world.run_queue_for(MINUTE, MINUTE).await;
+        world.record(&[report_intent(&format!("r{number}"), Json::Null)]).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
         let raised = list_items(&world, "/v1/alarms").await;
         assert_eq!(
             Vec::from_iter(raised.iter().map(|alarm| &alarm["alarm"])),

@@ -29,10 +29,10 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         // The background work queues the mails, and marks them as queued.
         world.run_background_work(&response).await;
         assert_eq!(world.transport.take_round_trips(), 1, "after the response, for {count}");
-        assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
+        assert_eq!(world.consume_all_once().await, vec![AckOrRetry::Acknowledge; count]);
         // The consumer claims the mails, stores their provider requests, and writes the results.
         assert_eq!(world.transport.take_round_trips(), 3, "for a batch of {count}");
-        assert_eq!(world.mailer.accepted(), count);
+        assert_eq!(world.mailer.accepted_count(), count);
         assert_eq!(
             world.count_in_state("sent").await,
             count as i64,
@@ -53,6 +53,6 @@ async fn the_relay_publishes_mails_that_the_queue_refused() {
     // The relay (the cron job) picks up mails that have not been queued after 30 s.
     world.clock.advance(31 * SECOND);
     assert_eq!(world.tick().await.published, 3, "{}", world.logs.text());
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
 }

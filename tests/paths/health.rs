@@ -54,7 +54,7 @@ async fn health_reports_each_failure_until_it_is_over() {
     assert_eq!(troubles(&world).await, unhealthy("database_ambiguous"));
     world.transport.clear_lasting_fault();
     world.mailer.fault_once("invalid_key");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(troubles(&world).await, unhealthy("sending_paused"));
 }
 
@@ -67,8 +67,8 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
     later["notBefore"] = json!(world.clock.now().plus(130 * MINUTE).to_string());
     world.record(&[later]).await;
     world.record_notices(2).await;
-    world.deliver().await;
-    world.run_for(120 * MINUTE, 4 * MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(120 * MINUTE, 4 * MINUTE).await;
     assert_eq!(troubles(&world).await, HEALTHY);
     world.lift_pause("notice").await;
     for minute in 0..13 {
@@ -78,7 +78,7 @@ async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
         assert_eq!(late, minute > 10, "after {minute} minutes");
         world.clock.advance(MINUTE);
     }
-    world.run_queue_for(MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(MINUTE, 10 * SECOND).await;
     assert_eq!(world.count_in_state("sent").await, 3);
     assert_eq!(troubles(&world).await, HEALTHY);
 }

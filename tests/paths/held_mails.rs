@@ -24,9 +24,9 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
         world
             .mailer
             .add_fault_rule(&json!({ "kind": kind, "retryAfter": wait }));
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(
-            (world.mailer.calls(), world.count_in_state("retry").await),
+            (world.mailer.call_count(), world.count_in_state("retry").await),
             (1, 3),
             "{kind}"
         );
@@ -37,7 +37,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
             // The pause runs out, and a new mail proves that the account works again.
             world.clock.advance(2 * MINUTE);
             let proof = world.record_one(notice_with_key("proof")).await;
-            world.deliver().await;
+            world.consume_all_once().await;
             assert_eq!(world.status(&proof).await, "sent");
         }
         // An operator's lift queues the mails at once. Otherwise they wait for the relay, the cron job that queues due
@@ -50,7 +50,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
         for id in &ids {
             assert_eq!(world.state(id).await, woken, "{kind}, {by_operator}");
         }
-        world.run_queue_for(5 * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{kind}");
     }
 }
@@ -61,7 +61,7 @@ async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
     // After a 503 this mail may have been accepted, so it can be retried only while the provider remembers its key.
     let maybe_accepted = world.record_notice().await;
     world.mailer.fault_once("service_unavailable");
-    world.deliver().await;
+    world.consume_all_once().await;
     // Two more mails have a deadline. One is stopped by a pause, and one because its family (kind of mail) is on hold.
     let deadline = world.clock.now().plus(2 * HOUR).to_string();
     let mut intents = ["paused", "held"].map(notice_with_key);
@@ -76,20 +76,20 @@ async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
             family.mode = Mode::Hold;
         }
     });
-    world.deliver().await;
-    world.run_queue_for(2 * HOUR - MINUTE, 17 * MINUTE).await;
+    world.consume_all_once().await;
+    world.run_with_redelivery_for(2 * HOUR - MINUTE, 17 * MINUTE).await;
     // Cross the two-hour deadline in small steps.
-    world.run_queue_for(10 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
     }
     assert_eq!(world.state(&maybe_accepted).await, state("retry", "paused"));
-    world.run_queue_for(21 * HOUR, HOUR).await;
+    world.run_with_redelivery_for(21 * HOUR, HOUR).await;
     assert_eq!(
         world.state(&maybe_accepted).await,
         state("unknown", "provider_window_closed")
     );
-    assert_eq!(world.mailer.calls(), 1);
+    assert_eq!(world.mailer.call_count(), 1);
 }
 
 #[tokio::test]
@@ -101,7 +101,10 @@ async fn a_lift_wakes_1000_mails_and_the_relay_wakes_the_rest() {
     }
     world.pause("*", 90 * DAY).await;
     world.deliver_all_due().await;
-    assert_eq!((world.mailer.calls(), world.count_in_state("retry").await), (0, 1_100));
+    assert_eq!(
+        (world.mailer.call_count(), world.count_in_state("retry").await),
+        (0, 1_100)
+    );
     assert_eq!(
         world.lift_pause("*").await,
         Lifted {
@@ -109,9 +112,9 @@ async fn a_lift_wakes_1000_mails_and_the_relay_wakes_the_rest() {
             remaining: 100
         }
     );
-    world.run_queue_for(3 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
     assert_eq!(
-        (world.count_in_state("sent").await, world.mailer.calls()),
+        (world.count_in_state("sent").await, world.mailer.call_count()),
         (1_100, 1_100)
     );
 }

@@ -6,7 +6,9 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{APP, DatabaseFault, Response, SECOND, TestWorld, config_with, file, notice_with_key, report};
+use sealpost_testkit::{
+    APP, DatabaseFault, Response, SECOND, TestWorld, config_with, file, notice_with_key, report_intent,
+};
 
 /// A response's status, its error code, and the `duplicate` flag of its first intent.
 type Outcome<'a> = (u16, Option<&'a str>, Option<bool>);
@@ -45,8 +47,8 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
         );
     }
     assert_eq!(world.broker.len(), 3, "only the first request publishes");
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 3);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 3);
 }
 
 #[tokio::test]
@@ -78,8 +80,8 @@ async fn keys_that_differ_only_in_whitespace_or_unicode_form_are_duplicates() {
         (outcome(&again), &again.body["intents"][0]["id"]),
         (ALREADY_RECORDED, &json!(id))
     );
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 5);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 5);
 }
 
 #[tokio::test]
@@ -179,8 +181,8 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
     assert_eq!(world.broker.len(), 1);
     world.clock.advance(31 * SECOND);
     assert_eq!(world.tick().await.published, 1);
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 2);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -221,8 +223,8 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
             );
         }
     }
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), orders.len());
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), orders.len());
 }
 
 /// A label, a change to an intent, and the status and `duplicate` flag expected when the changed intent follows the
@@ -316,7 +318,10 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
     ];
     let files = json!([file("week.pdf", 100), file("notes.pdf", 10)]);
     let world = TestWorld::new().await;
-    for (base, cases) in [(notice_with_key("n0"), notice), (report("w1", files), with_files)] {
+    for (base, cases) in [
+        (notice_with_key("n0"), notice),
+        (report_intent("w1", files), with_files),
+    ] {
         world.record(std::slice::from_ref(&base)).await;
         for (label, change, expected) in cases {
             let mut other = base.clone();
@@ -348,6 +353,6 @@ async fn a_request_is_recorded_atomically_and_deduplicates_its_own_intents() {
     let duplicates: Vec<&Json> = entries.iter().map(|one| &one["duplicate"]).collect();
     assert_eq!(duplicates, [false, false, true], "the refused request recorded nothing");
     assert_eq!(entries[0]["id"], entries[2]["id"]);
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 2);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 2);
 }

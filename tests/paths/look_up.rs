@@ -62,7 +62,7 @@ async fn a_mail_found_at_the_provider_becomes_sent_without_another_send() {
     // A second look-up returns the stored id without calling the provider.
     let calls = look_up_calls(&world);
     assert_eq!(look_up(&world, &id).await.body["messageId"], first);
-    assert_eq!((look_up_calls(&world), world.mailer.calls()), (calls, 1));
+    assert_eq!((look_up_calls(&world), world.mailer.call_count()), (calls, 1));
 }
 
 /// The only proof is a message whose tags name this mail and this environment.
@@ -178,11 +178,11 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
 async fn a_message_id_that_another_mail_has_proves_nothing() {
     let world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // The provider errs: it gives the first mail's id to a second one.
     *world.mailer.next_id.borrow_mut() = Some("00000000-0000-4000-8000-000000000001".to_owned());
     let id = world.record_one(notice_with_key("n1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let conflict = state("unknown", "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);
     assert_eq!(look_up(&world, &id).await.body["result"], "message_id_conflict");
@@ -196,10 +196,10 @@ async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     let world = TestWorld::new().await;
     let id = world.record_notice().await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(HOUR / 2);
     world.record(&[notice_with_key("later")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&id]).await;
     assert_eq!(look_up(&world, &id).await.body["result"], "sent");
@@ -220,7 +220,7 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
     // Both mails become unknown, but the provider has accepted only the second.
     world.mailer.fault_once_for("n0@", "service_unavailable");
     world.mailer.fault_once_for("n1@", "accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
     // Each tick looks up one of them.

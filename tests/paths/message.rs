@@ -4,7 +4,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, DAY, MINUTE, SECOND, TestWorld, click_unsubscribe_link, file, message_ids, notice_with_key, ok, operator_get,
-    operator_post, post_provider_event, report, status_and_code, world_with_sent_mail,
+    operator_post, post_provider_event, report_intent, status_and_code, world_with_sent_mail,
 };
 
 /// Returns the mail as an operator sees it, with its content and timeline.
@@ -27,7 +27,7 @@ pub fn mail_with_secret_link() -> Json {
 pub async fn send(world: &TestWorld, intent: Json) -> String {
     let id = world.record_one(intent).await;
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&id).await, "sent");
     id
 }
@@ -40,7 +40,7 @@ fn timeline_field<'a>(mail: &'a Json, name: &str) -> Vec<&'a str> {
 #[tokio::test]
 async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     let world = TestWorld::new().await.with_file_store();
-    let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
+    let mut intent = report_intent("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
     intent["cc"] = json!("eve@example.com");
     intent["content"]["html"] = json!("<p>Hello</p>");
     intent["content"]["from"] = json!("Reports <reports@example.com>");
@@ -88,7 +88,7 @@ async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_i
         .to_owned();
     let [subject, text] = ["subject", "text"].map(|name| mail[name].as_str().unwrap());
     assert_eq!(
-        world.mailer.mails()[0].replace(&link, "https://hidden.invalid/"),
+        world.mailer.accepted_texts()[0].replace(&link, "https://hidden.invalid/"),
         format!("ada@example.com\n{subject}\n{text}")
     );
     assert!(mail["html"].as_str().unwrap().contains("&lt;b&gt;Ada"));
@@ -126,7 +126,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
     intent["family"] = json!("announcement");
     let id = world.record_one(intent).await;
     world.mailer.fault_once("rate_limit");
-    world.run_for(3 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
     world.run_webhook().await;
     let message_id = message_ids(&world).remove(0);
     world.app.responds(|_| Ok(500));
@@ -159,7 +159,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
         (&history["timeline"], &json!("delivered"))
     );
     // That link works without signing in, so operators must not see it.
-    assert!(world.mailer.messages()[0].to_string().contains("/v1/unsubscribe/"));
+    assert!(world.mailer.accepted_json()[0].to_string().contains("/v1/unsubscribe/"));
     assert!(!mail.to_string().contains("/v1/unsubscribe/"));
 }
 

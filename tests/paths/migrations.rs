@@ -202,7 +202,7 @@ async fn the_worker_sends_and_acknowledges_nothing_on_an_incompatible_schema() {
             (0, Some("schema_mismatch")),
             "{label}"
         );
-        assert_eq!(world.mailer.calls(), 0, "{label}");
+        assert_eq!(world.mailer.call_count(), 0, "{label}");
         if sql.is_empty() {
             continue;
         }

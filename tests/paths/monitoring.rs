@@ -123,11 +123,11 @@ async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
         let world = TestWorld::with(config_with(&[("ALARM_URL", url)])).await;
         world.record_notices(2).await;
         world.mailer.fault_always("invalid_key");
-        world.deliver().await;
+        world.consume_all_once().await;
         let alarm = list_items(&world, "/v1/alarms").await.remove(0);
         assert_eq!(alarm["alarm"], "sending_paused");
         assert!(alarm["toldAt"].is_string(), "{url}");
-        world.run_for(5 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
         let posted = world.logs.posted_alarms.take();
         assert_eq!((posted.len(), world.logs.count("alarm_raised")), (1, 1), "{url}");
         assert!(posted[0].body.contains("invalid_api_key"), "{}", posted[0].body);
@@ -141,7 +141,7 @@ async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none()
     world
         .mailer
         .add_fault_rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
-    world.deliver().await;
+    world.consume_all_once().await;
     world.broker.is_missing.set(true);
     world.record(&[notice_with_key("next")]).await;
     world.clock.advance(MINUTE);
@@ -180,10 +180,10 @@ async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
     world.record_notices(3).await;
     world.mailer.fault_always("invalid_key");
     world.deliver_all_due().await;
-    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(alarms(&world).await, ["sending_paused"]);
     world.mailer.clear_faults();
-    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (3, 0));
 }
 
@@ -191,13 +191,13 @@ async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
 async fn a_provider_that_fails_is_an_alarm_before_mails_are_late() {
     let world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     world.mailer.fault_always("service_unavailable");
     world.record(&[notice_with_key("outage")]).await;
-    world.run_for(4 * MINUTE, MINUTE / 4).await;
+    world.run_without_redelivery_for(4 * MINUTE, MINUTE / 4).await;
     assert_eq!(alarms(&world).await, ["provider_fails"]);
     world.mailer.clear_faults();
-    world.run_for(HOUR, MINUTE).await;
+    world.run_without_redelivery_for(HOUR, MINUTE).await;
     assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (2, 0));
 }
 
@@ -213,7 +213,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     world.tick().await;
     assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
     world.broker.stop_refusing();
-    world.run_for(2 * HOUR, HOUR).await;
+    world.run_without_redelivery_for(2 * HOUR, HOUR).await;
     assert_eq!((world.count_in_state("sent").await, alarms(&world).await.len()), (1, 0));
 }
 
@@ -238,7 +238,7 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
         // The first mail expires before any attempt.
         world.record(&[notice_with_key("untried")]).await;
         world.clock.advance(HOUR);
-        world.run_for(2 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
         assert_eq!(
             (world.count_in_state("expired").await, alarms(&world).await.len()),
             (1, 0)
@@ -249,7 +249,7 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
             world.mailer.script_response(code, &report);
         }
         world.record(&[notice_with_key("refused")]).await;
-        world.run_for(30 * MINUTE, 2 * MINUTE).await;
+        world.run_without_redelivery_for(30 * MINUTE, 2 * MINUTE).await;
         assert_eq!(world.count_in_state("expired").await, 2);
         assert_eq!(alarms(&world).await, ["mails_expired"]);
     }
@@ -259,7 +259,7 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
 async fn lost_rows_raise_an_alarm_until_an_operator_accepts_the_loss() {
     let (world, _, message_id) = world_with_sent_mail().await;
     let silent = world.record_one(notice_with_key("silent")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(3 * HOUR);
     // Makes this many rows vanish, lets a day pass, and returns whether the alarm about missing rows is raised.

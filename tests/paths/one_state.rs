@@ -72,7 +72,7 @@ async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
                 json!({ "id": id, "canceled": false, "status": "unknown" })
             ),
         }
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.status(&resend).await, end);
         assert_eq!(agreed_status(&world, &id).await, "unknown");
         assert_eq!(event_types(&world, &id).await, ["sealpost.unknown"]);
@@ -91,7 +91,7 @@ async fn an_event_about_the_original_cancels_its_resend_but_allows_a_deliberate_
         ["sealpost.unknown", "email.sent", "email.delivered"]
     );
     send_copy_and_deliver(&world, &resend, json!({})).await;
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -110,7 +110,7 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
         assert_eq!(response.body["canceled"], true);
         run_half_an_hour(&world).await;
         assert_eq!(
-            (agreed_status(&world, &id).await, world.mailer.accepted()),
+            (agreed_status(&world, &id).await, world.mailer.accepted_count()),
             (json!("canceled"), 0)
         );
     }
@@ -121,7 +121,7 @@ async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_ar
     let world = TestWorld::new().await;
     let id = world.record_notice().await;
     world.mailer.fault_once("refuse");
-    world.deliver().await;
+    world.consume_all_once().await;
     send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com" })).await;
     assert_eq!(event_types(&world, &id).await, ["email.failed", "email.sent"]);
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);

@@ -23,7 +23,7 @@ async fn a_dry_run_changes_nothing() {
     // A mail whose response was lost becomes `unknown` after a day.
     let unknown = world.record_one(notice_with_key("unknown")).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&unknown]).await;
     // A vanished row appears in that day's reconciliation report.
@@ -183,7 +183,7 @@ async fn try_now_skips_the_backoff_after_an_outage() {
     let mut scheduled = notice_with_key("late");
     scheduled["notBefore"] = json!(in_an_hour(&world));
     let scheduled = world.record_one(scheduled).await;
-    world.run_for(2 * HOUR / 3, MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR / 3, MINUTE).await;
     world.mailer.clear_faults();
     let explained = operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body;
     assert_eq!(
@@ -203,7 +203,7 @@ async fn try_now_skips_the_backoff_after_an_outage() {
     );
     assert_eq!(try_now(&json!({})).await, [Some(1), Some(0)]);
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     assert_eq!(world.status(&scheduled).await, "pending", "its time has not come");
 }
@@ -214,7 +214,7 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
     let mut ids = Vec::new();
     for key in ["a", "b", "c"] {
         ids.extend(world.record(&[notice_with_key(key)]).await);
-        world.deliver().await;
+        world.consume_all_once().await;
         world.clock.advance(HOUR);
     }
     let listed = async |query: String| {
@@ -276,10 +276,10 @@ async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
         assert_eq!(world.status(id).await, status);
     }
     // Neither a leftover queue message nor a repeated request sends the purged mail.
-    let calls = world.mailer.calls();
+    let calls = world.mailer.call_count();
     world.deliver_ids(&[&ids[2]]).await;
     assert_eq!(world.record(&[waiting]).await, [ids[2].clone()]);
-    assert_eq!(world.mailer.calls(), calls);
+    assert_eq!(world.mailer.call_count(), calls);
 }
 
 #[tokio::test]
@@ -301,7 +301,7 @@ async fn an_explanation_says_what_will_happen() {
         operator_post(&world, "/v1/pauses/notice/lift", &json!({})).await.status,
         200
     );
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         (world.status(&ids[0]).await.as_str(), world.cause(&ids[1]).await),
         ("sent", prediction[1].clone())

@@ -12,8 +12,8 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     DAY, DatabaseFault, HOUR, Lifted, SECOND, TestWorld, config_with, list_items, message_ids, notice_to,
-    notice_with_key, ok, operator_get, operator_post, policy_with, post_provider_event, report, state, status_and_code,
-    unknown_mails,
+    notice_with_key, ok, operator_get, operator_post, policy_with, post_provider_event, report_intent, state,
+    status_and_code, unknown_mails,
 };
 
 /// Returns settings in which every family has `pause_on_bounces`.
@@ -31,7 +31,7 @@ async fn send(world: &TestWorld, count: usize) -> Vec<String> {
     for chunk in intents.chunks(100) {
         world.clock.advance(SECOND);
         world.record(chunk).await;
-        world.deliver().await;
+        world.consume_all_once().await;
     }
     let sent = message_ids(world).split_off(before);
     assert_eq!(sent.len(), count);
@@ -149,7 +149,7 @@ async fn one_person_cannot_pause_a_family() {
         world
             .record(&["a", "b", "c", "d", "e"].map(|key| notice_to(key, "ada@example.com")))
             .await;
-        world.deliver().await;
+        world.consume_all_once().await;
         report_bounces(&world, &message_ids(&world)[50..55], kind).await;
         assert_eq!(tick_and_list_pauses(&world).await, "", "{kind}");
     }
@@ -179,10 +179,10 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     // Notices bounce but lack the setting. Reports have it, but five mails are too few.
     world.config.policy = policy_with(|family| family.pause_on_bounces = family.name != "notice");
     for number in 0..5 {
-        let mut mail = report(&format!("w{number}"), json!(null));
+        let mut mail = report_intent(&format!("w{number}"), json!(null));
         mail["to"] = json!(format!("w{number}@example.com"));
         world.record(&[mail]).await;
-        world.deliver().await;
+        world.consume_all_once().await;
     }
     report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
     assert_eq!(tick_and_list_pauses(&world).await, "");
@@ -205,9 +205,9 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
     let ids = world
-        .record(&[notice_with_key("waits"), code, report("other", json!(null))])
+        .record(&[notice_with_key("waits"), code, report_intent("other", json!(null))])
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.mail_details(&ids[0]).await["cause"], "paused");
     let explained = format!("/v1/explain/{}", ids[0]);
     // Each report names the family and the reason. All but `/health` also suggest a purge, which cancels waiting mails.
@@ -230,10 +230,10 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     assert_eq!(status_and_code(&lifted), (404, "no_such_pause"));
     world.pause("notice", HOUR).await;
     world.config = config_with(&[]);
-    world.run_for(200 * DAY, 50 * DAY).await;
+    world.run_without_redelivery_for(200 * DAY, 50 * DAY).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
     assert_eq!(world.lift_pause("notice").await, Lifted { woken: 1, remaining: 0 });
-    world.run_for(10 * SECOND, SECOND).await;
+    world.run_without_redelivery_for(10 * SECOND, SECOND).await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "accepted"));
 }
 

@@ -50,7 +50,7 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
     world.record(&reports).await;
     world.deliver_all_due().await;
     assert_eq!(
-        (world.count_in_state("sent").await, world.mailer.calls()),
+        (world.count_in_state("sent").await, world.mailer.call_count()),
         (5, 5),
         "the reports alone"
     );
@@ -59,19 +59,22 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
     // Hold back the response to the probe, the sixth call, while another consumer receives all five notices.
     world.mailer.hold_next_response.set(true);
     let second_consumer = async {
-        while world.mailer.calls() < 6 {
+        while world.mailer.call_count() < 6 {
             tokio::task::yield_now().await;
         }
         let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
         world.deliver_ids(&batch).await;
         assert_eq!(pauses(&world).await, ["wrong_content probing"]);
-        assert_eq!(world.mailer.calls(), 6, "the others wait for the probe's response");
+        assert_eq!(world.mailer.call_count(), 6, "the others wait for the probe's response");
         world.mailer.release_held_response.set(true);
     };
     tokio::join!(world.deliver_due(), second_consumer);
     assert_eq!(pauses(&world).await, Vec::<String>::new());
-    world.run_queue_for(5 * MINUTE, MINUTE).await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (10, 10));
+    world.run_with_redelivery_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.call_count()),
+        (10, 10)
+    );
 }
 
 #[tokio::test]
@@ -83,7 +86,7 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
     let all = ["reputation in_force", "maintenance behind", "wrong_recipients behind"];
     assert_eq!(pauses(&world).await, all);
     world.record_notices(2).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     for next in ["maintenance", "wrong_recipients"] {
         let lifted = lift(&world).await;
         assert_eq!(
@@ -91,11 +94,11 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
             (&json!(next), &json!(0))
         );
         world.tick().await;
-        world.deliver().await;
-        assert_eq!(world.mailer.calls(), 0, "{next}");
+        world.consume_all_once().await;
+        assert_eq!(world.mailer.call_count(), 0, "{next}");
     }
     assert_eq!(lift(&world).await["woken"], 2);
-    world.run_for(15 * MINUTE, 5 * MINUTE).await;
+    world.run_without_redelivery_for(15 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.count_in_state("sent").await, 2);
 }
 
@@ -169,12 +172,12 @@ async fn only_an_account_or_provider_error_pauses_all_mail() {
             .collect();
         assert_eq!(pauses(&world).await, expected, "{fault}");
         let calls = if pause_reason.is_some() { 1 } else { 4 };
-        assert_eq!(world.mailer.calls(), calls, "{fault}");
-        world.run_queue_for(2 * HOUR, 20 * MINUTE).await;
+        assert_eq!(world.mailer.call_count(), calls, "{fault}");
+        world.run_with_redelivery_for(2 * HOUR, 20 * MINUTE).await;
         assert_eq!(world.status(&first).await, final_status, "{fault}");
         let sent = if final_status == "sent" { 4 } else { 3 };
         assert_eq!(
-            (world.count_in_state("sent").await, world.mailer.accepted()),
+            (world.count_in_state("sent").await, world.mailer.accepted_count()),
             (sent, sent as usize),
             "{fault}"
         );
@@ -190,7 +193,7 @@ async fn a_request_stored_with_an_old_sender_is_rebuilt_with_the_new_one() {
     world.mailer.fault_times("unverified_domain", 2);
     world.deliver_due().await;
     world.config = config_with(&[("MAIL_FROM", "Sealpost <mail@new.example>")]);
-    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.status(&id).await, "sent");
     let model = world.mailer.model.borrow();
     let senders: Vec<&str> = model
@@ -221,7 +224,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
     world.deliver_due().await;
     let mut requests = world.transport.bodies();
     while world.count_in_state("sent").await == 0 {
-        world.run_queue_for(MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
         requests.extend(world.transport.bodies());
     }
     assert_eq!(pauses(&world).await, Vec::<String>::new());
@@ -241,7 +244,7 @@ async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.record_notices(mails).await;
     world.mailer.fault_always("invalid_key");
     world.deliver_all_due().await;
-    world.run_queue_for(HOUR, 10 * MINUTE).await;
+    world.run_with_redelivery_for(HOUR, 10 * MINUTE).await;
     world.run_without_ticks(5 * SECOND).await;
     assert_eq!(world.broker.len(), 0);
     assert_eq!(pauses(world).await, ["invalid_api_key in_force"]);
@@ -369,11 +372,15 @@ async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
 async fn an_outage_after_a_lift_is_probed_with_backoff_and_updates_the_pause_reason() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 30).await;
-    let before = world.mailer.calls();
+    let before = world.mailer.call_count();
     world.mailer.fault_always("service_unavailable");
     world.lift_pause("*").await;
     world.run_without_ticks(MINUTE).await;
-    assert_eq!(world.mailer.calls() - before, 5, "after 0, 2, 6, 14 and 30 seconds");
+    assert_eq!(
+        world.mailer.call_count() - before,
+        5,
+        "after 0, 2, 6, 14 and 30 seconds"
+    );
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
     world.mailer.clear_faults();
     world.lift_pause("*").await;
@@ -389,11 +396,11 @@ async fn an_outage_after_a_lift_is_probed_with_backoff_and_updates_the_pause_rea
 async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 3).await;
-    let before = world.mailer.calls();
+    let before = world.mailer.call_count();
     world.mailer.fault_always("invalid_key");
     world.lift_pause("*").await;
     world.run_without_ticks(30 * SECOND).await;
-    assert_eq!(world.mailer.calls() - before, 1);
+    assert_eq!(world.mailer.call_count() - before, 1);
     assert!(reports_api_key_problem(&world).await);
 }
 
@@ -413,13 +420,13 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
     for operator_lifts in [false, true] {
         let world = TestWorld::new().await;
         pause_by_wrong_key(&world, 4).await;
-        let before = world.mailer.calls();
+        let before = world.mailer.call_count();
         world.lift_pause("*").await;
         world.mailer.hold_next_response.set(true);
         let redelivery_delay = if operator_lifts { HOUR } else { SECOND };
         assert!(
             world
-                .crash_in_batch_when(|| world.mailer.calls() > before, redelivery_delay)
+                .crash_in_batch_when(|| world.mailer.call_count() > before, redelivery_delay)
                 .await
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
@@ -427,7 +434,11 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
             assert_eq!(world.lift_pause("*").await, Lifted { woken: 3, remaining: 0 });
         } else {
             world.run_without_ticks(10 * SECOND).await;
-            assert_eq!(world.mailer.calls(), before + 1, "the probe's response may still come");
+            assert_eq!(
+                world.mailer.call_count(),
+                before + 1,
+                "the probe's response may still come"
+            );
         }
         let remaining = if operator_lifts { 2 } else { 6 };
         world.run_without_ticks(remaining * SECOND).await;
@@ -439,13 +450,13 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
 async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let world = TestWorld::new().await;
     pause_by_wrong_key(&world, 4).await;
-    let before = world.mailer.calls();
+    let before = world.mailer.call_count();
     world.mailer.fault_once("invalid_key");
     world.lift_pause("*").await;
     // The operator lifts again while the failing probe's response is held back.
     world.mailer.hold_next_response.set(true);
     let operator = async {
-        while world.mailer.calls() == before {
+        while world.mailer.call_count() == before {
             tokio::task::yield_now().await;
         }
         world.lift_pause("*").await;

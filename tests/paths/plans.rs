@@ -22,7 +22,7 @@ use sealpost_testkit::{
     APP, DAY, HOUR, MINUTE, Request, TestWorld, click_unsubscribe_link, config_with, event, file,
     internals::{once, prune_early, samples, statements},
     message_ids, notice_with_key, operator_get, operator_post, policy_with, post_event, queue_message_for,
-    queue_provider_event, record_bulk_mails, report, text,
+    queue_provider_event, record_bulk_mails, report_intent, text,
 };
 
 /// The tables that may be scanned, because they stay small.
@@ -179,7 +179,7 @@ impl Tour {
 
     async fn tick_and_deliver(&mut self) {
         self.world.tick().await;
-        self.world.deliver().await;
+        self.world.consume_all_once().await;
         self.collect_statements().await;
     }
 
@@ -245,7 +245,7 @@ impl Tour {
     async fn cover_optional_members(&mut self) {
         self.world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
         // The provider refuses a recipient, so the next request leaves out the `cc`.
-        let mut mail = report(
+        let mut mail = report_intent(
             "w2",
             json!([{ "filename": "a.png", "content": "QUJD", "contentId": "logo" }]),
         );
@@ -350,10 +350,12 @@ impl Tour {
     /// Covers mails that are sent, paused, batched, held by quiet hours or canceled, and unreadable queue messages.
     async fn cover_sending(&mut self) {
         let ids = self.world.record_notices(3).await;
-        self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
+        self.world
+            .record(&[report_intent("w1", json!([file("a.pdf", 3)]))])
+            .await;
         self.collect_statements().await;
         self.world.mailer.fault_once("invalid_key");
-        self.world.deliver().await;
+        self.world.consume_all_once().await;
         self.collect_statements().await;
         // After the pause, the first round sends one mail as a test, and the second sends the rest.
         self.world.clock.advance(HOUR);
@@ -392,7 +394,7 @@ impl Tour {
         self.world.record(&[notice_with_key("bad")]).await;
         self.world.mailer.fault_once("internal_error");
         self.world.mailer.fault_once("refuse");
-        self.world.deliver().await;
+        self.world.consume_all_once().await;
         self.advance_to_hour(12);
         self.tick_and_deliver().await;
         // Make a campaign mail due at night, so that the consumer has to defer it.
@@ -490,7 +492,7 @@ impl Tour {
         let intents: Vec<Json> = (0..4).map(|number| notice_with_key(&format!("u{number}"))).collect();
         let ids = self.world.record(&intents).await;
         self.world.mailer.fault_always("accept_then_drop");
-        self.world.deliver().await;
+        self.world.consume_all_once().await;
         self.world.mailer.clear_faults();
         self.world.clock.advance(25 * HOUR);
         self.world

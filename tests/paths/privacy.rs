@@ -319,7 +319,7 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         "{preview}"
     );
     assert_eq!(preview["mentions"], 2, "the team's mail, and the letterbox row");
-    world.run_for(10 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
 
     // Once everything is sent, five contents go: Ada's four, and the team's mail about her.
     let first_erasure = forget(json!({ "keepPledges": true })).await;
@@ -338,10 +338,10 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
     assert_eq!(columns_with_marker(&world).await, Vec::<String>::new());
 
     // The repeated request still finds the first mail.
-    let calls = world.mailer.calls();
+    let calls = world.mailer.call_count();
     assert_eq!(world.record(&[mail]).await, sent);
     world.deliver_ids(&[&sent[0]]).await;
-    assert_eq!(world.mailer.calls(), calls);
+    assert_eq!(world.mailer.call_count(), calls);
 }
 
 #[tokio::test]
@@ -379,7 +379,7 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
 
     world.deliver_ids(&[&ids[0]]).await;
     assert_eq!(world.record(&[sent]).await, ids[..1]);
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
     // A late provider event is still recorded for the mail, which the response calls "heard".
     assert_eq!(
         post_provider_event(&world, "evt_2", &message_id, "email.complained", json!({})).await,
@@ -392,7 +392,7 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
 async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     let mut world = TestWorld::new().await;
     world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // Copy the sent mail and its content, to make 1,050. The quoted columns get a unique value in each copy.
     copy_rows(
         &world,
@@ -440,7 +440,7 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
         let form = json!({ "id": format!("form-000{number}"), "name": "Ann", "email": email });
         assert_eq!(world.post("/v1/flows/demo-requests", APP, &form).await.status, 202);
     }
-    world.run_for(3 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
     // The team's mail about Ann must be found although the team's address has changed.
     world.config.forms.team = "new-team@example.com".to_owned();
 

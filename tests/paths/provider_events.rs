@@ -41,7 +41,7 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
         let id = if case == "about to be repeated" {
             let id = world.record_notice().await;
             world.mailer.fault_once("accept_then_drop");
-            world.deliver().await;
+            world.consume_all_once().await;
             id
         } else {
             unknown_mail(&world).await
@@ -54,8 +54,8 @@ async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
         assert_eq!(world.state(&id).await, state("sent", "proved_by_receipt"), "{case}");
         world.deliver_ids(&[&id]).await;
-        world.run_for(10 * MINUTE, 5 * MINUTE).await;
-        assert_eq!(world.mailer.accepted(), 1, "{case}");
+        world.run_without_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
+        assert_eq!(world.mailer.accepted_count(), 1, "{case}");
     }
 }
 
@@ -65,14 +65,14 @@ async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance()
     let id = world.record_notice().await;
     world.mailer.hold_next_response.set(true);
     let early_event = async {
-        while world.mailer.accepted() == 0 {
+        while world.mailer.accepted_count() == 0 {
             tokio::task::yield_now().await;
         }
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
         assert_eq!(world.status(&id).await, "sent");
         world.mailer.release_held_response.set(true);
     };
-    tokio::join!(world.deliver(), early_event);
+    tokio::join!(world.consume_all_once(), early_event);
     let intent = world.mail_details(&id).await;
     assert_eq!(
         (&intent["cause"], &intent["attemptCount"]),
@@ -92,13 +92,13 @@ async fn an_event_marks_a_crashed_consumers_mail_as_sent() {
         let id = world.record_notice().await;
         if is_a_repetition {
             world.mailer.fault_once("accept_then_drop");
-            world.deliver().await;
+            world.consume_all_once().await;
             world.clock.advance(MINUTE);
         }
         // The consumer crashes during its call. Either its claim (lease) then expires, or the call was a retry.
-        let calls = world.mailer.calls();
+        let calls = world.mailer.call_count();
         world.mailer.hold_next_response.set(true);
-        crash_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
+        crash_when(|| world.mailer.call_count() > calls, world.deliver_ids(&[&id])).await;
         if !is_a_repetition {
             world.clock.advance(HOUR);
         }
@@ -145,7 +145,7 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
         let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
         let world = TestWorld::new().await;
         let ids = world.record_notices(orders.len()).await;
-        world.deliver().await;
+        world.consume_all_once().await;
         for (arrival, id) in orders.into_iter().zip(&ids) {
             let intent = world.mail_details(id).await;
             let message_id = intent["providerMessageId"].as_str().expect("an id");
@@ -223,7 +223,7 @@ async fn the_latest_event_wins_but_a_bounce_or_complaint_stays_in_any_arrival_or
     for backwards in [false, true] {
         let world = TestWorld::new().await;
         let ids = world.record_notices(cases.len()).await;
-        world.deliver().await;
+        world.consume_all_once().await;
         for (number, ((kinds, expected), id)) in cases.iter().zip(&ids).enumerate() {
             let message_id = world.mail_details(id).await["providerMessageId"]
                 .as_str()
@@ -315,7 +315,10 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
     assert_eq!(world.state(&ids[0]).await, state("unknown", "verdict_disproved"));
     assert_eq!(world.mail_details(&ids[1]).await["delivery"], "bounced");
     post_provider_event(&world, "evt_2", &first, "email.delivered", json!({})).await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.accepted()), (2, 2));
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.accepted_count()),
+        (2, 2)
+    );
 }
 
 /// The provider accepts a mail, but responds with a message id that another mail already has.
@@ -324,11 +327,14 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     let (world, first, message_id) = world_with_sent_mail().await;
     world.mailer.next_id.replace(Some(message_id));
     let id = world.record_one(notice_with_key("n1")).await;
-    world.deliver().await;
-    world.run_for(HOUR, 20 * MINUTE).await;
+    world.consume_all_once().await;
+    world.run_without_redelivery_for(HOUR, 20 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("unknown", "message_id_conflict"));
     assert!(world.logs.alarms().contains(&"message_id_conflict"));
-    assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
+    assert_eq!(
+        (world.status(&first).await.as_str(), world.mailer.call_count()),
+        ("sent", 2)
+    );
     let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });
     assert_eq!(
         give_verdict(&world, &id, verdict).await,

@@ -43,8 +43,11 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     // Five calls a second, with a 2% margin, are 204 ms apart. The tenth slot, at 2,040 ms, went to the slow domain.
     let expected: Vec<i64> = (1..=9).chain([11]).map(|n| n * 204).collect();
     assert_eq!(fast, expected);
-    world.run_queue_for(400 * SECOND, 10 * SECOND).await;
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (100, 100));
+    world.run_with_redelivery_for(400 * SECOND, 10 * SECOND).await;
+    assert_eq!(
+        (world.count_in_state("sent").await, world.mailer.call_count()),
+        (100, 100)
+    );
     let slow = &calls_by_domain(&world)["slow.example"];
     assert!(slow.windows(2).all(|pair| pair[1] - pair[0] >= 2_000), "{slow:?}");
 }
@@ -59,7 +62,7 @@ async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
     let mut with_deadline = mail_to_domain("ends", "slow.example");
     with_deadline["notAfter"] = json!("2026-01-01T00:20:00Z");
     let id = world.record_one(with_deadline).await;
-    world.run_queue_for(25 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(25 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "sent");
 }
 

@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     DAY, DatabaseFault, SECOND, TestWorld, message_ids, notice_with_key, ok, operator_get, operator_post,
-    post_provider_event, report, status_and_code, unknown_mails, world_with_sent_mail,
+    post_provider_event, report_intent, status_and_code, unknown_mails, world_with_sent_mail,
 };
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -58,10 +58,10 @@ fn bounce(kind: &str) -> Json {
 async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_retention() {
     let world = TestWorld::new().await;
     world.record_notices(4).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(DAY);
-    world.record(&[report("w1", json!(null))]).await;
-    world.deliver().await;
+    world.record(&[report_intent("w1", json!(null))]).await;
+    world.consume_all_once().await;
     let ids = message_ids(&world);
     // Post every event twice.
     for _ in 0..2 {
@@ -246,12 +246,12 @@ async fn sending_writes_no_statistics_and_reading_them_has_a_constant_cost() {
         world.transport.rows_read() - before
     };
     world.record(&[notice_with_key("first")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(world.sql("SELECT 1 FROM outbox_rates", vec![]).await.len(), 0);
     let rows_with_one_mail = rows_read_by_rates().await;
     world.record_notices(100).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(rows_read_by_rates().await, rows_with_one_mail);
 }
 
@@ -259,7 +259,7 @@ async fn sending_writes_no_statistics_and_reading_them_has_a_constant_cost() {
 async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week() {
     let world = TestWorld::new().await;
     world.record_notices(100).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let ids = message_ids(&world);
     let alarms = async || {
         world.tick().await;

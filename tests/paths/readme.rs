@@ -35,7 +35,7 @@ async fn the_documented_requests_are_accepted_and_their_mails_are_sent() {
         let response = world.post("/v1/intents", APP, body).await;
         assert_eq!(response.status, 202, "{body}: {}", response.body);
     }
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     let all = i64::try_from(requests.len()).expect("a few");
     assert_eq!(world.count_in_state("sent").await, all, "{}", world.logs.text());
 }

@@ -82,7 +82,7 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
 
     let copy = send_copy_and_deliver(&world, id, json!({})).await;
     assert_eq!(world.status(&copy).await, "sent");
-    assert_eq!(world.mailer.accepted(), 4);
+    assert_eq!(world.mailer.accepted_count(), 4);
 }
 
 #[tokio::test]
@@ -90,7 +90,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
     let world = TestWorld::with(config_with_hourly_limit(10)).await.with_groups();
     // Twenty concurrent requests, of which ten are within the limit.
     join_all(to_ada(0..20).chunks(1).map(|one| world.record(one))).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let mut rows_read = Vec::new();
     for round in 1..6 {
         world.clock.advance(10 * MINUTE);
@@ -104,7 +104,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
     }
     // The last round may read at most 1% more rows than the first.
     assert!(rows_read[4] * 100 <= rows_read[0] * 101, "{rows_read:?}");
-    assert_eq!(world.mailer.accepted(), 10);
+    assert_eq!(world.mailer.accepted_count(), 10);
     assert_eq!(
         world.logs.text().matches("recipient_limit").count(),
         1,
@@ -121,7 +121,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
     // An hour after the ten sent mails, ten more pass, because stopped mails do not count.
     world.clock.advance(11 * MINUTE);
     assert_eq!(record_and_check_limit(&world, &to_ada(900..910)).await, [true; 10]);
-    world.run_for(2 * HOUR, 30 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 30 * MINUTE).await;
     assert!(!is_raised().await);
 }
 
@@ -167,9 +167,9 @@ async fn delayed_letterbox_rows_count_at_the_time_when_they_were_written() {
             .await;
         world.clock.advance(30 * MINUTE);
     }
-    world.run_for(DAY, HOUR).await;
+    world.run_without_redelivery_for(DAY, HOUR).await;
     assert_eq!(
-        (world.mailer.accepted(), world.count_in_state("suppressed").await),
+        (world.mailer.accepted_count(), world.count_in_state("suppressed").await),
         (3, 2)
     );
 }
@@ -211,7 +211,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let ids = [0, 1, 2, 3].map(|at| response["data"][at]["id"].as_str().unwrap().to_owned());
     // The provider refuses the batch, so each mail's request is rebuilt. The limited recipients must stay left out.
     world.mailer.fault_once("refuse");
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
     let mails_per_person = ["team@", "archive@", "eve@"]
         .map(|address| sent_mails_contain(&world, address).iter().filter(|has| **has).count());
@@ -227,7 +227,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let ids = world
         .record(&[notice_to("a", ADA), notice_to("b", json!([ADA, "gone@example.com"]))])
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.state(&ids[1]).await, state("suppressed", "recipient_suppressed"));
 }
 
@@ -272,8 +272,8 @@ async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_
         assert_eq!(move_to("in 2 hours").await.body["code"].as_str(), refusal);
     }
     for (hours, sent) in [(3, 1), (7, 2)] {
-        world.run_for(hours * HOUR, HOUR).await;
-        assert_eq!(world.mailer.accepted(), sent);
+        world.run_without_redelivery_for(hours * HOUR, HOUR).await;
+        assert_eq!(world.mailer.accepted_count(), sent);
     }
 }
 
@@ -291,7 +291,7 @@ async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit()
     );
     assert_eq!(run_and_list_subjects(&world).await.len(), 2);
     // A notice's cancellation link ends in its revision, so revision 1 was sent.
-    assert!(world.mailer.mails()[0].contains("/cancel/1"));
+    assert!(world.mailer.accepted_texts()[0].contains("/cancel/1"));
 }
 
 #[tokio::test]

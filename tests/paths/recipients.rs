@@ -30,7 +30,7 @@ pub fn recipient_initials(world: &TestWorld) -> Vec<String> {
             .collect()
     };
     let fields = |mail: &Json| ["to", "cc", "bcc"].map(|name| initials(&mail[name])).join("/");
-    world.mailer.messages().iter().map(fields).collect()
+    world.mailer.accepted_json().iter().map(fields).collect()
 }
 
 /// Returns the initials of those of the four recipients who are suppressed.
@@ -63,14 +63,14 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         intent["attachments"] = json!([{ "filename": "logo.png", "content": "QUJD", "contentId": "logo" }]);
         let id = world.record_one(intent).await;
         world.transport.reset_round_trips();
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(
             (world.transport.take_round_trips(), recipient_initials(&world)),
             // A delivery takes three database round trips, however many recipients it has.
             (3, vec!["ab/c/d".to_owned()]),
             "{provider}"
         );
-        let mut mail = world.mailer.messages().remove(0);
+        let mut mail = world.mailer.accepted_json().remove(0);
         assert_eq!(
             (&mail["from"], &mail["replyTo"]),
             (&json!("billing@example.com"), &json!(["help@example.com"]))
@@ -106,10 +106,10 @@ async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject()
         overriding_mail[name] = json!(value);
     }
     world.record(&[default_mail, overriding_mail]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let header_fields: Vec<Json> = world
         .mailer
-        .messages()
+        .accepted_json()
         .iter()
         .map(|mail| json!([mail["from"], mail["replyTo"], mail["subject"] == "Own"]))
         .collect();
@@ -209,7 +209,7 @@ async fn a_mail_that_its_new_provider_cannot_send_whole_becomes_a_dead_letter() 
     intent["replyTo"] = json!(["a@example.com", "b@example.com"]);
     let id = world.record_one(intent).await;
     world.config = with_provider("cloudflare").await.config;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.state(&id).await, state("dead_letter", "not_carried"));
 }
 
@@ -219,11 +219,11 @@ async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppres
     world.suppress("a@one.example.com").await;
     world.suppress("d@three.example.com").await;
     let first = world.record_one(mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.mail_details(&first).await["recipientsLeftOut"], 2);
     world.suppress("b@one.example.com").await;
     let second = world.record_one(mail_to_four_recipients("2")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.state(&second).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(recipient_initials(&world), ["b/c/"]);
 }
@@ -239,9 +239,9 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
         let world = TestWorld::new().await;
         let id = world.record_one(mail_to_four_recipients("1")).await;
         world.mailer.fault_once(fault);
-        world.deliver().await;
+        world.consume_all_once().await;
         world.suppress("c@two.example.com").await;
-        world.run_for(5 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
         assert_eq!(recipient_initials(&world), mails);
     }
@@ -254,7 +254,7 @@ async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flag
     let mut intent = mail_to_four_recipients("1");
     intent["to"] = json!("a@one.example.com");
     let id = world.record_one(intent).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
     let details = world.mail_details(&id).await;
     assert_eq!(
@@ -281,7 +281,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
     let world = with_provider("cloudflare").await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&id).await, "unknown");
     // Build a bounce for the `cc` recipient, and deliver it in Cloudflare's format.
     let now = world.clock.now();
@@ -320,7 +320,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
         operator_post(&world, "/v1/recipients/forget", &person).await.body["open"],
         1
     );
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         operator_post(&world, "/v1/suppressions/look-up", &person).await.body["mails"][0]["id"],
         json!(id)
@@ -345,11 +345,11 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
 async fn the_rate_limit_of_a_domain_counts_cc_and_bcc() {
     let world = TestWorld::with(config_with(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")])).await;
     world.record(&[mail_to_four_recipients("1")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let mut intent = notice_with_key("2");
     intent["cc"] = json!("other@three.example.com");
     let id = world.record_one(intent).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // The first mail's `bcc` has used this minute's call for that domain. `paced` means delayed by the rate limit.
     assert_eq!(world.state(&id).await, state("retry", "paced"));
 }

@@ -134,7 +134,7 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
     world.record_notices(1).await;
     // A missing greeting pauses the provider for a few seconds. No mail has tested it since.
     script_dialogue(&world, "Greeting", NO_REPLY, &[]);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(MINUTE);
     let mut browser = Browser::sign_in(&world).await;
     assert!(browser.page.contains("has yet to show that it works"));
@@ -147,7 +147,7 @@ async fn a_mail_that_uses_up_its_attempts_on_refusals_raises_an_alarm() {
     let id = world.record_notice().await;
     // The provider declines every attempt, until the mail is given up as a dead letter.
     world.mailer.fault_always("security_error");
-    world.run_for(2 * DAY, HOUR).await;
+    world.run_without_redelivery_for(2 * DAY, HOUR).await;
     assert_eq!(world.mail_details(&id).await["deadLetterClass"], "recipient");
     assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "dead_letters");
 }
@@ -159,7 +159,7 @@ async fn an_smtp_attempt_that_crashed_before_the_final_dot_is_not_in_doubt() {
     let id = world.record_notice().await;
     let before = world.transport.executed();
     // Crash after two transactions: claiming the mail and opening its attempt.
-    crash_when(|| world.transport.executed() == before + 2, world.deliver()).await;
+    crash_when(|| world.transport.executed() == before + 2, world.consume_all_once()).await;
     let attempt = &ok(operator_get(&world, &format!("/v1/explain/{id}")).await)["attempts"][0];
     assert_eq!(
         json!([attempt["outcome"], attempt["mayHaveGoneOut"]]),

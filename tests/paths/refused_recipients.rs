@@ -23,7 +23,7 @@ async fn send_with_refusal(address: &str, reply: &str, code: u16) -> (TestWorld,
     world.mailer.script_response(code, &report);
     let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
     let id = id_of(&world.post("/emails", APP, &mail).await);
-    world.deliver().await;
+    world.consume_all_once().await;
     (world, id)
 }
 

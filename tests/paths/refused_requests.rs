@@ -163,8 +163,8 @@ async fn a_nul_in_html_is_removed_and_ignored_for_deduplication() {
         intent["content"]["html"] = json!(html);
         world.record(&[intent]).await;
     }
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 1);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 1);
     let model = world.mailer.model.borrow();
     assert_eq!(model.ledger().sent()[0].mail.html.as_deref(), Some("<p>5 €</p>"));
 }

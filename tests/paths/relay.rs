@@ -60,7 +60,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         world.deliver_all_due().await;
         assert_eq!(world.status(&good).await, "sent", "{case}");
         assert_eq!(
-            (world.count_in_state(final_status).await, world.mailer.calls()),
+            (world.count_in_state(final_status).await, world.mailer.call_count()),
             (101, 1),
             "{case}"
         );
@@ -141,6 +141,9 @@ async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
         "a repeated request finds the same mail"
     );
     world.broker.stop_refusing();
-    world.run_for(20 * MINUTE, 10 * MINUTE).await;
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+    world.run_without_redelivery_for(20 * MINUTE, 10 * MINUTE).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 1)
+    );
 }

@@ -64,7 +64,7 @@ impl Person {
         let replay = json!({ "batch": "b", "dryRun": true, "intents": intents });
         let forecast = self.world.post("/v1/replays", APP, &replay).await.body;
         let ids = self.world.record(&intents).await;
-        self.world.deliver().await;
+        self.world.consume_all_once().await;
         let sent: Vec<bool> = self
             .world
             .statuses(&ids)

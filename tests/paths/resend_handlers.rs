@@ -56,8 +56,8 @@ async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     assert_eq!(send(&world, "1", &email("ada")).await, earlier);
     world.config = config(&[]);
     assert_eq!(send(&world, "2", &email("eve")).await, later);
-    world.deliver().await;
-    assert_eq!(world.mailer.accepted(), 3);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.accepted_count(), 3);
 
     let posted = world.run_webhook().await;
     let feed = world.get("/v1/events", APP).await.body["items"].take();
@@ -79,7 +79,7 @@ async fn a_uuid_works_wherever_an_id_does() {
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "announcement" }]);
     mail["headers"] = json!({ "List-Unsubscribe": "<https://app.example/out>" });
     let id = send(&world, "1", &mail).await;
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
     let details = ok(world.get(&format!("/emails/{}", id.to_uppercase()), APP).await);
     assert_eq!(
@@ -90,7 +90,7 @@ async fn a_uuid_works_wherever_an_id_does() {
     assert_eq!(found["items"][0]["id"], id);
     let link = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, &id));
     assert!(
-        world.mailer.messages()[0]["headers"]["List-Unsubscribe"]
+        world.mailer.accepted_json()[0]["headers"]["List-Unsubscribe"]
             .as_str()
             .unwrap()
             .contains(&link)
@@ -108,14 +108,14 @@ async fn a_uuid_works_wherever_an_id_does() {
     )
     .await;
     assert!(is_uuid(&id_of(&copy)) && id_of(&copy) != id, "{}", copy.body);
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
 
     // Lose the provider's response until the mail is `unknown`, and have an operator send it again.
     world.mailer.fault_always("accept_then_drop");
     let unknown_id = send(&world, "2", &email("bob")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(25 * HOUR);
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
     assert_eq!(world.status(&unknown_id).await, "unknown");
     let verdict = resolve(
         &world,
@@ -140,7 +140,7 @@ async fn an_event_has_the_message_id_the_headers_and_the_opening() {
     let mut mail = email("ada");
     mail["headers"] = json!({ "X-Metadata": r#"{"user":7}"# });
     let id = send(&world, "1", &mail).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     world.run_webhook().await;
     let open = json!({ "ipAddress": "192.0.2.1", "timestamp": "2026-01-01T00:00:01.000Z", "userAgent": "A reader" });
     post_provider_event(
@@ -152,7 +152,7 @@ async fn an_event_has_the_message_id_the_headers_and_the_opening() {
     )
     .await;
     let data = world.run_webhook().await.remove(0).event["data"].take();
-    let message_id = &world.mailer.messages()[0]["headers"]["Message-ID"];
+    let message_id = &world.mailer.accepted_json()[0]["headers"]["Message-ID"];
     let headers = json!([{ "name": "X-Metadata", "value": r#"{"user":7}"# }]);
     assert_eq!(
         [&data["message_id"], &data["headers"], &data["open"]],
@@ -173,7 +173,7 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
     assert_eq!(types(&world.run_webhook().await), ["sealpost.canceled"]);
     world.config = config(&[("APP_WEBHOOK_EVENTS", "email.delivered, email.bounced contact.*")]);
     world.app.responds(|_| Ok(200));
-    world.deliver().await;
+    world.consume_all_once().await;
     post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
     world.clock.advance(MINUTE);
     assert_eq!(types(&world.run_webhook().await), ["email.delivered"]);
@@ -242,7 +242,7 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     let world = TestWorld::with(config(&[FORWARD])).await;
     world.mailer.fault_once("accept_then_drop");
     let id = send(&world, "1", &email("ada")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let without_labels = json!({ "tags": {}, "headers": [] });
     let body = event(&world, &message_ids(&world)[0], "email.delivered", &without_labels);
     // The mail's message id is not stored yet, so the event may be about it. The 503 makes Resend post it again later.
@@ -264,7 +264,7 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
         "only the mail that Sealpost did not send is forwarded"
     );
     // The retry stores the message id, so Resend's next post matches the mail.
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     ok(post_event(&world, "e", &body).await);
     let posted = world.run_webhook().await;
     assert_eq!(types(&posted), ["email.sent", "email.delivered"]);

@@ -143,7 +143,7 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
     world.submit(SHOP, &notices).await;
     // Thirty proxied requests compete with forty mails. Six of the requests would wait too long, and get a 429.
     let flood = join_all((0..30).map(|_| call(&world, SHOP, "GET /contacts")));
-    let (responses, _) = join(flood, world.deliver()).await;
+    let (responses, _) = join(flood, world.consume_all_once()).await;
     let passed = responses.iter().filter(|response| response.status == 200).count();
     let last = responses.last().unwrap();
     assert_eq!(
@@ -152,7 +152,7 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
     );
     assert_eq!(world.count_in_state("sent").await, 40);
     let mut times = Vec::from_iter(world.account.calls.take().iter().map(|call| call.at.get()));
-    times.extend(world.mailer.sends().iter().map(|call| call.at.get()));
+    times.extend(world.mailer.send_requests().iter().map(|call| call.at.get()));
     assert_eq!(most_within(&mut times, 1_000), 4, "{times:?}");
     // The 64 calls need about 16 s at four a second.
     assert!(world.clock.now().since(began) < 18 * SECOND);

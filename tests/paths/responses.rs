@@ -48,11 +48,11 @@ async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail
         let attempts = world.attempts(id).await;
         assert_eq!(attempts, [((*outcome).to_owned(), *status)], "{kind} {accepts:?}");
     }
-    world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
+    world.run_with_redelivery_for(3 * MINUTE, 10 * SECOND).await;
     for (id, (kind, accepts, ..)) in ids.iter().zip(AMBIGUOUS_RESPONSES) {
         assert_eq!(world.status(id).await, "sent", "{kind} {accepts:?}");
     }
-    assert_eq!(world.mailer.accepted(), ids.len(), "one mail each");
+    assert_eq!(world.mailer.accepted_count(), ids.len(), "one mail each");
     let body_hashes = world.mailer.body_hashes_by_key();
     assert_eq!(body_hashes.len(), ids.len(), "one key each");
     assert!(
@@ -70,14 +70,14 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.fault_once_for(to, kind);
     }
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 5]);
-    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge; 5]);
+    world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.statuses(&ids).await,
         ["failed", "failed", "unknown", "sent", "sent"]
     );
     assert_eq!(world.cause(&ids[2]).await, "payload_conflict");
-    assert_eq!(world.mailer.calls(), 5, "no mail is retried under a new key");
+    assert_eq!(world.mailer.call_count(), 5, "no mail is retried under a new key");
     assert_eq!(world.logs.count("payload_conflict"), 1);
     assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
     let refused = world.mail_details(&ids[0]).await;
@@ -128,21 +128,21 @@ async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
         let ids = world.record_notices(20).await;
         world.mailer.fault_always(fault);
         world.deliver_all_due().await;
-        world.run_queue_for(HOUR / 2, 3 * MINUTE).await;
-        let calls = world.mailer.calls();
+        world.run_with_redelivery_for(HOUR / 2, 3 * MINUTE).await;
+        let calls = world.mailer.call_count();
         assert!(calls <= calls_max, "{fault}: {calls} calls");
         for id in &ids {
             assert_eq!(world.mail_details(id).await["attemptCount"], 0, "{fault}");
         }
         world.mailer.clear_faults();
-        world.run_queue_for(HOUR, 3 * MINUTE).await;
+        world.run_with_redelivery_for(HOUR, 3 * MINUTE).await;
         assert_eq!(
             world.statuses(&ids).await,
             ["sent"; 20],
             "{fault}: {}",
             world.logs.text()
         );
-        assert_eq!(world.mailer.accepted(), 20, "{fault}");
+        assert_eq!(world.mailer.accepted_count(), 20, "{fault}");
         assert_eq!(world.logs.alarms(), [alarm], "{fault}: one alarm");
     }
 }
@@ -155,8 +155,8 @@ async fn a_rate_limit_in_a_batch_holds_back_its_other_calls() {
     let rule = json!({ "kind": "rate_limit", "skip": 3, "retryAfter": 30 });
     world.mailer.add_fault_rule(&rule);
     world.deliver_due().await;
-    world.run_queue_for(25 * SECOND, 5 * SECOND).await;
-    assert_eq!(world.mailer.calls(), 4, "nobody calls within half a minute");
-    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
+    world.run_with_redelivery_for(25 * SECOND, 5 * SECOND).await;
+    assert_eq!(world.mailer.call_count(), 4, "nobody calls within half a minute");
+    world.run_with_redelivery_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 20]);
 }

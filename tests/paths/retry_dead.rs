@@ -41,7 +41,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         .record(&[notice_with_key("a"), report("b"), notice_with_key("c")])
         .await;
     world.config = config_without_family("report", &full_config);
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge; 3]);
     let dead_letter_state = state("dead_letter", "outbox_id_unclaimed");
     assert_eq!(
         (world.state(&ids[1]).await, world.count_in_state("sent").await),
@@ -52,7 +52,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
     let entry = format!("/v1/parking/row-{}/replay", ids[1]);
     let replayed = operator_post(&world, &entry, &json!({})).await;
     assert_eq!(status_and_code(&replayed), (409, "still_not_understood"));
-    world.run_for(HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.state(&ids[1]).await,
         dead_letter_state,
@@ -60,9 +60,9 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
     );
     // Once the family is back, the mail is retried automatically.
     world.config = full_config;
-    world.run_for(12 * MINUTE, 6 * MINUTE).await;
+    world.run_without_redelivery_for(12 * MINUTE, 6 * MINUTE).await;
     assert_eq!(
-        (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
+        (world.status(&ids[1]).await.as_str(), world.mailer.accepted_count()),
         ("sent", 3)
     );
 }
@@ -81,7 +81,7 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
     // Remove the data that the template needs, as if the template had changed.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
     world.corrupt_content(&ids[2], without_data).await;
-    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
+    assert_eq!(world.consume_all_once().await, [AckOrRetry::Acknowledge; 4]);
     // In these codes, "letter" means the mail's content.
     for (id, cause) in ids
         .iter()
@@ -90,7 +90,7 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
         assert_eq!(world.state(id).await, state("dead_letter", cause));
     }
     assert_eq!(
-        (world.status(&ids[3]).await.as_str(), world.mailer.calls()),
+        (world.status(&ids[3]).await.as_str(), world.mailer.call_count()),
         ("sent", 1)
     );
     let explained = operator_get(&world, &format!("/v1/explain/{}", ids[2])).await.body;
@@ -119,16 +119,16 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
     world.deliver_due().await;
     assert_eq!(world.count_in_state("sent").await, 2, "nobody else is stopped");
     for round in 1..=2 {
-        world.run_queue_for(10 * HOUR, 20 * MINUTE).await;
+        world.run_with_redelivery_for(10 * HOUR, 20 * MINUTE).await;
         let mail = world.mail_details(&ids[1]).await;
         let fields = ["status", "cause", "deadLetterClass"].map(|name| mail[name].as_str().unwrap_or_default());
         assert_eq!(fields, ["dead_letter", "security_error", "recipient"]);
-        assert_eq!(world.mailer.calls(), 2 + round * ATTEMPTS_MAX);
+        assert_eq!(world.mailer.call_count(), 2 + round * ATTEMPTS_MAX);
         assert_eq!(retry(&world, &json!({ "ids": [ids[1]] })).await, ["retried"]);
     }
-    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
+    world.run_with_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
-        (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
+        (world.status(&ids[1]).await.as_str(), world.mailer.accepted_count()),
         ("sent", 3)
     );
     let body_hashes = world.mailer.body_hashes_by_key();
@@ -149,13 +149,13 @@ async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_en
     // The first call is accepted but its response is lost. All later calls are declined.
     world.mailer.fault_once("accept_then_drop");
     world.mailer.fault_always("security_error");
-    world.run_queue_for(22 * HOUR, 30 * MINUTE).await;
+    world.run_with_redelivery_for(22 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     assert!(
-        world.mailer.calls() > ATTEMPTS_MAX,
+        world.mailer.call_count() > ATTEMPTS_MAX,
         "its attempts are unlimited while the provider remembers its key"
     );
-    world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
+    world.run_with_redelivery_for(2 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
 }
 
@@ -169,10 +169,10 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
         .record(&[notice_with_key("good"), notice_with_key("gone"), late])
         .await;
     world.config = config_without_family("notice", &full_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     ids.extend(world.record(&[report("unread")]).await);
     world.config = config_without_family("report", &full_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.count_in_state("dead_letter").await, 4);
     world.suppress("GONE@example.com").await;
     world.clock.advance(2 * MINUTE);
@@ -190,13 +190,13 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
     ];
     assert_eq!(results, expected);
     assert_eq!(
-        world.mailer.calls(),
+        world.mailer.call_count(),
         0,
         "the operation itself does not call the provider"
     );
-    world.run_for(5 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
     assert_eq!(
-        (world.count_in_state("sent").await, world.mailer.calls()),
+        (world.count_in_state("sent").await, world.mailer.call_count()),
         (2, 2),
         "the good one, and the one that waited"
     );
@@ -209,10 +209,10 @@ async fn unreadable_dead_letters_do_not_block_the_retry_of_others() {
     let unreadable = ["a", "b", "c"].map(report);
     world.record(&unreadable).await;
     world.config = config_without_family("report", &full_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     let ids = world.record_notices(3).await;
     world.config = config_without_family("notice", &full_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     // The three older reports stay unreadable. Two retries of two mails each must still reach all three notices.
     world.config = config_without_family("report", &full_config);
     for _ in 0..2 {

@@ -12,7 +12,7 @@ async fn cost(stored_mails: i64) -> [u64; 4] {
     // `stored_mails`.
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     // Odd rows are the sent mails. 9e12 is a time far in the future.
     let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
@@ -40,7 +40,7 @@ async fn cost(stored_mails: i64) -> [u64; 4] {
     };
     world.record(&[notice_with_key("one")]).await;
     let intake = take_rows_read();
-    world.deliver().await;
+    world.consume_all_once().await;
     let batch = take_rows_read();
     // The queue refuses this mail's message, so that the tick has to publish it.
     world.broker.start_refusing();

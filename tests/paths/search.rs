@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
     APP, SECOND, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get,
-    operator_post, post_provider_event, report, status_and_code, tokens_of, world_with_sent_mail,
+    operator_post, post_provider_event, report_intent, status_and_code, tokens_of, world_with_sent_mail,
 };
 
 const SEARCH: &str = "/v1/mails/search";
@@ -30,7 +30,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
             "cc": "ada@example.com", "content": { "subject": "Invoice", "text": "Pay." } })
     };
     let ids = world
-        .record(&[numbered(0), numbered(2), report("w1", json!(null))])
+        .record(&[numbered(0), numbered(2), report_intent("w1", json!(null))])
         .await;
     let key = [("idempotency-key", "order 7")];
     let email = world
@@ -80,7 +80,9 @@ async fn the_key_of_an_isolated_app_is_found_too() {
 #[tokio::test]
 async fn filters_and_paging_work_with_and_without_a_query() {
     let world = TestWorld::new().await;
-    let mut ids = world.record(&["a", "b"].map(|run| report(run, json!(null)))).await;
+    let mut ids = world
+        .record(&["a", "b"].map(|run| report_intent(run, json!(null))))
+        .await;
     world.deliver_ids(&[&ids[0]]).await;
     world.deliver_ids(&[&ids[1]]).await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;

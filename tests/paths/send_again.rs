@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 use crate::message::{mail_with_secret_link, message, send};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, MINUTE, TestWorld, config_with, config_without_family, file, forget_address, message_ids,
-    notice_with_key, operator_get, operator_post, pipeline_dead_letters, post_provider_event, report, state,
+    notice_with_key, operator_get, operator_post, pipeline_dead_letters, post_provider_event, report_intent, state,
     status_and_code, tokens_of, unknown_mail, world_with_sent_mail,
 };
 
@@ -25,13 +25,13 @@ pub async fn request_copy(world: &TestWorld, id: &str, arguments: Json) -> Respo
 pub async fn send_copy_and_deliver(world: &TestWorld, id: &str, arguments: Json) -> String {
     let response = request_copy(world, id, arguments).await;
     assert_eq!(response.status, 202, "{}", response.body);
-    world.deliver().await;
+    world.consume_all_once().await;
     response.body["id"].as_str().unwrap().to_owned()
 }
 
 /// For each mail that went out, whether its addresses or headers have this text.
 pub fn sent_mails_contain(world: &TestWorld, text: &str) -> Vec<bool> {
-    let mails = world.mailer.messages();
+    let mails = world.mailer.accepted_json();
     mails.iter().map(|mail| mail.to_string().contains(text)).collect()
 }
 
@@ -48,7 +48,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
         status_and_code(&request_copy(&world, &id, with_order_id.clone()).await),
         (503, "database_ambiguous")
     );
-    world.run_for(2 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     // The ids of other operations are forgotten within three days, but this one must be kept.
     world.clock.advance(3 * DAY);
     world.tick().await;
@@ -65,7 +65,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     let for_another_mail = request_copy(&world, second, json!({ "orderId": "ticket-0002" })).await;
     assert_eq!(status_and_code(&for_another_mail), (409, "order_known"));
 
-    let mails = world.mailer.mails();
+    let mails = world.mailer.accepted_texts();
     assert_eq!(mails, [mails[0].as_str(); 3]);
     assert_eq!(world.mail_details(second).await["resendOf"], id);
     // `message` shows a mail to an operator, which the audit log records as `message_revealed`.
@@ -83,7 +83,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
 #[tokio::test]
 async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_original() {
     let world = TestWorld::new().await.with_file_store();
-    let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
+    let mut intent = report_intent("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
     intent["cc"] = json!("eve@example.com");
     let id = send(&world, intent).await;
     // A pause holds the copy while the original's data is erased and the seven-day retention passes.
@@ -94,9 +94,9 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     world.clock.advance(8 * DAY);
     world.tick().await;
     world.lift_pause("report").await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&new).await, "sent");
-    let mails = world.mailer.messages();
+    let mails = world.mailer.accepted_json();
     assert_eq!(mails[1]["to"], json!(["ada@example.org"]));
     assert_eq!(mails[1]["attachments"].as_array().unwrap().len(), 2);
     assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
@@ -120,7 +120,7 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
     world.config = config_with(&[("ALLOWED_RECIPIENTS", "team@example.com")]);
     let new = send_copy_and_deliver(&world, &id, json!({ "to": "stranger@example.com" })).await;
     assert_eq!(world.cause(&new).await, "recipient_not_allowed");
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 #[tokio::test]
@@ -136,8 +136,8 @@ async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window()
     assert_eq!(status_and_code(&elsewhere), (409, "secret_for_other_recipient"));
     send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.com" })).await;
     world.tick().await;
-    world.deliver().await;
-    let mails = world.mailer.mails();
+    world.consume_all_once().await;
+    let mails = world.mailer.accepted_texts();
     assert_eq!(mails, [mails[0].as_str(); 2]);
     world.clock.advance(2 * DAY);
     assert_eq!(
@@ -196,7 +196,7 @@ async fn the_new_mail_belongs_to_the_app_of_the_first_and_keeps_to_its_rules() {
         .await
         .body;
     let id = email["id"].as_str().unwrap();
-    world.deliver().await;
+    world.consume_all_once().await;
     let new = send_copy_and_deliver(&world, id, json!({})).await;
     assert_eq!(world.status(&new).await, "sent");
     for (token, status) in [("Bearer shop", 200), ("Bearer blog", 404)] {
@@ -215,7 +215,7 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     let mut email = crate::emails::email("ada");
     email["headers"] = json!({ "Message-Id": "<own@example.com>", "X-Order": "order-7" });
     let email = world.post("/emails", APP, &email).await.body;
-    world.deliver().await;
+    world.consume_all_once().await;
     send_copy_and_deliver(&world, email["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(sent_mails_contain(&world, "own@example.com"), [true, false]);
     assert_eq!(sent_mails_contain(&world, "order-7"), [true, true]);
@@ -229,7 +229,7 @@ pub async fn retry_dead_letter(world: &TestWorld, id: &str) -> Json {
 
 /// Runs for half an hour, which is long enough for the relay to retry the dead letters that it can read.
 pub async fn run_half_an_hour(world: &TestWorld) {
-    world.run_for(30 * MINUTE, 10 * MINUTE).await;
+    world.run_without_redelivery_for(30 * MINUTE, 10 * MINUTE).await;
 }
 
 fn replaced() -> (String, String) {
@@ -267,9 +267,9 @@ async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_an
     request_copy(&world, &id, json!({})).await;
     assert_eq!(world.cancel(&id).await.body["canceled"], true);
     run_half_an_hour(&world).await;
-    assert_eq!(world.mailer.accepted(), 0);
+    assert_eq!(world.mailer.accepted_count(), 0);
     send_copy_and_deliver(&world, &id, json!({})).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 #[tokio::test]
@@ -292,7 +292,7 @@ async fn a_race_between_a_retry_and_a_copy_sends_one_mail() {
         run_half_an_hour(&world).await;
         world.transport.execute_delayed(&write);
         run_half_an_hour(&world).await;
-        assert_eq!(world.mailer.accepted(), 1);
+        assert_eq!(world.mailer.accepted_count(), 1);
     }
 }
 
@@ -313,7 +313,7 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
     for id in &ids {
         assert_eq!(world.state(id).await, replaced());
     }
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -366,7 +366,7 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
         .body;
     let original_config = world.config.clone();
     world.config = config_without_family("notice", &original_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = original_config;
     let copy = request_copy(&world, resend["id"].as_str().unwrap(), json!({}))
         .await
@@ -375,7 +375,7 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     run_half_an_hour(&world).await;
     assert_eq!(world.cause(copy["id"].as_str().unwrap()).await, "first_was_sent");
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 #[tokio::test]
@@ -417,7 +417,7 @@ async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
         world.mailer.fail_binding_once("E_RECIPIENT_SUPPRESSED");
         let email = world.post("/emails", APP, &email).await.body;
         let id = email["id"].as_str().unwrap();
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.status(id).await, "dead_letter");
         world.suppress("bo@example.com").await;
         send_copy_and_deliver(&world, id, arguments).await;

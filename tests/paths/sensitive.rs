@@ -18,7 +18,7 @@ use crate::send_again::request_copy;
 async fn send_email(world: &TestWorld, email: &Json) -> String {
     let response = world.post("/emails", APP, email).await;
     world.run_background_work(&response).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     ok(response)["id"].as_str().unwrap().to_owned()
 }
 

@@ -33,7 +33,7 @@ fn calls_and_mails(world: &TestWorld) -> (usize, usize) {
 }
 
 async fn run_twenty_minutes(world: &TestWorld) {
-    world.run_for(20 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(20 * MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
@@ -43,7 +43,7 @@ async fn mails_that_wait_together_share_a_call_unless_they_have_files_or_expire_
     intents[3]["attachments"] = json!([file("a.pdf", 100)]);
     intents[4]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     world.record(&intents).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(calls_and_mails(&world), (3, 5));
 }
 
@@ -52,7 +52,7 @@ async fn a_mail_of_a_call_that_was_not_accepted_is_canceled_alone() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(3).await;
     world.mailer.fault_once("rate_limit");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.cancel(&ids[1]).await.body["canceled"], true);
     run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "canceled", "sent"]);
@@ -64,7 +64,7 @@ async fn a_call_that_may_have_been_accepted_is_repeated_whatever_happens_to_one_
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(4).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(status_and_code(&world.cancel(&ids[0]).await), (409, "too_late"));
     world.suppress("n1@example.com").await;
     // The third recipient unsubscribes.
@@ -80,7 +80,7 @@ async fn a_refused_mail_fails_alone() {
     let ids = world.record_notices(3).await;
     // The provider refuses the batch, and then the first mail that is sent singly.
     world.mailer.fault_times("refuse", 2);
-    world.deliver().await;
+    world.consume_all_once().await;
     run_twenty_minutes(&world).await;
     let mut statuses = world.statuses(&ids).await;
     statuses.sort();
@@ -112,10 +112,13 @@ async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_re
         if first == "crash" {
             // The consumer crashes during the call, so its attempts have no outcome.
             refuse_second(&world);
-            assert_eq!(crash_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
+            assert_eq!(
+                crash_when(|| world.mailer.call_count() == 1, world.consume_all_once()).await,
+                None
+            );
         } else {
             world.mailer.fault_once(first);
-            world.deliver().await;
+            world.consume_all_once().await;
             refuse_second(&world);
         }
         run_twenty_minutes(&world).await;
@@ -124,7 +127,7 @@ async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_re
             ["failed", "sent", "sent"][..mails],
             "{first}"
         );
-        assert_eq!(world.mailer.accepted(), mails - 1);
+        assert_eq!(world.mailer.accepted_count(), mails - 1);
     }
 }
 
@@ -133,11 +136,11 @@ async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_ma
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     refuse_next_call(&world, "validation_error", "The domain is invalid");
     run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
-    assert_eq!((world.mailer.calls(), world.mailer.accepted()), (3, 2));
+    assert_eq!((world.mailer.call_count(), world.mailer.accepted_count()), (3, 2));
 }
 
 #[tokio::test]
@@ -156,11 +159,11 @@ async fn a_refused_retry_leaves_mails_unknown_if_the_first_call_may_have_succeed
         let world = world_with_batched_notices().await;
         let ids = world.record_notices(2).await;
         world.mailer.fault_once(first);
-        world.deliver().await;
+        world.consume_all_once().await;
         refuse_next_call(&world, name, message);
         run_twenty_minutes(&world).await;
         assert_eq!(world.statuses(&ids).await, ["unknown"; 2], "{first}");
-        assert_eq!(world.mailer.calls(), 2);
+        assert_eq!(world.mailer.call_count(), 2);
     }
 }
 
@@ -169,7 +172,7 @@ async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(10 * MINUTE);
     refuse_next_call(&world, "validation_error", "Invalid `to` field.");
     world.mailer.hold_next_response.set(true);
@@ -184,7 +187,7 @@ async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
     tokio::join!(world.deliver_ids(&first), event);
     run_twenty_minutes(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 async fn stored_requests(world: &TestWorld) -> String {
@@ -197,7 +200,7 @@ async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_un
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(2).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     // After a day the batch cannot be retried, so both mails are `unknown`. An event then proves the first one sent.
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0]]).await;
@@ -214,7 +217,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     let world = world_with_batched_notices().await;
     let ids = world.record_notices(3).await;
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     let messages = message_ids(&world);
     let forget = async |address: &str| forget_address(&world, address).await.body;
 
@@ -245,7 +248,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     let found = operator_post(&world, &format!("/v1/unknown/{}/look-up", ids[2]), &json!({})).await;
     assert_eq!(found.body["result"], "sent");
     assert_eq!(
-        (stored_requests(&world).await.as_str(), world.mailer.accepted()),
+        (stored_requests(&world).await.as_str(), world.mailer.accepted_count()),
         ("", 3)
     );
 }
@@ -261,8 +264,8 @@ async fn mails_that_render_to_many_megabytes_are_spread_over_several_claims() {
         })
     };
     world.record(&Vec::from_iter((0..40).map(invitation))).await;
-    world.deliver().await;
-    assert!((1..40).contains(&world.mailer.accepted()));
+    world.consume_all_once().await;
+    assert!((1..40).contains(&world.mailer.accepted_count()));
     assert_eq!(world.count_in_state("processing").await, 0);
     run_twenty_minutes(&world).await;
     assert_eq!(calls_and_mails(&world), (40, 40));

@@ -26,7 +26,7 @@ pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&st
             .iter()
             .map(|(email, text)| json!([email, { "code": 550, "text": text }])),
     );
-    let id = format!("m{}", world.mailer.calls() + world.mailer.responses.borrow().len());
+    let id = format!("m{}", world.mailer.call_count() + world.mailer.responses.borrow().len());
     let report = json!({ "id": id, "step": step, "reply": { "code": code, "text": "" }, "refused": refused });
     world.mailer.script_response(code, &report);
 }
@@ -77,7 +77,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
         .record(&[notice_to("a", "nobody@example.com"), notice_to("b", "full@example.com")])
         .await;
     script_dialogue(&world, "Recipient", 550, &[("full@example.com", "No such user")]);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&ids[0]).await, "suppressed");
     assert_eq!(world.state(&ids[1]).await, state("failed", "recipient_unknown"));
     assert_eq!(list_items(&world, "/v1/suppressions").await.len(), 2);
@@ -97,11 +97,11 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
     let ids = world.record(&Vec::from_iter(mails)).await;
     script_unexplained_refusals(&world, 100);
     world.run_without_ticks(30 * SECOND).await;
-    assert_eq!(world.mailer.calls(), 8, "each gets its first attempt");
+    assert_eq!(world.mailer.call_count(), 8, "each gets its first attempt");
     assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
-    world.run_queue_for(HOUR / 3, 30 * SECOND).await;
+    world.run_with_redelivery_for(HOUR / 3, 30 * SECOND).await;
     assert!(
-        world.mailer.calls() <= 8 + 20,
+        world.mailer.call_count() <= 8 + 20,
         "during the pause, at most one test mail a minute"
     );
     // Drop the remaining refusals: the server accepts again.
@@ -110,7 +110,7 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
         script_acceptance(&world);
     }
     // A refused mail waits five minutes at most, and then for the next tick.
-    world.run_queue_for(310 * SECOND, 10 * SECOND).await;
+    world.run_with_redelivery_for(310 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
 }
@@ -144,13 +144,17 @@ async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
     for _ in &ids {
         script_acceptance(&world);
     }
-    assert!(world.crash_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
-    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+    assert!(
+        world
+            .crash_in_batch_when(|| world.mailer.call_count() == 2, SECOND)
+            .await
+    );
+    world.run_with_redelivery_for(2 * MINUTE, 10 * SECOND).await;
     assert_eq!(
         world.statuses(&ids).await,
         ["sent", "unknown", "sent", "sent", "sent", "sent"]
     );
-    assert_eq!(world.mailer.calls(), 6);
+    assert_eq!(world.mailer.call_count(), 6);
 }
 
 #[tokio::test]
@@ -214,7 +218,7 @@ async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
         assert_eq!(world.state(&id).await, state("retry", "paused"));
         world.clock.advance(HOUR);
     }
-    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(world.mailer.call_count(), 3);
 }
 
 #[tokio::test]
@@ -247,7 +251,7 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
         .record(&[notice_to("a", json!(["no@example.com", "yes@example.com"]))])
         .await;
     script_dialogue(&world, "End", NO_REPLY, &[("no@example.com", "5.1.1 User unknown")]);
-    world.deliver().await;
+    world.consume_all_once().await;
     let mail = world.mail_details(&ids[0]).await;
     assert_eq!(
         json!([mail["status"], mail["recipientsLeftOut"]]),
@@ -261,7 +265,7 @@ async fn missing_events_are_not_reported_for_a_provider_that_has_none() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.record_one(notice_with_key("a")).await;
     script_acceptance(&world);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.clock.advance(DAY + 3 * HOUR);
     world.tick().await;
     assert_eq!(operator_get(&world, "/health").await.body["troubles"], json!([]));

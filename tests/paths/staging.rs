@@ -25,7 +25,7 @@ async fn send_three_mails(world: &TestWorld) {
     world
         .put_in_letterbox("letter-1", &mail_to_four_recipients("2").to_string())
         .await;
-    world.run_for(MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
@@ -48,7 +48,7 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     all_disallowed["to"] = json!(["Ada <a@one.example.com>", "e@one.example.com"]);
     all_disallowed["cc"] = json!("f@one.example.com");
     world.record(&[all_disallowed]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let original_recipients =
         |mail: &Json| json!(["To", "Cc", "Bcc"].map(|role| &mail["headers"][format!("X-Sealpost-Original-{role}")]));
     let expected = json!([
@@ -63,7 +63,7 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
         ],
     ]);
     assert_eq!(
-        Json::from_iter(world.mailer.messages().iter().map(original_recipients)),
+        Json::from_iter(world.mailer.accepted_json().iter().map(original_recipients)),
         expected
     );
     // The redirected mail bounces, which says nothing about the original recipient.
@@ -91,9 +91,9 @@ async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipient
         intent["to"] = json!("b@one.example.com");
         let id = world.record_one(intent).await;
         world.mailer.fault_once(fault);
-        world.deliver().await;
+        world.consume_all_once().await;
         world.config = staging("");
-        world.run_for(5 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
         assert_eq!(recipient_initials(&world), mails);
     }
@@ -121,13 +121,13 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
         world.record(&[intent]).await;
         if is_frozen {
             world.mailer.fault_once("rate_limit");
-            world.deliver().await;
+            world.consume_all_once().await;
         }
         if is_staging {
             world.config = staging("");
         }
-        world.run_for(5 * MINUTE, MINUTE).await;
-        let was_sent = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
+        world.run_without_redelivery_for(5 * MINUTE, MINUTE).await;
+        let was_sent = |(name, value): (&str, &str)| world.mailer.accepted_json()[0]["headers"][name] == value;
         assert_eq!(
             (harmless.map(was_sent), dangerous.map(was_sent)),
             ([true; 4], [!is_staging; 5])

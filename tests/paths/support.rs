@@ -3,8 +3,8 @@
 
 use sealpost_testkit::{
     APP, DAY, MINUTE, Request, SECOND, TestWorld, config_with, file, forget_address, list_items, message_ids,
-    notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, report, state, status_and_code,
-    world_with_sent_mail,
+    notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, report_intent, state,
+    status_and_code, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -23,14 +23,14 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     let mut world = TestWorld::new().await;
     give_roles(&mut world);
     world.config.operators.see_personal_data = true;
-    let mut intent = report(
+    let mut intent = report_intent(
         "1",
         json!([{ "filename": "invoice \u{e4}.html", "content": "PGI+NDcxMTwvYj4=" }]),
     );
     intent["to"] = json!("Ada Lovelace <ada@exmaple.com>");
     intent["tags"] = json!({ "order": "4711" });
     let id = world.record_one(intent).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let bounce = json!({ "bounce": { "type": "Permanent", "message": "Refused.", "diagnosticCode": ["550 5.7.26 <b>DMARC</b> failed"] } });
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
     assert_eq!(
@@ -68,8 +68,8 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     browser.click("Send to another address").await;
     browser.submit("Preview", &[("to", "ada@example.com")]).await;
     browser.submit("Send the mail to another address", &[]).await;
-    world.run_queue_for(MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.messages()[1]["to"], json!(["ada@example.com"]));
+    world.run_with_redelivery_for(MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_json()[1]["to"], json!(["ada@example.com"]));
     let log = list_items(&world, "/v1/audit").await;
     for action in ["mails_searched", "file_revealed", "mail_sent_again"] {
         assert!(
@@ -88,7 +88,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         file("stored.pdf", 100_000),
         file("large.pdf", 3_000_000)
     ]);
-    let id = world.record_one(report("1", files)).await;
+    let id = world.record_one(report_intent("1", files)).await;
     let fetch_file = async |id: &str, position: u8| {
         operator_post(
             &world,
@@ -143,7 +143,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     let world = TestWorld::new().await;
     world.mailer.fault_once("refuse");
     let id = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let texts = reports(&world, &id).await;
     assert!(
         texts[0][0] == "attempt" && texts[0][1].as_str().unwrap().len() > 10,
@@ -189,7 +189,7 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
     let in_doubt = world.record_one(notice_to("doubtful", "ada@example.com")).await;
     // The provider accepts the mail but its response is lost, which leaves it "in doubt".
     world.mailer.fault_once("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     let mails = [
         notice_to("alone", "Ada <ada@example.com>"),
         notice_to("shared", json!(["ada@example.com", "bo@example.com"])),
@@ -215,10 +215,10 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
         ]),
         json!([1, 1, 2])
     );
-    world.run_queue_for(DAY, DAY / 4).await;
+    world.run_with_redelivery_for(DAY, DAY / 4).await;
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
     assert_eq!(world.state(&in_doubt).await, state("unknown", "canceled_by_operator"));
-    assert_eq!(world.mailer.accepted(), 3);
+    assert_eq!(world.mailer.accepted_count(), 3);
 }
 
 #[tokio::test]

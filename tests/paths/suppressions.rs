@@ -58,11 +58,11 @@ async fn every_spelling_of_a_suppressed_address_is_blocked_but_not_a_plus_alias(
             notice_to("g", "other@example.com"),
         ])
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
     for id in &ids[..5] {
         assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
-    assert_eq!((world.count_in_state("sent").await, world.mailer.calls()), (2, 2));
+    assert_eq!((world.count_in_state("sent").await, world.mailer.call_count()), (2, 2));
 }
 
 #[tokio::test]
@@ -75,15 +75,15 @@ async fn a_suppression_also_stops_scheduled_and_retried_mails() {
     world.mailer.fault_once("rate_limit");
     world.deliver_due().await;
     assert_eq!(
-        (world.status(&ids[2]).await.as_str(), world.mailer.calls()),
+        (world.status(&ids[2]).await.as_str(), world.mailer.call_count()),
         ("retry", 2)
     );
     post_provider_event(&world, "evt_1", &message_id, "email.complained", json!({})).await;
-    world.run_queue_for(40 * MINUTE, 10 * MINUTE).await;
+    world.run_with_redelivery_for(40 * MINUTE, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
-    assert_eq!(world.mailer.calls(), 2, "no further provider call");
+    assert_eq!(world.mailer.call_count(), 2, "no further provider call");
 }
 
 #[tokio::test]
@@ -99,7 +99,7 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     // Send notices to `n0` to `n3`. The first three suppressions are for another family, expired, and lifted.
     let ids = world.record_notices(4).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     for (id, status) in ids.iter().zip(["sent", "sent", "sent", "suppressed"]) {
         assert_eq!(world.status(id).await, status);
     }
@@ -110,7 +110,7 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
         let id = world.record_one(announcement(key, "a")).await;
-        world.run_queue_for(MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
         id
     };
     let sent = send("sent").await;
@@ -123,7 +123,7 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
         notice_to("another family", "a@example.com"),
     ];
     let ids = world.record(&others).await;
-    let calls = world.mailer.calls();
+    let calls = world.mailer.call_count();
     // Neither a retried transaction nor a second click changes the result.
     world.transport.fault_next(DatabaseFault::LoseResponse);
     for _ in 0..2 {
@@ -135,9 +135,9 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
         (world.status(&sent).await.as_str(), world.state(&ids[0]).await),
         ("sent", suppressed_with("unsubscribed"))
     );
-    world.run_queue_for(10 * MINUTE, 5 * MINUTE).await;
+    world.run_with_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
     assert_eq!([world.status(&ids[1]).await, world.status(&ids[2]).await], ["sent"; 2]);
-    assert_eq!(world.mailer.calls(), calls + 2);
+    assert_eq!(world.mailer.call_count(), calls + 2);
 
     let lift = json!({ "address": "a@example.com", "family": "announcement" });
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
@@ -157,9 +157,9 @@ async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
     // Build the link that an older mail would have had, when this family still had unsubscribe links.
     let token = sealpost::mail::message::unsubscribe::token(&world.config.recipient_secret, &ids[0]);
     click_unsubscribe_link(&world, &format!("/v1/unsubscribe/{token}")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&ids[0]).await, "sent");
-    assert_eq!(world.mailer.messages()[0]["to"], json!(["b@example.com"]));
+    assert_eq!(world.mailer.accepted_json()[0]["to"], json!(["b@example.com"]));
 }
 
 #[tokio::test]
@@ -167,7 +167,7 @@ async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
         let id = world.record_one(announcement(key, "a")).await;
-        world.run_queue_for(MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(MINUTE, MINUTE).await;
         world.status(&id).await
     };
     assert_eq!(send("first").await, "sent");
@@ -213,12 +213,12 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
     let mut world = TestWorld::new().await;
     world.mailer.fault_once("service_unavailable");
     world.record(&[announcement("1", "a")]).await;
-    world.run_queue_for(MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(MINUTE, MINUTE).await;
     world.config = config_with(&[
         ("PUBLIC_URL", "https://elsewhere.example"),
         ("MESSAGE_ID_HEADER", "off"),
     ]);
-    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
+    world.run_with_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
     assert!(
         link(&world).starts_with("/v1/unsubscribe/"),
         "the link keeps the original PUBLIC_URL"
@@ -231,16 +231,16 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
 
     let id = world.record_one(announcement("2", "a")).await;
     world.config.public_url = None;
-    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
+    world.run_with_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.cause(&id).await, "public_url_missing");
-    assert_eq!(world.mailer.accepted(), 1);
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 #[tokio::test]
 async fn undoing_an_import_keeps_a_later_unsubscribe() {
     let world = TestWorld::new().await;
     world.record(&[announcement("first", "a")]).await;
-    world.run_queue_for(MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(MINUTE, MINUTE).await;
     let mut list =
         json!({ "addresses": ["a@example.com", "b@example.com"], "reason": "unsubscribed", "importId": "the-list" });
     operator_post(&world, "/v1/suppressions/import", &list).await;
@@ -251,7 +251,7 @@ async fn undoing_an_import_keeps_a_later_unsubscribe() {
         1
     );
     let ids = world.record(&["a", "b"].map(|to| announcement(to, to))).await;
-    world.run_queue_for(2 * MINUTE, MINUTE).await;
+    world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent"]);
     // An undo without an `importId` must be refused, and never be run as an import.
     list["importId"] = Json::Null;

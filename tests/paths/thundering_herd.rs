@@ -27,7 +27,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     // Every call gets a 503.
     world.mailer.fault_always("service_unavailable");
     world.deliver_all_due().await;
-    world.run_queue_for(OUTAGE, STEP).await;
+    world.run_with_redelivery_for(OUTAGE, STEP).await;
     let waiting = all_pages(&world, "/v1/mails", 100).await;
     assert_eq!(waiting.len(), MAILS, "no mail is given up");
     let due = waiting
@@ -42,15 +42,15 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
 
     world.mailer.clear_faults();
     let recovered_at = world.clock.now();
-    while world.mailer.accepted() < MAILS {
-        world.run_queue_for(STEP, STEP).await;
+    while world.mailer.accepted_count() < MAILS {
+        world.run_with_redelivery_for(STEP, STEP).await;
         assert!(
             world.clock.now().since(recovered_at) < 3 * OUTAGE,
             "the backlog did not clear in time"
         );
     }
     assert_eq!(
-        (world.count_in_state("sent").await, world.mailer.accepted()),
+        (world.count_in_state("sent").await, world.mailer.accepted_count()),
         (MAILS as i64, MAILS)
     );
     let model = world.mailer.model.borrow();

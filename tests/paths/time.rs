@@ -145,11 +145,11 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
         assert_eq!(window(&world, &ids[number]).await, between(opens, closes), "{members}");
     }
     // Nothing goes out before the window opens, and what missed it never does.
-    world.run_for(64 * DAY, 8 * HOUR).await;
-    assert_eq!(world.mailer.calls(), 1, "the notice alone");
+    world.run_without_redelivery_for(64 * DAY, 8 * HOUR).await;
+    assert_eq!(world.mailer.call_count(), 1, "the notice alone");
     advance_to(&world, "2026-03-08T10:00:00Z");
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "expired"]);
 }
 
@@ -169,7 +169,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         assert_eq!(world.tick().await.published, 0, "{members}");
         world.clock.advance(SECOND);
         assert_eq!(world.tick().await.published, 1, "{members}");
-        world.deliver().await;
+        world.consume_all_once().await;
         assert_eq!(world.status(&id).await, "sent", "{members}");
         // `delay` is ignored when a repeated request is compared with the first, so changing it is no conflict.
         let mut again = members;
@@ -194,8 +194,11 @@ async fn the_queue_is_used_only_for_short_delays() {
         AckOrRetry::Retry { delay_seconds } => *delay_seconds <= 3_600,
     };
     assert!(decisions.iter().all(is_short), "{decisions:?}");
-    world.run_queue_for(80 * HOUR, HOUR).await;
-    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+    world.run_with_redelivery_for(80 * HOUR, HOUR).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
+        ("sent", 1)
+    );
 }
 
 #[tokio::test]
@@ -221,7 +224,7 @@ async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
     world.deliver_ids(&list).await;
     advance_to(&world, "2026-01-06T07:00:00Z");
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.statuses(&ids).await, ["expired", "expired", "expired", "sent"]);
 }
 
@@ -301,8 +304,11 @@ async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
         advance_to(&world, recorded_at);
         let id = record(&world, "n1", json!({ "timeZone": "America/New_York" })).await;
         assert_eq!(window(&world, &id).await.not_before, window_opens_at);
-        world.run_for(26 * HOUR, HOUR).await;
-        assert_eq!((world.status(&id).await.as_str(), world.mailer.calls()), ("sent", 1));
+        world.run_without_redelivery_for(26 * HOUR, HOUR).await;
+        assert_eq!(
+            (world.status(&id).await.as_str(), world.mailer.call_count()),
+            ("sent", 1)
+        );
     }
 }
 
@@ -317,7 +323,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     ];
     // The provider declines the first two mails just before the quiet hours begin.
     world.mailer.fault_times("security_error", 2);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
         Counts {
@@ -348,9 +354,9 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         "claimed again, but no new attempt"
     );
     // It is morning in Tokyo, so the third mail goes out. The second expires at its deadline during the night.
-    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
-    world.run_for(5 * HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(5 * HOUR, 10 * MINUTE).await;
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
         Counts {
@@ -365,7 +371,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         world.deliver_ids(&[&ids[0]]).await,
         [AckOrRetry::Retry { delay_seconds: 30 }]
     );
-    world.run_for(10 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&ids[0]).await, "sent");
 }
 
@@ -376,8 +382,8 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
     let world = world_with_quiet_nights("2026-01-05T20:59:58Z", &settings).await;
     world.mailer.latency.set(Duration::ZERO);
     let ids = world.record_notices(4).await;
-    world.deliver().await;
-    assert_eq!(world.mailer.calls(), 2);
+    world.consume_all_once().await;
+    assert_eq!(world.mailer.call_count(), 2);
     for id in &ids[2..] {
         assert_eq!(world.state(id).await, state("retry", "outside_hours"));
         assert_eq!(world.attempts(id).await, [("not_sent".to_owned(), 0)]);
@@ -387,7 +393,7 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
             "no attempt was counted"
         );
     }
-    world.run_for(11 * HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(11 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
 }
 
@@ -429,14 +435,14 @@ async fn a_mail_in_doubt_is_retried_after_quiet_hours_only_within_the_providers_
         let world = world_with_quiet_nights("2026-01-05T20:59:00Z", settings).await;
         let id = record(&world, "n1", json!({})).await;
         world.mailer.fault_once("accept_then_drop");
-        world.deliver().await;
-        world.run_for(3 * HOUR, 10 * MINUTE).await;
+        world.consume_all_once().await;
+        world.run_without_redelivery_for(3 * HOUR, 10 * MINUTE).await;
         assert_eq!(world.state(&id).await, state("retry", "outside_hours"));
-        world.run_for(2 * HOUR, 10 * MINUTE).await;
+        world.run_without_redelivery_for(2 * HOUR, 10 * MINUTE).await;
         assert_eq!(world.state(&id).await, after_five_hours);
-        world.run_for(6 * HOUR, 10 * MINUTE).await;
+        world.run_without_redelivery_for(6 * HOUR, 10 * MINUTE).await;
         assert_eq!(world.state(&id).await, in_the_morning);
-        assert_eq!((world.mailer.accepted(), world.mailer.calls()), (1, calls));
+        assert_eq!((world.mailer.accepted_count(), world.mailer.call_count()), (1, calls));
     }
 }
 
@@ -463,11 +469,11 @@ async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
     world
         .deliver_from_dead_letter_queue(&[queue_message_for(&ids[3])])
         .await;
-    world.run_for(HOUR, 10 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
     }
-    assert_eq!(world.mailer.calls(), 0);
+    assert_eq!(world.mailer.call_count(), 0);
 }
 
 #[tokio::test]
@@ -490,9 +496,9 @@ async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() 
     assert_eq!(retried.body["items"][0]["result"], "retried", "{}", retried.body);
     // In Tokyo it is night now.
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
-    world.run_for(11 * HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(11 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.status(&ids[0]).await, "sent");
 }
 
@@ -505,7 +511,7 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     // unknown.
     world.mailer.fault_once_for("n0@", "security_error");
     world.mailer.fault_once_for("n1@", "service_unavailable");
-    world.deliver().await;
+    world.consume_all_once().await;
     advance_to(&world, "2026-01-05T23:30:00Z");
     world.config = config_without_family("notice", &original_config);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
@@ -516,7 +522,7 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
         "it must be retried before the provider forgets its key"
     );
     world.config = original_config;
-    world.run_for(9 * HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(9 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
 }
 
@@ -581,7 +587,7 @@ async fn the_default_deadline_applies_to_every_endpoint_and_does_not_affect_dedu
         for (path, body) in &requests {
             responses.extend(crate::deployments::submit_for_ids(&world, APP, path, body).await);
         }
-        world.run_for(HOUR, 20 * MINUTE).await;
+        world.run_without_redelivery_for(HOUR, 20 * MINUTE).await;
     }
     assert_eq!(
         (
@@ -647,7 +653,7 @@ async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_
             .await;
         let woken = world.post("/v1/wake", APP, &json!({ "ids": ["letter-1"] })).await;
         let id = woken.body["intents"][0]["id"].as_str().unwrap();
-        world.run_for(MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(MINUTE, MINUTE).await;
         assert_eq!(window(&world, id).await.not_after, march_2030(deadline));
         assert_eq!(world.status(id).await, status);
     }
@@ -675,7 +681,7 @@ async fn the_default_deadline_moves_with_a_rescheduled_mail() {
     }
     for at in ["01T23:00", "02T07:00"] {
         advance_to(&world, &march_2030(at));
-        world.run_for(2 * MINUTE, MINUTE).await;
+        world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
     }
     assert_eq!(world.status(&id).await, "sent");
 }

@@ -105,7 +105,10 @@ async fn an_event_about_the_first_copy_prevents_the_second() {
         json!(["resend", message_ids(&world)[FIRST_COPY], "delivered"])
     );
     assert_eq!(
-        (world.mailer.accepted(), &world.mail_details(&id).await["secondCopy"]),
+        (
+            world.mailer.accepted_count(),
+            &world.mail_details(&id).await["secondCopy"]
+        ),
         (1, &Json::Null)
     );
 }
@@ -120,7 +123,7 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
             tokio::task::yield_now().await;
         }
         assert_eq!(
-            (world.mailer.accepted(), world.status(&id).await.as_str()),
+            (world.mailer.accepted_count(), world.status(&id).await.as_str()),
             (2, "processing")
         );
         send_event(&world, "resend", FIRST_COPY, "email.sent").await;
@@ -238,7 +241,7 @@ async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
     attempt_second_copy(&world, &id).await;
     assert_eq!(world.status(&id).await, "unknown");
     // The cron job searches Resend's list of sent mails for unknown ones.
-    world.run_for(HOUR, 20 * MINUTE).await;
+    world.run_without_redelivery_for(HOUR, 20 * MINUTE).await;
     assert_eq!(
         delivery_record(&world, &id).await,
         json!(["resend", message_ids(&world)[FIRST_COPY], null])
@@ -251,7 +254,7 @@ async fn a_mail_canceled_between_its_copies_is_unknown_and_can_be_resolved_and_f
     world.cancel(&id).await;
     attempt_second_copy(&world, &id).await;
     assert_eq!(
-        (world.status(&id).await.as_str(), world.mailer.accepted()),
+        (world.status(&id).await.as_str(), world.mailer.accepted_count()),
         ("unknown", 1)
     );
     ok(resolve(

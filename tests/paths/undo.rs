@@ -71,7 +71,7 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     world.clock.advance(DAY);
     run_half_an_hour(&world).await;
     assert_eq!(
-        (world.mailer.accepted(), world.count_in_state("canceled").await),
+        (world.mailer.accepted_count(), world.count_in_state("canceled").await),
         (3, 2)
     );
 }
@@ -103,7 +103,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     run_half_an_hour(&world).await;
     // The copy and the sixth mail went out.
     assert_eq!(
-        (world.mailer.accepted(), world.count_in_state("canceled").await),
+        (world.mailer.accepted_count(), world.count_in_state("canceled").await),
         (2, 5)
     );
 }
@@ -121,7 +121,7 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     .await);
     let ids = world.record(&["a", "b"].map(notice_with_key)).await;
     world.mailer.fault_times("refuse", 2);
-    world.deliver().await;
+    world.consume_all_once().await;
     let page = ok(operator_post(&world, RETRY, &json!({ "scope": "failed", "limit": 1 })).await);
     assert_eq!(page["items"][0]["why"], "was_unknown");
     let rest = json!({ "scope": "failed", "after": page["next"] });
@@ -158,12 +158,15 @@ async fn a_full_or_partial_purge_of_a_paused_batch_can_be_undone() {
         );
         assert_eq!(purge(&world, purged).await["purged"], purged);
         if !is_undone_at_once {
-            world.run_for(DAY, DAY / 8).await;
-            assert_eq!(world.mailer.accepted(), 4 - purged);
+            world.run_without_redelivery_for(DAY, DAY / 8).await;
+            assert_eq!(world.mailer.accepted_count(), 4 - purged);
         }
         undo(&world, json!({ "scope": "purged" })).await;
-        world.run_for(DAY, DAY / 8).await;
-        assert_eq!((world.mailer.accepted(), world.count_in_state("sent").await), (4, 4));
+        world.run_without_redelivery_for(DAY, DAY / 8).await;
+        assert_eq!(
+            (world.mailer.accepted_count(), world.count_in_state("sent").await),
+            (4, 4)
+        );
     }
 }
 
@@ -180,7 +183,7 @@ async fn a_mail_that_the_app_has_submitted_anew_stays_purged() {
     world.record(&mails).await;
     run_half_an_hour(&world).await;
     assert_eq!(undo(&world, json!({ "scope": "purged" })).await, ["maybe_replaced"; 2]);
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }
 
 #[tokio::test]
@@ -192,5 +195,5 @@ async fn mails_that_were_purged_together_come_back_whatever_their_revisions() {
     purge(&world, 2).await;
     undo(&world, json!({ "scope": "purged" })).await;
     run_half_an_hour(&world).await;
-    assert_eq!(world.mailer.accepted(), 2);
+    assert_eq!(world.mailer.accepted_count(), 2);
 }

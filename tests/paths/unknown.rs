@@ -55,13 +55,13 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
                 "{verdict}, then {other}"
             );
         }
-        world.run_for(48 * HOUR, 8 * HOUR).await;
+        world.run_without_redelivery_for(48 * HOUR, 8 * HOUR).await;
         assert_eq!(
             world.record_notices(1).await,
             [id],
             "a repeated request finds the first mail"
         );
-        let sent_mails = world.mailer.mails();
+        let sent_mails = world.mailer.accepted_texts();
         assert_eq!(sent_mails.len(), *mails, "{verdict}");
         assert!(sent_mails.iter().all(|mail| *mail == sent_mails[0]), "the same content");
         assert_eq!(
@@ -80,7 +80,7 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
         // Hold back the provider's response until the mail has become unknown and has a verdict.
         world.mailer.hold_next_response.set(true);
         let meanwhile = async {
-            while world.mailer.calls() == 0 {
+            while world.mailer.call_count() == 0 {
                 tokio::task::yield_now().await;
             }
             world.clock.advance(25 * HOUR);
@@ -89,13 +89,13 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
             assert!(resolve(&world, &id, &verdict).await.status < 300);
             world.mailer.release_held_response.set(true);
         };
-        tokio::join!(world.deliver(), meanwhile);
+        tokio::join!(world.consume_all_once(), meanwhile);
         assert_eq!(world.state(&id).await, state("sent", "accepted"), "{verdict}");
         // The first mail is proved sent, so a waiting resend is canceled.
-        world.run_for(10 * MINUTE, 5 * MINUTE).await;
+        world.run_without_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
         let canceled = i64::from(verdict == send_again_verdict());
         assert_eq!(
-            (world.count_in_state("canceled").await, world.mailer.accepted()),
+            (world.count_in_state("canceled").await, world.mailer.accepted_count()),
             (canceled, 1),
             "{verdict}"
         );
@@ -112,7 +112,7 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
         let id = world.record_one(intent).await;
         // The response is lost, and after a day the provider has forgotten the idempotency key.
         world.mailer.fault_once("accept_then_drop");
-        world.deliver().await;
+        world.consume_all_once().await;
         world.clock.advance(25 * HOUR);
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.status(&id).await, "unknown");
@@ -121,9 +121,9 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
             _ => world.clock.advance(HOUR),
         }
         let again = resend(&world, &id).await;
-        world.run_for(5 * MINUTE, 5 * MINUTE).await;
+        world.run_without_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
         assert_eq!(
-            (world.status(&again).await.as_str(), world.mailer.accepted()),
+            (world.status(&again).await.as_str(), world.mailer.accepted_count()),
             (status, 1)
         );
     }
@@ -137,11 +137,11 @@ async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
     for times in 1..=11 {
         id = resend(&world, &id).await;
         world.mailer.fault_once("accept_then_drop");
-        world.deliver().await;
+        world.consume_all_once().await;
         world.clock.advance(25 * HOUR);
         world.deliver_ids(&[&id]).await;
         assert_eq!(
-            (world.status(&id).await.as_str(), world.mailer.accepted()),
+            (world.status(&id).await.as_str(), world.mailer.accepted_count()),
             ("unknown", times + 1)
         );
     }

@@ -58,7 +58,7 @@ async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_sched
     let ids = world.record(&[notice_with_key("code"), later]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "enqueued"]);
     // The sent mail's queue message causes no second call.
-    assert_eq!(world.deliver().await[0], AckOrRetry::Acknowledge);
+    assert_eq!(world.consume_all_once().await[0], AckOrRetry::Acknowledge);
     assert_eq!(call_count(&world), 1);
 }
 
@@ -110,7 +110,7 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     assert_eq!((world.count_in_state("processing").await, world.broker.len()), (1, 1));
     // Wait until the crashed invocation's lease on the mail has expired.
     world.clock.advance(28 * SECOND);
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.count_in_state("sent").await, 2);
     assert_eq!(world.mailer.model.borrow().ledger().sent().len(), 2);
 }
@@ -126,7 +126,7 @@ async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
         assert_eq!(world.state(&id).await, ("enqueued".into(), "published".into()));
     }
     world.clock.advance(30 * SECOND);
-    world.deliver().await;
+    world.consume_all_once().await;
     // One call for the first mail, and one for the other five.
     assert_eq!((world.count_in_state("sent").await, call_count(&world)), (6, 2));
 }

@@ -156,7 +156,7 @@ async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
     let id = send(&world, revision_with_code(1, "other22")).await;
     operator_post(&world, &format!("/v1/intents/{id}/send-again"), &json!({})).await;
     world.tick().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(feed(&world).await[2]["subject"], "Use *** by 2027");
 }
 
@@ -220,7 +220,7 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     }
     let response = world.post("/emails", APP, &email).await;
     world.run_background_work(&response).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let id = response.body["id"].as_str().unwrap();
     post_event_for(&world, "b@one", "email.delivered", json!({})).await;
     // Suppressions that change after sending must not change the report.
@@ -257,7 +257,7 @@ async fn a_redirected_mail_went_to_the_redirect_address() {
     ];
     let world = TestWorld::with(config_with(&settings)).await;
     world.record(&[mail_to_four_recipients("1")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(
         feed(&world).await[0]["to"],
         json!(["r@example.com", "b@one.example.com"])
@@ -269,7 +269,7 @@ async fn a_redirected_mail_went_to_the_redirect_address() {
 async fn each_recipient_has_their_own_result_also_after_the_retention() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     assert_eq!(recipient_states(&world).await, "delivered sent sent sent");
     post_event_for(&world, "b@one", "email.bounced", json!({})).await;
@@ -296,7 +296,7 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
     world.tick().await;
     assert_eq!(recipient_states(&world).await, "sent bounced sent sent");
     world.record(&[mail_to_four_recipients("2")]).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(crate::recipients::recipient_initials(&world)[1], "a/c/d");
     // With only one address in `to`, the event could also be about a `cc` or `bcc` recipient.
     post_event_for(&world, "a@one", "email.bounced", json!({})).await;
@@ -309,7 +309,7 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
 async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipient() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     post_event_for(&world, "b@one", "email.bounced", bounce("General")).await;
@@ -330,7 +330,7 @@ async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipi
 async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     post_event_for(&world, "a@one", "email.opened", json!({})).await;
     let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
     post_event_for(&world, "b@one", "email.bounced", bounce).await;
@@ -342,7 +342,7 @@ async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
 async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_auto_reply() {
     let world = TestWorld::new().await;
     let id = world.record_one(mail_to_four_recipients("1")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
     post_provider_event(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
     post_event_for(
@@ -363,7 +363,7 @@ async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_aut
 async fn cloudflares_soft_bounce_never_counts_as_an_auto_reply() {
     let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
     let id = world.record_one(notice_with_key("ada")).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     let mail = message_ids(&world).remove(0);
     queue_provider_event(&world, &mail, "email.delivered").await;
     let soft = event(

@@ -22,7 +22,7 @@ pub fn config() -> Config {
 async fn world_with_sent_mails(count: usize) -> (TestWorld, Vec<String>) {
     let world = TestWorld::with(config()).await;
     let ids = world.record_notices(count).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     (world, ids)
 }
 
@@ -145,7 +145,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
                     .await,
             )
             .await;
-        world.deliver().await;
+        world.consume_all_once().await;
     }
     world.app.responds(|post| {
         if post.url.contains("shop") {
@@ -180,7 +180,7 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
     assert!(world.run_webhook().await.is_empty());
     let later = world.record_notices(2).await.remove(1);
     assert_ne!(later, ids[0]);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config.timing.retention = HOUR;
     world.app.responds(|_| Err(PostError::Unreachable));
     // The clean-up runs once before the event's first attempt, and once while it waits for a retry.
@@ -195,7 +195,7 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
 async fn without_a_secret_mail_goes_out_and_its_events_wait() {
     let mut world = TestWorld::with(config_with(&[("APP_WEBHOOK_URL", "https://app.example")])).await;
     let ids = world.record_notices(1).await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert!(world.run_webhook().await.is_empty());
     assert_eq!(
         list_items(&world, "/v1/webhook/undelivered").await[0]["lastError"],

@@ -59,7 +59,7 @@ async fn send(world: &TestWorld, app: &str, mails: usize) {
     world
         .post("/emails/batch", format!("Bearer {app}").as_str(), &batch)
         .await;
-    world.deliver().await;
+    world.consume_all_once().await;
 }
 
 /// Runs the webhook. Returns how many posts the healthy endpoint got, and when the last of them came.

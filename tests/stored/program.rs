@@ -165,7 +165,7 @@ impl Program {
 
     /// Advances the clock by `time`. After each `step`, runs the cron job and delivers the due queue messages.
     pub async fn run_for(&self, time: Duration, step: Duration) {
-        self.world.run_queue_for(time, step).await;
+        self.world.run_with_redelivery_for(time, step).await;
     }
 
     /// Every mail that the provider has accepted.

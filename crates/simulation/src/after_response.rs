@@ -7,7 +7,7 @@ use sealpost::config::Config;
 use sealpost::db::publish::{InlineSend, MailToPublish};
 use sealpost::pipeline::after_intake::publish_and_send;
 
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::ports::Worker;
 use super::sim::Sim;
 
@@ -29,9 +29,9 @@ struct KillTimer;
 fn start_kill_timer(sim: &Rc<Sim>) -> Rc<KillTimer> {
     let crashes = sim
         .active_faults()
-        .is_some_and(|mix| sim.choices.chance(Subject::Urgent, mix.crash_permille));
+        .is_some_and(|faults| sim.choices.chance(RandomStream::Urgent, faults.crash_permille));
     let (lifetime_ms, situation) = if crashes {
-        let crash_after_ms = sim.choices.below(Subject::Urgent, SENDING_MS);
+        let crash_after_ms = sim.choices.below(RandomStream::Urgent, SENDING_MS);
         (i64::from(crash_after_ms), "at once: died after the answer")
     } else {
         (AFTER_THE_RESPONSE_MS, "at once: ended by the platform")
@@ -41,7 +41,7 @@ fn start_kill_timer(sim: &Rc<Sim>) -> Rc<KillTimer> {
     sim.spawn_after(lifetime_ms, async move |sim| {
         let is_canceled = weak_timer.upgrade().is_none();
         if !is_canceled {
-            sim.oracle.report().event(situation);
+            sim.oracle.report().count_situation(situation);
             sim.kernel.kill(task);
         }
     });

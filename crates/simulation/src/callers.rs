@@ -15,13 +15,13 @@ use serde_json::{Value as Json, json};
 
 use super::after_response::send_or_queue;
 use super::apps;
-use super::choices::Subject;
+use super::choices::RandomStream;
+use super::deduplication::{self, Replayed};
 use super::faults::{CALLER_TIMEOUT, CONFLICTING_REQUEST, INVOCATION_CRASH};
-use super::ledger::{self, Replayed};
+use super::invariant::Invariant;
 use super::oracle::Role;
+use super::plan::{Fact, WorkerVersion};
 use super::ports::Worker;
-use super::report::Invariant;
-use super::setting::{Fact, Program};
 use super::sim::Sim;
 
 /// The most attempts that a caller makes for one request.
@@ -71,7 +71,7 @@ impl Submission {
 
     fn intent(&self) -> &Json {
         if self.contradicts {
-            &self.fact.other
+            &self.fact.conflicting_intent
         } else {
             &self.fact.intent
         }
@@ -81,8 +81,8 @@ impl Submission {
 /// Schedules one to three requests for each fact of the run.
 pub fn start(sim: &Rc<Sim>) {
     submit_held_backlog(sim);
-    for fact in &sim.setting.facts {
-        for _ in 0..=sim.choices.below(Subject::Callers, 3) {
+    for fact in &sim.plan.facts {
+        for _ in 0..=sim.choices.below(RandomStream::Callers, 3) {
             let request = draw_request(sim, fact.clone());
             sim.spawn_after(draw_delay_ms(sim, fact), async move |sim| call(&sim, &request).await);
         }
@@ -91,11 +91,11 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// Draws a request for a fact: 6% contradict it, and 30% carry a second fact.
 fn draw_request(sim: &Sim, fact: Fact) -> Vec<Submission> {
-    let (choices, facts) = (&sim.choices, &sim.setting.facts);
-    let contradicts = choices.chance(Subject::Callers, 60);
+    let (choices, facts) = (&sim.choices, &sim.plan.facts);
+    let contradicts = choices.chance(RandomStream::Callers, 60);
     let mut request = vec![Submission { fact, contradicts }];
-    if choices.chance(Subject::Callers, 300) {
-        let second = choices.below(Subject::Callers, u32::try_from(facts.len()).expect("few"));
+    if choices.chance(RandomStream::Callers, 300) {
+        let second = choices.below(RandomStream::Callers, u32::try_from(facts.len()).expect("few"));
         request.push(Submission::plain(facts[second as usize].clone()));
     }
     request
@@ -103,25 +103,25 @@ fn draw_request(sim: &Sim, fact: Fact) -> Vec<Submission> {
 
 /// Draws how long a caller waits before it submits a fact.
 fn draw_delay_ms(sim: &Sim, fact: &Fact) -> i64 {
-    let spread_ms = u32::try_from(sim.setting.fault_phase_ms.min(240_000)).expect("short");
-    let usual_delay_ms = i64::from(sim.choices.below(Subject::Callers, spread_ms));
+    let spread_ms = u32::try_from(sim.plan.fault_phase_ms.min(240_000)).expect("short");
+    let usual_delay_ms = i64::from(sim.choices.below(RandomStream::Callers, spread_ms));
     let (permille, lead_ms) = if fact.times.quiet.is_some() {
         (800, BEFORE_QUIET_HOURS_MS)
     } else {
         (300, LAST_MOMENT_MS)
     };
     if let Some(deadline) = fact.last_moment
-        && sim.choices.chance(Subject::Callers, permille)
+        && sim.choices.chance(RandomStream::Callers, permille)
     {
         // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
-        return (deadline - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
+        return (deadline - sim.now() - i64::from(sim.choices.below(RandomStream::Callers, lead_ms))).max(0);
     }
     usual_delay_ms
 }
 
 /// Submits the run's backlog, if it has one: many mails of a family (mail type) on hold, which must not delay others.
 fn submit_held_backlog(sim: &Rc<Sim>) {
-    for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
+    for chunk in crate::plan::held_backlog(sim.plan.held_backlog_size).chunks(60) {
         submit(sim, chunk.to_vec());
     }
 }
@@ -137,14 +137,14 @@ pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
 pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
         sim.oracle
-            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
+            .record_fact(&fact.name, fact.expected_mail(sim.config(WorkerVersion::First)));
     }
     submit(sim, facts.to_vec());
 }
 
 /// Submits every fact again. Used after retention has ended, when duplicates must still be recognised.
 pub fn repeat_everything(sim: &Rc<Sim>) {
-    for fact in &sim.setting.facts {
+    for fact in &sim.plan.facts {
         submit(sim, vec![fact.clone()]);
     }
 }
@@ -153,7 +153,7 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 async fn call(sim: &Rc<Sim>, request: &[Submission]) {
     for attempt in 0..ATTEMPTS_MAX {
         // While faults are injected, one caller in ten waits only 40 ms, and probably times out.
-        let impatient = sim.active_faults().is_some() && sim.choices.chance(Subject::Callers, 100);
+        let impatient = sim.active_faults().is_some() && sim.choices.chance(RandomStream::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
         let (invocation, slot) = spawn_handler(sim, request);
@@ -180,14 +180,16 @@ async fn call(sim: &Rc<Sim>, request: &[Submission]) {
                 return;
             }
             // A rolled-back version lacks a family, so this refusal is correct and the caller retries.
-            Some(CallerResponse::Refused(422)) if sim.setting.programs.contains(&Program::RolledBack) => {
+            Some(CallerResponse::Refused(422)) if sim.plan.versions.contains(&WorkerVersion::RolledBack) => {
                 sim.oracle
                     .report()
-                    .event("caller: refused by a version without the family");
+                    .count_situation("caller: refused by a version without the family");
             }
             Some(CallerResponse::Refused(status)) => {
-                sim.oracle
-                    .report_violation(Invariant::I1, format!("a right request was refused with {status}"));
+                sim.oracle.report_violation(
+                    Invariant::NothingLost,
+                    format!("a right request was refused with {status}"),
+                );
                 return;
             }
             Some(CallerResponse::Failed | CallerResponse::Crashed) => {}
@@ -201,20 +203,20 @@ async fn call(sim: &Rc<Sim>, request: &[Submission]) {
 /// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
 fn check_conflict(sim: &Rc<Sim>, request: &[Submission]) {
     sim.count_fault(CONFLICTING_REQUEST);
-    sim.oracle.report().checked(Invariant::I2);
+    sim.oracle.report().checked(Invariant::OneMailPerFact);
     let was_contradicted = sim
         .oracle
         .has_conflicting_submissions(request.iter().map(|one| one.fact.name.as_str()));
     if !was_contradicted {
         let what = "a request was refused as a contradiction, and nobody contradicted it".to_owned();
-        sim.oracle.report_violation(Invariant::I2, what);
+        sim.oracle.report_violation(Invariant::OneMailPerFact, what);
     }
 }
 
 /// Hands a request to a random instance, which may crash. Returns the invocation's number and its response slot.
 fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot>) {
     // Avoid replays while a scenario measures latency: replayed mails wait for the cron job, which may not run then.
-    let as_replay = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
+    let as_replay = !sim.recovery.without_slow_round_trips.get() && deduplication::is_replayed(sim);
     for Submission { fact, contradicts } in request {
         sim.oracle.record_submission(&fact.name, *contradicts);
     }
@@ -224,19 +226,19 @@ fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot
     // An intent that needs a secret link gets one that is unique to this invocation.
     let intents: Vec<_> = request
         .iter()
-        .map(|one| ledger::with_secret_link(one.intent(), invocation))
+        .map(|one| deduplication::with_secret_link(one.intent(), invocation))
         .collect();
     let names: Vec<_> = request.iter().take(3).map(|one| one.fact.name.clone()).collect();
     sim.note(|| {
         format!(
             "a caller states {} to #{invocation} ({})",
             names.join(" and "),
-            instance.program.name()
+            instance.version.name()
         )
     });
     let slot = Rc::new(ResponseSlot::default());
     // The await, from the first to the ninth, at which the handler crashes, if it does.
-    let crashes_in = sim.draw_crash(Subject::Crashes, 9);
+    let crashes_in = sim.draw_crash(RandomStream::Crashes, 9);
     let on_crash: Box<dyn FnOnce()> = {
         let (sim, slot) = (Rc::clone(sim), Rc::clone(&slot));
         Box::new(move || {
@@ -247,7 +249,7 @@ fn spawn_handler(sim: &Rc<Sim>, request: &[Submission]) -> (u64, Rc<ResponseSlot
     };
     let handler = handle(worker, intents, as_replay, Rc::clone(&slot));
     sim.kernel
-        .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
+        .spawn_crashable(instance.task_group, crashes_in, Some(on_crash), handler);
     (invocation, slot)
 }
 
@@ -313,7 +315,7 @@ async fn record(
         Some(faulty_intake) => faulty_intake(worker, config, body.as_bytes()).await?,
         None if as_replay => {
             let batch_name = format!("b{}", worker.who.invocation);
-            let (items, accepted) = ledger::submit_replay(worker, config, intents, &batch_name).await?;
+            let (items, accepted) = deduplication::submit_replay(worker, config, intents, &batch_name).await?;
             return Ok((CallerResponse::Replayed(items), accepted));
         }
         None => record_intents(worker, config, body.as_bytes(), &[]).await?,

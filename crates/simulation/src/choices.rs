@@ -1,6 +1,6 @@
 //! The source of every random decision in a simulated run.
 //!
-//! Decisions are drawn from a seed and recorded on *tapes*: lists of the numbers drawn, one list for each subject.
+//! Decisions are drawn from a seed and recorded on *tapes*: lists of the numbers drawn, one list for each stream.
 //! Replaying the tapes repeats the run exactly.
 //!
 //! Zero is always the harmless choice: no fault, the shortest wait, the first of a list. So the shrinker can simplify a
@@ -9,13 +9,13 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use sealpost_testkit::{Seeded, mix};
+use sealpost_testkit::{Seeded, scramble};
 
-/// The topic of a decision. Each has its own tape, so that changing one topic's decisions does not shift the others.
+/// The decisions on one topic. Each has its own tape, so that changing one topic's decisions does not shift the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum RandomStream {
     /// The plan of the run: its mails, Worker versions and enabled faults.
-    Setting,
+    RunPlan,
     /// The timing and contents of apps' requests.
     Callers,
     /// Faults of the database connection.
@@ -37,13 +37,13 @@ pub enum Subject {
     /// Send windows, quiet hours and the run's start time.
     Times,
     /// App-chosen ids, replays, backfills and revisions.
-    Ledger,
+    Deduplication,
     /// Rate limits, operators' pauses, and the recovery from a pause.
     RateLimits,
     /// Mail requests that apps write directly into the database.
     Letterbox,
     /// Several recipients, large files and their store, Resend's API.
-    Whole,
+    FullMessages,
     /// Events for apps, and faults in posting or polling them.
     Apps,
     /// Urgent mails, batched provider calls, and crashes after a response.
@@ -62,8 +62,8 @@ pub enum Subject {
     Bystander,
 }
 
-/// The names of the tapes in saved runs (`finds/*.txt`), in the order of `Subject`.
-pub const NAMES: [&str; SUBJECTS] = [
+/// The names of the tapes in saved runs (`finds/*.txt`), in the order of `RandomStream`.
+pub const TAPE_NAMES: [&str; STREAMS] = [
     "setting",
     "callers",
     "database",
@@ -89,18 +89,18 @@ pub const NAMES: [&str; SUBJECTS] = [
     "bystander",
 ];
 
-/// How many subjects there are.
-pub const SUBJECTS: usize = 23;
+/// How many streams there are.
+pub const STREAMS: usize = 23;
 
 /// The tapes of one run.
-pub type Tapes = [Vec<u32>; SUBJECTS];
+pub type Tapes = [Vec<u32>; STREAMS];
 
 enum Source {
     Random(Seeded),
     Tape(Vec<u32>),
 }
 
-/// The state of one subject's decisions.
+/// The state of one stream's decisions.
 struct Track {
     source: Source,
     /// The numbers drawn so far.
@@ -114,28 +114,28 @@ pub struct Choices(Rc<RefCell<Vec<Track>>>);
 impl Choices {
     /// Decisions drawn from a seed.
     pub fn from_seed(seed: u64) -> Self {
-        // Hash the seed with the subject's index, so that each subject gets its own sequence.
-        let seed_of = |subject| mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1));
-        Self::new(|subject| Source::Random(Seeded::new(seed_of(subject))))
+        // Hash the seed with the stream's index, so that each stream gets its own sequence.
+        let seed_of = |stream| scramble(seed.wrapping_mul(31).wrapping_add(stream as u64 + 1));
+        Self::new(|stream| Source::Random(Seeded::new(seed_of(stream))))
     }
 
     /// Replays decisions from tapes. Past the end of a tape, every decision is zero.
     pub fn from_tapes(tapes: &Tapes) -> Self {
-        Self::new(|subject| Source::Tape(tapes[subject].clone()))
+        Self::new(|stream| Source::Tape(tapes[stream].clone()))
     }
 
     fn new(source_of: impl Fn(usize) -> Source) -> Self {
-        let tracks = (0..SUBJECTS).map(|subject| Track {
-            source: source_of(subject),
+        let tracks = (0..STREAMS).map(|stream| Track {
+            source: source_of(stream),
             taken: Vec::new(),
         });
         Self(Rc::new(RefCell::new(tracks.collect())))
     }
 
     /// A number below `bound`.
-    pub fn below(&self, subject: Subject, bound: u32) -> u32 {
+    pub fn below(&self, stream: RandomStream, bound: u32) -> u32 {
         let bound = bound.max(1);
-        let track = &mut self.0.borrow_mut()[subject as usize];
+        let track = &mut self.0.borrow_mut()[stream as usize];
         let drawn = match &track.source {
             Source::Random(random) => u32::try_from(random.number() >> 32).expect("32 bits"),
             Source::Tape(tape) => tape.get(track.taken.len()).copied().unwrap_or(0),
@@ -145,19 +145,19 @@ impl Choices {
     }
 
     /// Returns true with a probability of `permille` in 1,000.
-    pub fn chance(&self, subject: Subject, permille: u32) -> bool {
+    pub fn chance(&self, stream: RandomStream, permille: u32) -> bool {
         // The high numbers mean true, so that a zero on the tape means false.
-        self.below(subject, 1_000) >= 1_000 - permille.min(1_000)
+        self.below(stream, 1_000) >= 1_000 - permille.min(1_000)
     }
 
     /// Picks an element of the list. A zero on the tape picks the first.
-    pub fn one<T: Copy>(&self, subject: Subject, list: &[T]) -> T {
-        list[self.below(subject, u32::try_from(list.len()).expect("short")) as usize]
+    pub fn one<T: Copy>(&self, stream: RandomStream, list: &[T]) -> T {
+        list[self.below(stream, u32::try_from(list.len()).expect("short")) as usize]
     }
 
     /// Returns the decisions made so far.
     pub fn tapes(&self) -> Tapes {
         let tracks = self.0.borrow();
-        std::array::from_fn(|subject| tracks[subject].taken.clone())
+        std::array::from_fn(|stream| tracks[stream].taken.clone())
     }
 }

@@ -9,7 +9,7 @@ use std::process::ExitCode;
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory, Parser, Subcommand};
 
-use super::lane::Lane;
+use super::executor::RunExecutor;
 use super::planted::Planted;
 use super::{checks, determinism, exhaustive, finds, interleave, planted, runner, seeds};
 
@@ -121,9 +121,13 @@ pub struct SeedArgs {
 
 impl SeedArgs {
     /// Creates one thread's executor of runs, configured by these arguments.
-    pub fn lane(&self) -> Lane {
-        let lane = Lane::new(self.planted.unwrap_or(&planted::NOTHING));
-        if self.with_protocol { lane.with_protocol() } else { lane }
+    pub fn executor(&self) -> RunExecutor {
+        let executor = RunExecutor::new(self.planted.unwrap_or(&planted::NO_BUG));
+        if self.with_protocol {
+            executor.with_protocol()
+        } else {
+            executor
+        }
     }
 
     /// The flags to append to a suggested command, so that it repeats the run under the same conditions.
@@ -226,7 +230,7 @@ pub fn main() -> ExitCode {
         Mode::Digest(RangeArgs { from, seeds }) => {
             println!(
                 "{}",
-                determinism::digest(from..from + seeds, Lane::new(&planted::NOTHING))
+                determinism::digest(from..from + seeds, RunExecutor::new(&planted::NO_BUG))
             );
             ExitCode::SUCCESS
         }
@@ -239,7 +243,7 @@ fn exit_code(good: bool) -> ExitCode {
 
 /// Replays the saved runs, and returns whether all of them pass.
 fn replay() -> bool {
-    let (count, failures) = finds::replay(&finds::folder(), &planted::NOTHING);
+    let (count, failures) = finds::replay(&finds::folder(), &planted::NO_BUG);
     for line in &failures {
         println!("{line}");
     }

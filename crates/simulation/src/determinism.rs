@@ -8,19 +8,19 @@ use std::process::Command;
 
 use sha2::{Digest, Sha256};
 
-use super::lane::{Lane, Ran, TraceText};
-use super::planted::NOTHING;
+use super::executor::{Ran, RunExecutor, TraceText};
+use super::planted::NO_BUG;
 
 /// The number of seeds that the self-test compares.
 pub const CHECK_SEEDS: u64 = 3;
 
 /// A hash of the complete results of these seeds.
-pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
-    digest_of(traced(seeds, lane))
+pub fn digest(seeds: Range<u64>, executor: RunExecutor) -> String {
+    digest_of(traced(seeds, executor))
 }
 
-fn traced(seeds: Range<u64>, mut lane: Lane) -> impl Iterator<Item = Ran> {
-    seeds.map(move |seed| lane.run_seed(seed, TraceText::Keep))
+fn traced(seeds: Range<u64>, mut executor: RunExecutor) -> impl Iterator<Item = Ran> {
+    seeds.map(move |seed| executor.run_seed(seed, TraceText::Keep))
 }
 
 fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
@@ -34,7 +34,7 @@ fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
 
 /// Runs the seeds in each way that the module comment lists. The error describes the first difference.
 pub fn compare(seeds: Range<u64>) -> Result<(), String> {
-    let run = || traced(seeds.clone(), Lane::new(&NOTHING)).collect::<Vec<Ran>>();
+    let run = || traced(seeds.clone(), RunExecutor::new(&NO_BUG)).collect::<Vec<Ran>>();
     let (baseline, other_thread_runs) = std::thread::scope(|scope| {
         let other = scope.spawn(run);
         (run(), other.join().expect("the other thread"))
@@ -49,7 +49,7 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
             seed,
             "in a new database",
             expected,
-            &Lane::new(&NOTHING).run_seed(seed, TraceText::Keep),
+            &RunExecutor::new(&NO_BUG).run_seed(seed, TraceText::Keep),
         )?;
     }
     compare_digests(seeds, &digest_of(baseline))
@@ -57,19 +57,19 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
 
 /// Replays each run from its tapes, right after another seed has used the same database.
 fn compare_replays(baseline: &[(u64, &Ran)]) -> Result<(), String> {
-    let mut lane = Lane::new(&NOTHING);
+    let mut executor = RunExecutor::new(&NO_BUG);
     let others = baseline.iter().rev();
     for (&(seed, expected), &(other_seed, other_expected)) in baseline.iter().zip(others) {
-        compare_untraced(&mut lane, other_seed, other_expected)?;
-        let replayed = lane.replay(&expected.tapes, TraceText::Keep);
+        compare_untraced(&mut executor, other_seed, other_expected)?;
+        let replayed = executor.replay(&expected.tapes, TraceText::Keep);
         require_equal(seed, "from its tapes, after another run", expected, &replayed)?;
     }
     Ok(())
 }
 
 /// Runs a seed without keeping its trace, which must not change the number of trace lines.
-fn compare_untraced(lane: &mut Lane, seed: u64, expected: &Ran) -> Result<(), String> {
-    if lane.run_seed(seed, TraceText::Discard).lines != expected.lines {
+fn compare_untraced(executor: &mut RunExecutor, seed: u64, expected: &Ran) -> Result<(), String> {
+    if executor.run_seed(seed, TraceText::Discard).lines != expected.lines {
         return Err(format!("seed {seed} runs otherwise where nobody keeps its trace"));
     }
     Ok(())
@@ -77,7 +77,7 @@ fn compare_untraced(lane: &mut Lane, seed: u64, expected: &Ran) -> Result<(), St
 
 /// Compares the digest `here` with those from another process and through the database's wire protocol.
 fn compare_digests(seeds: Range<u64>, here: &str) -> Result<(), String> {
-    let with_protocol = digest(seeds.clone(), Lane::new(&NOTHING).with_protocol());
+    let with_protocol = digest(seeds.clone(), RunExecutor::new(&NO_BUG).with_protocol());
     for (how, there) in [
         ("another process", digest_elsewhere(&seeds)?),
         ("a lane with the protocol", with_protocol),
@@ -123,8 +123,11 @@ fn require_equal(seed: u64, how: &str, first: &Ran, second: &Ran) -> Result<(), 
 /// Self-test: a few seeds are deterministic, and the comparison does detect different runs.
 pub fn check_same() {
     compare(0..CHECK_SEEDS).expect("a run depends on its seed alone");
-    let mut lane = Lane::new(&NOTHING);
-    let (one, other) = (lane.run_seed(0, TraceText::Keep), lane.run_seed(1, TraceText::Keep));
+    let mut executor = RunExecutor::new(&NO_BUG);
+    let (one, other) = (
+        executor.run_seed(0, TraceText::Keep),
+        executor.run_seed(1, TraceText::Keep),
+    );
     assert!(require_equal(0, "", &one, &one).is_ok());
     assert!(
         require_equal(0, "as another seed", &one, &other).is_err_and(|error| error.contains("otherwise as another"))

@@ -16,7 +16,7 @@ use serde_json::Value as Json;
 
 use super::after_response::send_or_queue;
 use super::apps;
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::faults::INVOCATION_CRASH;
 use super::oracle::Role;
 use super::ports::Worker;
@@ -72,7 +72,7 @@ enum Handler {
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
-    let crashes_in = sim.draw_crash(Subject::EventsAndPeople, AWAITS);
+    let crashes_in = sim.draw_crash(RandomStream::EventsAndPeople, AWAITS);
     request_instance(sim, role, sim_request, instance, crashes_in).await
 }
 
@@ -86,7 +86,7 @@ pub async fn request_instance(
 ) -> Responded {
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
-    sim.note(|| format!("{} to #{invocation} ({})", sim_request.path, instance.program.name()));
+    sim.note(|| format!("{} to #{invocation} ({})", sim_request.path, instance.version.name()));
     let state = Rc::new(RefCell::new(Handler::Running));
     let (state_on_crash, world) = (Rc::clone(&state), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
@@ -108,7 +108,7 @@ pub async fn request_instance(
         }
     };
     sim.kernel
-        .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
+        .spawn_crashable(instance.task_group, crashes_in, Some(on_crash), handler);
     let until = sim.now() + WAIT_MS;
     loop {
         sim.kernel.sleep(POLL_MS).await;

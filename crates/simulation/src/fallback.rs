@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::faults::provider_name;
-use super::setting::{Profile, Program};
+use super::plan::{Profile, WorkerVersion};
 use super::sim::Sim;
 
-const SUBJECT: Subject = Subject::Fallback;
+const STREAM: RandomStream = RandomStream::Fallback;
 /// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
 /// lower.
 const RESEND_RUNS_PERMILLE: u32 = 150;
@@ -100,35 +100,35 @@ impl Fallback {
             "cloudflare" => CLOUDFLARE_RUNS_PERMILLE,
             _ => OTHER_RUNS_PERMILLE,
         };
-        if !choices.chance(SUBJECT, permille) {
+        if !choices.chance(STREAM, permille) {
             return Self::default();
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != primary));
-        let fallback_provider = choices.one(Subject::Routes, &others);
-        let mut down = BTreeMap::from([(primary, choices.one(SUBJECT, &OUTAGES))]);
-        if choices.chance(SUBJECT, 600) {
+        let fallback_provider = choices.one(RandomStream::Routes, &others);
+        let mut down = BTreeMap::from([(primary, choices.one(STREAM, &OUTAGES))]);
+        if choices.chance(STREAM, 600) {
             down.insert(
                 fallback_provider,
-                choices.one(SUBJECT, &[OUTAGES.as_slice(), &REFUSING_OUTAGES].concat()),
+                choices.one(STREAM, &[OUTAGES.as_slice(), &REFUSING_OUTAGES].concat()),
             );
         }
         for (provider, kinds) in &mut down {
-            if ["ses", "smtp"].contains(provider) && choices.chance(Subject::Routes, 500) {
-                *kinds = choices.one(Subject::Routes, &SMTP_AND_SES_OUTAGES);
+            if ["ses", "smtp"].contains(provider) && choices.chance(RandomStream::Routes, 500) {
+                *kinds = choices.one(RandomStream::Routes, &SMTP_AND_SES_OUTAGES);
             }
         }
         Self {
-            outage_ms: choices.one(SUBJECT, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
+            outage_ms: choices.one(STREAM, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
             down,
-            versions: Versions::each(|| !choices.chance(SUBJECT, 200)),
+            versions: Versions::each(|| !choices.chance(STREAM, 200)),
             spared: choices
-                .chance(SUBJECT, 400)
-                .then(|| choices.one(SUBJECT, &[primary, fallback_provider])),
+                .chance(STREAM, 400)
+                .then(|| choices.one(STREAM, &[primary, fallback_provider])),
             routes: Routes {
                 fallback_provider,
-                at_least_once: choices.chance(Subject::Routes, 400),
+                at_least_once: choices.chance(RandomStream::Routes, 400),
             },
-            validates_first: choices.chance(Subject::Routes, 400),
+            validates_first: choices.chance(RandomStream::Routes, 400),
             scenario_faults: RefCell::default(),
         }
     }
@@ -160,22 +160,23 @@ impl Fallback {
     }
 
     /// Whether this version of the Worker sets `FALLBACK_PROVIDER`.
-    pub const fn is_set_in(&self, program: Program) -> bool {
-        match program {
-            Program::First => self.versions.first,
-            Program::Changed | Program::RolledBack | Program::OtherAccount | Program::OtherProvider => {
-                self.versions.intermediate
-            }
-            Program::Last | Program::LastOtherAccount => self.versions.last,
+    pub const fn is_set_in(&self, version: WorkerVersion) -> bool {
+        match version {
+            WorkerVersion::First => self.versions.first,
+            WorkerVersion::Changed
+            | WorkerVersion::RolledBack
+            | WorkerVersion::OtherAccount
+            | WorkerVersion::OtherProvider => self.versions.intermediate,
+            WorkerVersion::Last | WorkerVersion::LastOtherAccount => self.versions.last,
         }
     }
 
     /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
-        let is_on = !sim.faults_are_over.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
+        let is_on = !sim.faults_are_over.get() && sim.now() - sim.plan.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
         let scenario_faults = self.scenario_faults.borrow().get(provider).copied();
-        let kind = scenario_faults.or(kinds.map(|kinds| sim.choices.one(SUBJECT, kinds)))?;
+        let kind = scenario_faults.or(kinds.map(|kinds| sim.choices.one(STREAM, kinds)))?;
         Some((Fault::once(kind), provider_name(kind)))
     }
 }

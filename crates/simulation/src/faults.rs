@@ -3,7 +3,7 @@
 
 use sealpost_provider_model::fault::FaultKind;
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 
 /// A way in which one database request fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -262,7 +262,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
 /// The faults enabled in one run, with their probabilities in 1,000. A few kinds at a time find more bugs than all at
 /// once.
 #[derive(Clone, Debug, Default)]
-pub struct Mix {
+pub struct EnabledFaults {
     pub database: Vec<DatabaseFault>,
     pub database_permille: u32,
     pub provider: Vec<(FaultKind, &'static str)>,
@@ -297,9 +297,9 @@ pub struct Outage {
 impl Outage {
     fn draw(choices: &Choices) -> Self {
         // Half of the outages begin with the run, when most mails make their first attempts.
-        let from = choices.one(Subject::Setting, &[0, 600_000]);
-        let from = i64::from(choices.below(Subject::Setting, from));
-        let lasts = choices.one(Subject::Setting, &[60_000, 300_000, 1_800_000]);
+        let from = choices.one(RandomStream::RunPlan, &[0, 600_000]);
+        let from = i64::from(choices.below(RandomStream::RunPlan, from));
+        let lasts = choices.one(RandomStream::RunPlan, &[60_000, 300_000, 1_800_000]);
         Self {
             from,
             until: from + lasts,
@@ -311,48 +311,48 @@ impl Outage {
     }
 }
 
-impl Mix {
+impl EnabledFaults {
     /// Selects a run's faults. Each `chance` is the number of runs in 1,000 that enable a kind of fault.
     pub fn draw(choices: &Choices) -> Self {
-        let setting = Subject::Setting;
-        let mut mix = Self::default();
-        if choices.chance(setting, 700) {
-            mix.database_permille = choices.one(setting, &[30, 80, 200]);
-            mix.database = DATABASE.into_iter().filter(|_| choices.chance(setting, 400)).collect();
+        let plan = RandomStream::RunPlan;
+        let mut faults = Self::default();
+        if choices.chance(plan, 700) {
+            faults.database_permille = choices.one(plan, &[30, 80, 200]);
+            faults.database = DATABASE.into_iter().filter(|_| choices.chance(plan, 400)).collect();
         }
-        if choices.chance(setting, 800) {
-            mix.provider_permille = choices.one(setting, &[100, 300, 600]);
-            mix.provider = PROVIDER.into_iter().filter(|_| choices.chance(setting, 250)).collect();
+        if choices.chance(plan, 800) {
+            faults.provider_permille = choices.one(plan, &[100, 300, 600]);
+            faults.provider = PROVIDER.into_iter().filter(|_| choices.chance(plan, 250)).collect();
         }
-        for permille in &mut mix.queue_permille {
-            if choices.chance(setting, 350) {
-                *permille = choices.one(setting, &[50, 150, 300]);
+        for permille in &mut faults.queue_permille {
+            if choices.chance(plan, 350) {
+                *permille = choices.one(plan, &[50, 150, 300]);
             }
         }
-        if choices.chance(setting, 600) {
-            mix.crash_permille = choices.one(setting, &[50, 150, 300]);
+        if choices.chance(plan, 600) {
+            faults.crash_permille = choices.one(plan, &[50, 150, 300]);
         }
-        if choices.chance(setting, 300) {
-            mix.instance_crashes = 1 + choices.below(setting, 4);
+        if choices.chance(plan, 300) {
+            faults.instance_crashes = 1 + choices.below(plan, 4);
         }
-        if choices.chance(setting, 300) {
-            mix.skip_permille = choices.one(setting, &[200, 500]);
+        if choices.chance(plan, 300) {
+            faults.skip_permille = choices.one(plan, &[200, 500]);
         }
-        if choices.chance(setting, 300) {
-            mix.overlap_permille = choices.one(setting, &[200, 500]);
+        if choices.chance(plan, 300) {
+            faults.overlap_permille = choices.one(plan, &[200, 500]);
         }
-        if choices.chance(setting, 80) {
-            mix.database_outage = Some(Outage::draw(choices));
+        if choices.chance(plan, 80) {
+            faults.database_outage = Some(Outage::draw(choices));
         }
-        if choices.chance(setting, 250) {
-            mix.provider_outage = Some((Outage::draw(choices), choices.one(setting, &PROVIDER)));
+        if choices.chance(plan, 250) {
+            faults.provider_outage = Some((Outage::draw(choices), choices.one(plan, &PROVIDER)));
         }
-        if choices.chance(setting, 80) {
-            mix.queue_outage = Some(Outage::draw(choices));
+        if choices.chance(plan, 80) {
+            faults.queue_outage = Some(Outage::draw(choices));
         }
-        if choices.chance(setting, 300) {
-            mix.freeze_permille = choices.one(setting, &[50, 150]);
+        if choices.chance(plan, 300) {
+            faults.freeze_permille = choices.one(plan, &[50, 150]);
         }
-        mix
+        faults
     }
 }

@@ -6,8 +6,8 @@
 
 use std::path::{Path, PathBuf};
 
-use super::choices::{NAMES, Subject, Tapes};
-use super::lane::{Kind, Lane, TraceText};
+use super::choices::{RandomStream, TAPE_NAMES, Tapes};
+use super::executor::{FailureKind, RunExecutor, TraceText};
 use super::planted::Planted;
 
 /// The most decisions on one tape. A longer tape means that the file is damaged.
@@ -15,9 +15,9 @@ const TAPE_MAX: usize = 1_000_000;
 
 /// One saved run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Find {
+pub struct SavedRun {
     /// The invariant that was violated, or a panic.
-    pub broke: Kind,
+    pub broke: FailureKind,
     /// What went wrong and why, in a sentence.
     pub why: String,
     /// The subject of the commit that fixed the bug.
@@ -33,7 +33,7 @@ pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("finds")
 }
 
-impl Find {
+impl SavedRun {
     /// Formats the find as the text of its file.
     pub fn text(&self) -> String {
         let mut text = String::new();
@@ -45,7 +45,7 @@ impl Find {
         field("why", &self.why);
         field("fixed by", &self.fixed_by);
         field("seed", &self.seed.to_string());
-        for (name, tape) in NAMES.iter().zip(&self.tapes) {
+        for (name, tape) in TAPE_NAMES.iter().zip(&self.tapes) {
             if !tape.is_empty() {
                 text.push_str(&format!("tape {name}: {}\n", encode_tape(tape)));
             }
@@ -70,7 +70,7 @@ impl Find {
         let mut field = |name: &str| fields.remove(name).ok_or(format!("there is no \"{name}\""));
         let broke = field("broke")?;
         let mut find = Self {
-            broke: Kind::named(broke).ok_or(format!("nothing is called {broke}"))?,
+            broke: FailureKind::named(broke).ok_or(format!("nothing is called {broke}"))?,
             why: field("why")?.to_owned(),
             fixed_by: field("fixed by")?.to_owned(),
             seed: field("seed")?.parse().map_err(|_| "the seed is no number")?,
@@ -79,10 +79,10 @@ impl Find {
         };
         // The fields above were removed as they were read, so all remaining ones must be tapes.
         for (name, tape) in fields {
-            let subject = name
+            let stream = name
                 .strip_prefix("tape ")
-                .and_then(|name| NAMES.iter().position(|known| *known == name));
-            find.tapes[subject.ok_or(format!("nothing is called \"{name}\""))?] = decode_tape(tape)?;
+                .and_then(|name| TAPE_NAMES.iter().position(|known| *known == name));
+            find.tapes[stream.ok_or(format!("nothing is called \"{name}\""))?] = decode_tape(tape)?;
         }
         Ok(find)
     }
@@ -113,7 +113,7 @@ fn decode_tape(text: &str) -> Result<Vec<u32>, String> {
 }
 
 /// Writes a find to `NAME.txt`. Fails if the name is invalid or the file exists.
-pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
+pub fn keep(folder: &Path, name: &str, find: &SavedRun) -> Result<PathBuf, String> {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if name.is_empty() || !name.chars().all(plain) {
         return Err(format!("{name:?} is no name: a-z, 0-9 and - please"));
@@ -129,9 +129,9 @@ pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
 }
 
 /// Replays every find in a folder. Returns their number, and a message for each violation or invalid file. `planted` is
-/// a bug to insert on purpose, or `NOTHING`.
+/// a bug to insert on purpose, or `NO_BUG`.
 pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) {
-    let (mut lane, mut failures) = (Lane::new(planted), Vec::new());
+    let (mut executor, mut failures) = (RunExecutor::new(planted), Vec::new());
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "txt"));
@@ -139,14 +139,14 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
     for path in &paths {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         let read = std::fs::read_to_string(path).map_err(|error| error.to_string());
-        match read.and_then(|text| Find::read(&text)) {
+        match read.and_then(|text| SavedRun::read(&text)) {
             Err(error) => failures.push(format!("{name}: {error}")),
             Ok(find) if find.why.is_empty() || find.fixed_by.is_empty() => {
                 failures.push(format!("{name}: say \"why\" and \"fixed by\" in {}", path.display()));
             }
             Ok(find) => {
                 // `false`: the trace is not needed.
-                let ran = lane.replay(&find.tapes, TraceText::Discard);
+                let ran = executor.replay(&find.tapes, TraceText::Discard);
                 let broken = ran
                     .broken
                     .iter()
@@ -162,9 +162,9 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
 pub fn check_text() {
     let mut tapes = Tapes::default();
     tapes[0] = vec![3, 0, 0, 0, 7, 7, 1];
-    tapes[Subject::Latency as usize] = vec![0, 5];
-    let find = Find {
-        broke: Kind::Panic,
+    tapes[RandomStream::Latency as usize] = vec![0, 5];
+    let find = SavedRun {
+        broke: FailureKind::Panic,
         why: "a late mark: it came after the claim".to_owned(),
         fixed_by: String::new(),
         seed: 17,
@@ -176,7 +176,7 @@ pub fn check_text() {
         "broke: panic\nwhy: a late mark: it came after the claim\nfixed by:\nseed: 17\ntape setting: 3 0*3 7*2 1\n\
          tape latency: 0 5\ntrace:\n  00:00:00.001 #1 dies\n"
     );
-    assert_eq!(Find::read(&find.text()), Ok(find.clone()));
+    assert_eq!(SavedRun::read(&find.text()), Ok(find.clone()));
     // Each case replaces `from` with `to` in the valid text, and expects this error.
     for (from, to, error) in [
         ("trace:", "steps:", "there is no \"trace:\""),
@@ -187,7 +187,7 @@ pub fn check_text() {
         ("seed: 17", "seed: soon", "the seed is no number"),
         ("seed: 17", "sage: 17", "there is no \"seed\""),
     ] {
-        assert_eq!(Find::read(&find.text().replace(from, to)), Err(error.to_owned()));
+        assert_eq!(SavedRun::read(&find.text().replace(from, to)), Err(error.to_owned()));
     }
 }
 
@@ -197,10 +197,10 @@ pub fn check_replay() {
     // With this bug, the consumer acknowledges messages that need a retry. Find the first seed that exposes it.
     let (bug, kind) = (
         &super::shrink::self_check::FORGETS,
-        Kind::Promise(super::shrink::self_check::FORGETS.breaks),
+        FailureKind::Violation(super::shrink::self_check::FORGETS.breaks),
     );
-    let (seed, ran) = super::shrink::self_check::first_broken(&mut Lane::new(bug), kind);
-    let mut find = Find {
+    let (seed, ran) = super::shrink::self_check::first_broken(&mut RunExecutor::new(bug), kind);
+    let mut find = SavedRun {
         broke: kind,
         why: String::new(),
         fixed_by: "Acknowledge after the write".to_owned(),
@@ -230,5 +230,5 @@ pub fn check_replay() {
             .any(|line| line.starts_with(&format!("forgets: {}", kind.name()))),
         "{failures:?}"
     );
-    assert_eq!(replay(folder.path(), &super::planted::NOTHING), (1, Vec::new()));
+    assert_eq!(replay(folder.path(), &super::planted::NO_BUG), (1, Vec::new()));
 }

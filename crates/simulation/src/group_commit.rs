@@ -10,12 +10,11 @@ use std::task::Poll;
 use sealpost::mail::time::Millis;
 use sealpost::ports::groups::{Call, Groups, Member, Signal};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::kernel::Kernel;
 use super::sim::Sim;
 
-/// The stream of random numbers that this file draws from. It is separate, so that these draws do not shift others.
-pub const SUBJECT: Subject = Subject::Rush;
+pub const STREAM: RandomStream = RandomStream::Rush;
 /// How many runs in 1,000 share transactions: in general, and among runs that limit the mails per day or per recipient.
 const RUNS_PERMILLE: u32 = 200;
 const LIMITED_RUNS_PERMILLE: u32 = 500;
@@ -30,7 +29,7 @@ impl Sharing {
         } else {
             RUNS_PERMILLE
         };
-        Self(choices.chance(SUBJECT, permille).then(RefCell::default))
+        Self(choices.chance(STREAM, permille).then(RefCell::default))
     }
 
     pub const fn is_on(&self) -> bool {
@@ -48,9 +47,9 @@ pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Memb
         .or_insert_with(|| Groups::new(move || signal(&kernel)));
     let (lane, member) = (call.lane.clone(), groups.join(call, now));
     match &member {
-        None => sim.oracle.report().event("group: a call ran alone"),
+        None => sim.oracle.report().count_situation("group: a call ran alone"),
         // Any place after the first means that the call shares a transaction. The lane is its kind of work.
-        Some(member) if member.place() > 0 => sim.oracle.report().event(match lane.as_str() {
+        Some(member) if member.place() > 0 => sim.oracle.report().count_situation(match lane.as_str() {
             "publications" => "group: of publications",
             "ordinary events" => "group: of ordinary events",
             "events" => "group: of other events",

@@ -9,12 +9,12 @@ use std::rc::Rc;
 
 use serde_json::json;
 
-use super::choices::Subject;
+use super::choices::RandomStream;
+use super::deduplication;
 use super::endpoints::{SimRequest, send_request};
-use super::ledger;
+use super::invariant::Invariant;
 use super::oracle::Role;
-use super::report::Invariant;
-use super::setting::{Fact, Program};
+use super::plan::{Fact, WorkerVersion};
 use super::sim::Sim;
 
 /// How many runs in 1,000 use the letterbox.
@@ -27,20 +27,20 @@ const CALLER_NUMBERS_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
 pub fn start(sim: &Rc<Sim>) {
-    if !sim.choices.chance(Subject::Letterbox, RUNS_PERMILLE) {
+    if !sim.choices.chance(RandomStream::Letterbox, RUNS_PERMILLE) {
         return;
     }
     // Rows are written at random times while faults are being injected, within the first four minutes at most.
-    let spread = u32::try_from(sim.setting.fault_phase_ms.min(240_000)).expect("short");
-    for (number, fact) in sim.setting.facts.iter().enumerate() {
-        if !sim.choices.chance(Subject::Letterbox, FACTS_PERMILLE) {
+    let spread = u32::try_from(sim.plan.fault_phase_ms.min(240_000)).expect("short");
+    for (number, fact) in sim.plan.facts.iter().enumerate() {
+        if !sim.choices.chance(RandomStream::Letterbox, FACTS_PERMILLE) {
             continue;
         }
-        let times = 1 + sim.choices.below(Subject::Letterbox, 2);
+        let times = 1 + sim.choices.below(RandomStream::Letterbox, 2);
         for time in 0..times {
             let id = format!("letter-{number}-{time}");
-            let at = i64::from(sim.choices.below(Subject::Letterbox, spread));
-            let conflicts = sim.choices.chance(Subject::Letterbox, 60);
+            let at = i64::from(sim.choices.below(RandomStream::Letterbox, spread));
+            let conflicts = sim.choices.chance(RandomStream::Letterbox, 60);
             let (world, fact) = (Rc::clone(sim), fact.clone());
             sim.kernel.spawn(async move {
                 world.kernel.sleep(at).await;
@@ -54,17 +54,21 @@ pub fn start(sim: &Rc<Sim>) {
 /// intent has the same deduplication key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
     sim.oracle.record_submission(&fact.name, is_conflicting);
-    let intent = if is_conflicting { &fact.other } else { &fact.intent };
-    let intent = ledger::with_secret_link(intent, caller_number(id));
+    let intent = if is_conflicting {
+        &fact.conflicting_intent
+    } else {
+        &fact.intent
+    };
+    let intent = deduplication::with_secret_link(intent, caller_number(id));
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
-    sim.oracle.report().event("letter: put into the letterbox");
+    sim.oracle.report().count_situation("letter: put into the letterbox");
     // An app that lost the response to its commit repeats the insert.
-    if sim.choices.chance(Subject::Letterbox, 200) {
+    if sim.choices.chance(RandomStream::Letterbox, 200) {
         sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     }
-    if sim.choices.chance(Subject::Letterbox, 300) {
+    if sim.choices.chance(RandomStream::Letterbox, 300) {
         let request = SimRequest {
             method: "POST",
             path: "/v1/wake".to_owned(),
@@ -76,7 +80,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, is_conflicting: bool) {
             .await
             .is_some_and(|(status, _)| status == 200)
         {
-            sim.oracle.report().event("letter: woken");
+            sim.oracle.report().count_situation("letter: woken");
         }
     }
 }
@@ -100,19 +104,19 @@ pub fn all_rows_processed(sim: &Rc<Sim>) -> bool {
 /// The final check: each letterbox row became its fact's mail, or was refused for a valid reason and quarantined.
 pub fn end(sim: &Rc<Sim>) {
     for (id, fact) in sim.letterbox_rows.borrow().iter() {
-        sim.oracle.report().checked(Invariant::I1);
+        sim.oracle.report().checked(Invariant::NothingLost);
         match sim.store.letterbox_row(id) {
             (Some(mail_id), None) => {
-                sim.oracle.report().event("letter: adopted");
+                sim.oracle.report().count_situation("letter: adopted");
                 sim.oracle.check_letterbox_mail(fact, &mail_id);
             }
             (None, Some(code)) => {
-                sim.oracle.report().event("letter: refused");
+                sim.oracle.report().count_situation("letter: refused");
                 check_refusal(sim, id, fact, &code);
             }
             (mail_id, code) => {
                 let what = format!("{id} ({fact}) still lies in the letterbox ({mail_id:?}, {code:?})");
-                sim.oracle.report_violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::NothingLost, what);
             }
         }
     }
@@ -123,14 +127,14 @@ fn check_refusal(sim: &Sim, id: &str, fact: &str, code: &str) {
     // new mail in a run whose deployments change the settings.
     let contradicted =
         code == "key_known_with_other_meaning" && sim.oracle.has_conflicting_submissions([fact].into_iter());
-    let is_rolled_back = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
-    if !contradicted && !is_rolled_back && !sim.seen.is_new_letterbox_row(id) {
+    let is_rolled_back = code == "family_unknown" && sim.plan.versions.contains(&WorkerVersion::RolledBack);
+    if !contradicted && !is_rolled_back && !sim.earlier_responses.is_new_letterbox_row(id) {
         let what = format!("{id} ({fact}) was refused as {code}");
-        sim.oracle.report_violation(Invariant::I1, what);
+        sim.oracle.report_violation(Invariant::NothingLost, what);
     }
     if sim.store.one_number(QUARANTINED, id) == 0 {
         let what = format!("{id} ({fact}) was refused, and nobody is told");
-        sim.oracle.report_violation(Invariant::I1, what);
+        sim.oracle.report_violation(Invariant::NothingLost, what);
     }
 }
 

@@ -7,30 +7,30 @@
 //! The oracle (the invariant checker) records the provider calls of each mail, here called a *fact*. These invariants
 //! are checked against that record:
 //!
-//! - A1: A mail fails only by a refusal that is about that mail.
-//! - A3: A mail that was certainly not accepted goes out soon while some provider works. With `at_least_once`, so does
-//!   a mail in doubt (one that may have been accepted).
-//! - F2: While the fallback works, at most one mail in half an hour ends up in doubt.
-//! - F3: When the primary provider works again, new mails return to it.
+//! - A mail fails only by a refusal that is about that mail.
+//! - A mail that was certainly not accepted goes out soon while some provider works. With `at_least_once`, so does a
+//!   mail in doubt (one that may have been accepted).
+//! - While the fallback works, at most one mail in half an hour ends up in doubt.
+//! - When the primary provider works again, new mails return to it.
 
 use std::rc::Rc;
 
 use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 use sealpost_provider_model::fault::FaultKind as Kind;
 
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::deploys::has_two_reply_addresses;
 use super::faults::PROVIDER;
+use super::invariant::Invariant::{NoNeedlessSwitch, OnlyOwnRefusalFails, ReturnsToPrimary, SentWhileProviderWorks};
 use super::oracle::Call;
+use super::plan::{PLAIN_FAMILY, WorkerVersion};
 use super::ports::ms;
-use super::report::Invariant::{A1, A3, F2, F3};
 use super::scenes::{submit, wait};
 use super::schedule::{self, TICK_MS};
-use super::setting::{PLAIN_FAMILY, Program};
 use super::sim::Sim;
 use super::{recovery, run};
 
-const SUBJECT: Subject = Subject::Routes;
+const STREAM: RandomStream = RandomStream::Routes;
 /// The number of the scene's first fact.
 const FACTS_FROM: u32 = 950;
 /// The interval between two mails, in ticks.
@@ -83,32 +83,32 @@ struct Scene<'a> {
 /// Runs the scenario if the last version has a fallback, and in half of the other SMTP or SES runs. Returns whether it
 /// ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
-    let providers = &sim.config(Program::Last).providers;
+    let providers = &sim.config(WorkerVersion::Last).providers;
     let (primary, fallback) = (providers.usual, providers.fallback);
-    let is_wanted = fallback.is_some() || (is_smtp_or_ses(primary) && sim.choices.chance(SUBJECT, 500));
-    let can_check_deadlines = !sim.setting.has_slow_rate_limit() && !recovery::has_other_delays(sim);
+    let is_wanted = fallback.is_some() || (is_smtp_or_ses(primary) && sim.choices.chance(STREAM, 500));
+    let can_check_deadlines = !sim.plan.has_slow_rate_limit() && !recovery::has_other_delays(sim);
     if !is_wanted {
         return false;
     }
-    let sandboxed_fallback = fallback.filter(|fallback| is_smtp_or_ses(fallback) && sim.choices.chance(SUBJECT, 300));
+    let sandboxed_fallback = fallback.filter(|fallback| is_smtp_or_ses(fallback) && sim.choices.chance(STREAM, 300));
     let mut scene = Scene {
         sim,
         primary,
         fault: draw_fault(sim, primary),
         has_working_fallback: fallback.is_some() && sandboxed_fallback.is_none(),
-        family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
+        family: sim.choices.one(STREAM, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
-    sim.recovery.is_timed.set(true);
+    sim.recovery.without_slow_round_trips.set(true);
     if can_check_deadlines {
         scene.play_with_deadlines(sandboxed_fallback);
     } else {
         scene.play_without_deadlines(fallback);
     }
-    sim.setting.fallback.scenario_faults.take();
+    sim.plan.fallback.scenario_faults.take();
     run::run_until_finished(sim);
     scene.check_return_to_primary();
-    sim.recovery.is_timed.set(false);
+    sim.recovery.without_slow_round_trips.set(false);
     true
 }
 
@@ -122,7 +122,7 @@ fn draw_fault(sim: &Sim, primary: &str) -> Kind {
         .map(|(kind, _)| *kind)
         .filter(|kind| *kind != Kind::Refuse);
     let faults = Vec::from_iter(faults.filter(|kind| is_smtp_or_ses(primary) || API_FAULTS.contains(kind)));
-    sim.choices.one(SUBJECT, &faults)
+    sim.choices.one(STREAM, &faults)
 }
 
 impl Scene<'_> {
@@ -141,7 +141,8 @@ impl Scene<'_> {
                 .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id);
             fallback == Some("cloudflare") && content.is_some_and(|content| has_two_reply_addresses(&content))
         });
-        sim.oracle.check_sent(&fact, A3, "although a provider works");
+        sim.oracle
+            .check_sent(&fact, SentWhileProviderWorks, "although a provider works");
     }
 
     fn play_with_deadlines(&mut self, sandboxed_fallback: Option<&'static str>) {
@@ -156,16 +157,16 @@ impl Scene<'_> {
         }
         let began = sim.now();
         // The outage lasts 3, 12 or 39 minutes. The longest exceeds `NO_PROBE_TICKS`.
-        for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
+        for _ in 0..sim.choices.one(STREAM, &[1, 4, 13]) {
             self.send_during_outage(began);
         }
         sim.note(|| format!("the outage of {primary} ends"));
-        sim.setting.fallback.scenario_faults.borrow_mut().remove(primary);
+        sim.plan.fallback.scenario_faults.borrow_mut().remove(primary);
         self.check_recovery();
     }
 
     fn fail_every_call(&self, provider: &'static str, fault: Kind) {
-        let failing_providers = &self.sim.setting.fallback.scenario_faults;
+        let failing_providers = &self.sim.plan.fallback.scenario_faults;
         failing_providers.borrow_mut().insert(provider, fault);
     }
 
@@ -194,19 +195,20 @@ impl Scene<'_> {
     /// Sometimes sends a mail that the provider refuses. It must fail at once, without delaying the next mail.
     fn check_refused_mail(&mut self) {
         let sim = self.sim;
-        if sim.choices.chance(SUBJECT, 300) {
+        if sim.choices.chance(STREAM, 300) {
             let bad = submit(sim, FACTS_FROM - 1..FACTS_FROM, self.family).remove(0);
             sim.scenes.refused.replace(Some(bad.to));
             wait(sim, FAILOVER_MS);
             if sim.oracle.row_of(&bad.name).is_none_or(|row| row.status != "failed") {
                 sim.oracle.report_violation(
-                    A1,
+                    OnlyOwnRefusalFails,
                     format!("{} was refused for its own sake, and has not failed", bad.name),
                 );
             }
             let next = self.new_mail();
             wait(sim, FAILOVER_MS);
-            sim.oracle.check_sent(&next, A3, "after one bad mail");
+            sim.oracle
+                .check_sent(&next, SentWhileProviderWorks, "after one bad mail");
         }
     }
 
@@ -229,20 +231,22 @@ impl Scene<'_> {
     fn check_late_reply_awaited(&self, fact: &str) {
         if (self.primary, self.fault) == ("smtp", LATE_LAST_REPLY) && self.is_in_doubt(fact) {
             let what = format!("nobody has waited for the last reply to {fact}");
-            self.sim.oracle.report_violation(A3, what);
+            self.sim.oracle.report_violation(SentWhileProviderWorks, what);
         }
     }
 
     fn check_sent_by_fallback(&self, fact: &str) {
-        let resent_in_doubt = self.sim.setting.fallback.routes.at_least_once_families();
+        let resent_in_doubt = self.sim.plan.fallback.routes.at_least_once_families();
         if !self.is_in_doubt(fact) || resent_in_doubt.contains(&self.family) {
-            self.sim.oracle.check_sent(fact, A3, "although the fallback works");
+            self.sim
+                .oracle
+                .check_sent(fact, SentWhileProviderWorks, "although the fallback works");
         }
     }
 
     /// One mail may end up in doubt at the start of the outage, and one more every half hour.
     fn check_few_in_doubt(&self, fact: &str, outage_age_ms: i64, was_paused: bool) {
-        self.sim.oracle.report().checked(F2);
+        self.sim.oracle.report().checked(NoNeedlessSwitch);
         let allowed = 1 + outage_age_ms / (NO_PROBE_TICKS * TICK_MS);
         let in_doubt = self.facts.iter().filter(|fact| self.is_in_doubt(fact));
         if self.is_in_doubt(fact) && in_doubt.count() as i64 > allowed {
@@ -252,7 +256,7 @@ impl Scene<'_> {
                 "for want of a pause"
             };
             let what = format!("{fact} is one more mail in doubt, {how}, and the fallback works");
-            self.sim.oracle.report_violation(F2, what);
+            self.sim.oracle.report_violation(NoNeedlessSwitch, what);
         }
     }
 
@@ -271,7 +275,7 @@ impl Scene<'_> {
         let hung_halfway = first_call_hangs();
         run::run_until(sim, deadline);
         if hung_halfway || first_call_hangs() {
-            let timeout_ms = ms(sim.config(Program::Last).timing.provider_timeout);
+            let timeout_ms = ms(sim.config(WorkerVersion::Last).timing.provider_timeout);
             // After the final dot of a message, the SMTP client waits longer for the reply.
             let is_after_final_dot = self.primary == "smtp" && self.is_in_doubt(fact);
             wait(sim, if is_after_final_dot { 3 * timeout_ms } else { timeout_ms });
@@ -302,7 +306,7 @@ impl Scene<'_> {
             .iter()
             .filter(|fact| !self.is_in_doubt(fact) && !is_given_up(fact))
         {
-            oracle.check_sent(fact, A3, "long after the outage");
+            oracle.check_sent(fact, SentWhileProviderWorks, "long after the outage");
         }
     }
 
@@ -311,8 +315,8 @@ impl Scene<'_> {
         run::run_until(self.sim, end.unwrap_or_default());
     }
 
-    /// Checks F3 while all providers work. The pause must be ended by a health check or, failing that, by the next
-    /// mail.
+    /// Checks `ReturnsToPrimary` while all providers work. The pause must be ended by a health check or, failing that,
+    /// by the next mail.
     fn check_return_to_primary(&mut self) {
         let sim = self.sim;
         self.wait_out_pauses();
@@ -330,7 +334,7 @@ impl Scene<'_> {
         }
         let fact = self.new_mail();
         wait(sim, FAILOVER_MS);
-        sim.oracle.check_sent(&fact, F3, "although all works");
+        sim.oracle.check_sent(&fact, ReturnsToPrimary, "although all works");
         for scope in sim
             .store
             .pauses()
@@ -338,7 +342,7 @@ impl Scene<'_> {
             .filter(|scope| scope.starts_with(PAUSE_PREFIX))
         {
             sim.oracle
-                .report_violation(F3, format!("all works, and {scope} is still paused"));
+                .report_violation(ReturnsToPrimary, format!("all works, and {scope} is still paused"));
         }
         if sim
             .oracle
@@ -346,8 +350,10 @@ impl Scene<'_> {
             .iter()
             .any(|call| call.provider != self.primary)
         {
-            sim.oracle
-                .report_violation(F3, format!("{} works again, and is still passed over", self.primary));
+            sim.oracle.report_violation(
+                ReturnsToPrimary,
+                format!("{} works again, and is still passed over", self.primary),
+            );
         }
     }
 }

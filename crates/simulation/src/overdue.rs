@@ -10,9 +10,9 @@ use std::rc::Rc;
 use sealpost::mail::family::Mode;
 use sealpost::mail::providers::pause_scope;
 
+use super::invariant::Invariant;
 use super::oracle::DAY_MS;
 use super::rate_limited;
-use super::report::Invariant;
 use super::schedule::TICK_MS;
 use super::sim::Sim;
 use super::store::OutboxRow;
@@ -38,7 +38,7 @@ impl Excuses {
 /// Checks that each due mail is handled within a few ticks, whatever other mails do.
 pub fn check_none(sim: &Rc<Sim>) {
     for row in sim.oracle.rows().values() {
-        sim.oracle.report().checked(Invariant::I12);
+        sim.oracle.report().checked(Invariant::NoMailOverdue);
         // Held and paused mails are expected to wait.
         if ["held", "paused"].contains(&row.cause.as_str()) {
             continue;
@@ -51,7 +51,7 @@ pub fn check_none(sim: &Rc<Sim>) {
         }
         if sim.oracle.due_since(row).is_some_and(|at| at + LATE_MS_MAX < sim.now()) {
             let what = format!("{} is {} ({}), and nobody looks at it", row.id, row.status, row.cause);
-            sim.oracle.report_violation(Invariant::I12, what);
+            sim.oracle.report_violation(Invariant::NoMailOverdue, what);
         }
     }
 }
@@ -81,13 +81,13 @@ fn waits_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
 
 /// Whether a bulk mail waits because some running version has sending turned off for its family (mail type).
 fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
-    let holds = |program| {
-        sim.config(program)
+    let holds = |version| {
+        sim.config(version)
             .policy
             .family(&row.family)
             .is_some_and(|family| family.mode != Mode::Live)
     };
-    sim.instances.borrow().iter().any(|one| holds(one.program)) && is_waiting_bulk(row)
+    sim.instances.borrow().iter().any(|one| holds(one.version)) && is_waiting_bulk(row)
 }
 
 /// The earliest time at which an unfinished mail can make progress. A mail over `per_day` waits for the next day.
@@ -107,8 +107,8 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
     let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
     let end_of = |provider| pauses.get(&pause_scope(provider)).map_or(0, |pause| pause.until);
-    let first_provider_free_at = |program| {
-        sim.config(program)
+    let first_provider_free_at = |version| {
+        sim.config(version)
             .providers
             .candidates_for(&row.family)
             .map(end_of)
@@ -116,7 +116,7 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     };
     let free_on_every_instance_at = instances
         .iter()
-        .filter_map(|one| first_provider_free_at(one.program))
+        .filter_map(|one| first_provider_free_at(one.version))
         .max();
     let family_free_at = sim.store.one_number(PAUSED_UNTIL, &row.family);
     family_free_at.max(free_on_every_instance_at.unwrap_or(0))

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use sealpost::mail::time::Millis;
 use serde_json::json;
 
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::people::post_operation;
 use super::sim::Sim;
 use super::store::OutboxRow;
@@ -49,13 +49,13 @@ const MOMENTS: [Moment; 5] = [
 /// Starts the operators.
 pub fn start(sim: &Rc<Sim>) {
     // Pauses share this sequence of random decisions with rate limits.
-    let subject = Subject::RateLimits;
-    if !sim.choices.chance(subject, PAUSING_PERMILLE) {
+    let stream = RandomStream::RateLimits;
+    if !sim.choices.chance(stream, PAUSING_PERMILLE) {
         return;
     }
-    let operators = 1 + sim.choices.below(subject, 3);
+    let operators = 1 + sim.choices.below(stream, 3);
     for _ in 0..operators {
-        let at = i64::from(sim.choices.below(subject, BUSY_MS));
+        let at = i64::from(sim.choices.below(stream, BUSY_MS));
         sim.spawn_after(at, async move |world| {
             operator(&world).await;
         });
@@ -64,17 +64,17 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// Pauses one scope once or twice, and usually lifts the pause early.
 async fn operator(sim: &Rc<Sim>) {
-    let subject = Subject::RateLimits;
-    let scope = sim.choices.one(subject, &SCOPES);
-    for _ in 0..=sim.choices.below(subject, 2) {
+    let stream = RandomStream::RateLimits;
+    let scope = sim.choices.one(stream, &SCOPES);
+    for _ in 0..=sim.choices.below(stream, 2) {
         // The other moments need an existing pause.
         wait_for_moment(sim, &[Moment::Now, Moment::Claimed, Moment::Calling]).await;
         if sim.faults_are_over.get() {
             return;
         }
-        let duration_ms = sim.choices.one(subject, &[20_000, 90_000, 300_000, 1_200_000]);
+        let duration_ms = sim.choices.one(stream, &[20_000, 90_000, 300_000, 1_200_000]);
         pause(sim, scope, duration_ms).await;
-        if sim.choices.chance(subject, 600) {
+        if sim.choices.chance(stream, 600) {
             wait_for_moment(sim, &MOMENTS).await;
             lift(sim, scope).await;
         }
@@ -83,9 +83,9 @@ async fn operator(sim: &Rc<Sim>) {
 
 /// Waits for a moment of one of these kinds.
 async fn wait_for_moment(sim: &Rc<Sim>, kinds: &[Moment]) {
-    let subject = Subject::RateLimits;
-    let kind = sim.choices.one(subject, kinds);
-    let after = sim.choices.one(subject, &[0, 0, 5, 20, 200]);
+    let stream = RandomStream::RateLimits;
+    let kind = sim.choices.one(stream, kinds);
+    let after = sim.choices.one(stream, &[0, 0, 5, 20, 200]);
     for _ in 0..POLLS_MAX {
         let any_mail = |predicate: fn(&OutboxRow) -> bool| sim.oracle.rows().values().any(predicate);
         let has_come = match kind {

@@ -5,20 +5,19 @@
 //! recipients unsubscribe.
 //!
 //! The oracle, the simulation's invariant checker, supplies the mails' rows and what the provider really accepted. A
-//! valid request that is refused violates I1 (nothing is lost), unless its status is listed as tolerated, as in
-//! `&[409]`.
+//! valid request that is refused violates `NothingLost`, unless its status is listed as tolerated, as in `&[409]`.
 
 use std::rc::Rc;
 
 use sealpost::mail::message::unsubscribe::token;
 use serde_json::{Value as Json, json};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::endpoints::{SimRequest, send_request};
+use super::invariant::Invariant;
 use super::oracle::Role;
-use super::report::Invariant;
-use super::setting::Fact;
-use super::setting::Program;
+use super::plan::Fact;
+use super::plan::WorkerVersion;
 use super::sim::Sim;
 use super::store::OutboxRow;
 
@@ -41,23 +40,23 @@ pub struct People {
 
 impl People {
     pub fn draw(choices: &Choices) -> Self {
-        let active = choices.chance(Subject::EventsAndPeople, 500);
+        let active = choices.chance(RandomStream::EventsAndPeople, 500);
         Self {
             operations: if active {
-                1 + choices.below(Subject::EventsAndPeople, 8)
+                1 + choices.below(RandomStream::EventsAndPeople, 8)
             } else {
                 0
             },
-            resolve_leftovers: choices.chance(Subject::EventsAndPeople, 500),
+            resolve_leftovers: choices.chance(RandomStream::EventsAndPeople, 500),
         }
     }
 }
 
 /// Schedules random operations for the fault phase, the first part of a run, in which faults are injected.
 pub fn start(sim: &Rc<Sim>) {
-    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_phase_ms = u32::try_from(sim.plan.fault_phase_ms).expect("hours");
     for _ in 0..sim.people.operations {
-        let at = i64::from(sim.choices.below(Subject::EventsAndPeople, fault_phase_ms));
+        let at = i64::from(sim.choices.below(RandomStream::EventsAndPeople, fault_phase_ms));
         sim.spawn_after(at, async move |world| {
             perform_random_operation(&world).await;
         });
@@ -87,7 +86,7 @@ fn needs_verdict(row: &OutboxRow) -> bool {
 }
 
 async fn perform_random_operation(sim: &Rc<Sim>) {
-    match sim.choices.below(Subject::EventsAndPeople, 9) {
+    match sim.choices.below(RandomStream::EventsAndPeople, 9) {
         0 | 1 => {
             let rows = sim.oracle.rows();
             if let Some(row) = rows.values().find(|row| needs_verdict(row)) {
@@ -115,7 +114,7 @@ async fn perform_random_operation(sim: &Rc<Sim>) {
 fn random_row(sim: &Sim) -> Option<OutboxRow> {
     let rows = sim.oracle.rows();
     let count = u32::try_from(rows.len()).expect("few");
-    let index = sim.choices.below(Subject::EventsAndPeople, count) as usize;
+    let index = sim.choices.below(RandomStream::EventsAndPeople, count) as usize;
     rows.values().nth(index).cloned()
 }
 
@@ -149,8 +148,10 @@ async fn replay_quarantined(sim: &Rc<Sim>) {
 }
 
 async fn purge(sim: &Rc<Sim>) {
-    let scope = sim.choices.one(Subject::EventsAndPeople, &["pending", "dead", "all"]);
-    let limit = 1 + sim.choices.below(Subject::EventsAndPeople, 3);
+    let scope = sim
+        .choices
+        .one(RandomStream::EventsAndPeople, &["pending", "dead", "all"]);
+    let limit = 1 + sim.choices.below(RandomStream::EventsAndPeople, 3);
     let operation = json!({ "scope": scope, "limit": limit, "note": "over" });
     let path = "/v1/queues/main/purge".to_owned();
     post_operation(sim, "operator: purges", path, &operation, &[]).await;
@@ -214,15 +215,15 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     // The provider's list is final once the fault phase is over and no call can still be running.
     let certain = sim.faults_are_over.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
     let operation = match mails.first() {
-        Some(id) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
+        Some(id) if sim.choices.chance(RandomStream::EventsAndPeople, 500) => {
             json!({ "verdict": "sent", "messageId": id, "note": "seen there" })
         }
-        Some(_) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
+        Some(_) if sim.choices.chance(RandomStream::EventsAndPeople, 500) => {
             let path = format!("/v1/unknown/{}/look-up", row.id);
             post_operation(sim, "operator: looks up", path, &json!({}), &[409]).await;
             return;
         }
-        None if certain && sim.choices.chance(Subject::EventsAndPeople, 500) => {
+        None if certain && sim.choices.chance(RandomStream::EventsAndPeople, 500) => {
             sim.oracle.record_not_sent_verdict(row);
             json!({ "verdict": "not_sent", "note": "it is not there" })
         }
@@ -276,7 +277,7 @@ async fn post_operation_as(
     operation: &Json,
     tolerated: &[u16],
 ) -> Option<Json> {
-    sim.oracle.report().event(name);
+    sim.oracle.report().count_situation(name);
     let request = SimRequest {
         method: "POST",
         path,
@@ -285,11 +286,11 @@ async fn post_operation_as(
         ..SimRequest::default()
     };
     for _ in 0..ATTEMPTS_MAX {
-        match send_request(sim, Role::People, &request).await {
+        match send_request(sim, Role::OperatorOrRecipient, &request).await {
             Some((status, body)) if (200..300).contains(&status) || tolerated.contains(&status) => return Some(body),
             Some((status @ 400..=499, body)) => {
                 let what = format!("{name}: a right order was refused with {status} {}", body["code"]);
-                sim.oracle.report_violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::NothingLost, what);
                 return None;
             }
             _ => {}
@@ -309,9 +310,9 @@ pub async fn unsubscribe_recipient(sim: &Rc<Sim>, row: &OutboxRow) {
     {
         return;
     }
-    sim.oracle.report().event("recipient: unsubscribes");
+    sim.oracle.report().count_situation("recipient: unsubscribes");
     sim.oracle.record_manual_suppression(&row.recipient_hash);
-    let secret = &sim.config(Program::First).recipient_secret;
+    let secret = &sim.config(WorkerVersion::First).recipient_secret;
     let request = SimRequest {
         method: "POST",
         path: format!("/v1/unsubscribe/{}", token(secret, &row.id)),
@@ -319,7 +320,7 @@ pub async fn unsubscribe_recipient(sim: &Rc<Sim>, row: &OutboxRow) {
         ..SimRequest::default()
     };
     for _ in 0..ATTEMPTS_MAX {
-        if let Some((200, _)) = send_request(sim, Role::People, &request).await {
+        if let Some((200, _)) = send_request(sim, Role::OperatorOrRecipient, &request).await {
             return;
         }
         sim.kernel.sleep(RETRY_MS).await;

@@ -2,7 +2,7 @@
 //!
 //! Events reach the Worker in any order, twice, immediately, days late or never. The oracle, the simulation's invariant
 //! checker, records each event when it is created and when the Worker accepts it. A valid event that is refused
-//! violates I1 (nothing is lost).
+//! violates `NothingLost`.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -12,12 +12,12 @@ use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value as Json, json};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::endpoints::{EVENTS_QUEUE, SimRequest, send_request};
 use super::faults::{EventFault, PROVIDER_EVENTS};
+use super::invariant::Invariant;
 use super::oracle::{ReportedEvent, Role};
-use super::report::Invariant;
-use super::setting::{Fact, Program, hash_of};
+use super::plan::{Fact, WorkerVersion, hash_of};
 use super::sim::Sim;
 
 /// The webhook signing secret in the test settings.
@@ -70,12 +70,12 @@ impl Webhooks {
     /// Draws the behaviour for a run. 600 runs in 1,000 have random events, and each fault is enabled in 400 of 1,000
     /// such runs.
     pub fn draw(choices: &Choices) -> Self {
-        let active = choices.chance(Subject::EventsAndPeople, 600);
+        let active = choices.chance(RandomStream::EventsAndPeople, 600);
         Self {
             active: Cell::new(active),
             enabled_faults: PROVIDER_EVENTS
                 .into_iter()
-                .filter(|_| active && choices.chance(Subject::EventsAndPeople, 400))
+                .filter(|_| active && choices.chance(RandomStream::EventsAndPeople, 400))
                 .collect(),
             ids: Cell::new(0),
         }
@@ -96,7 +96,7 @@ impl Webhooks {
 fn draws_fault(sim: &Sim, fault: EventFault, permille: u32) -> bool {
     let is_injected = !sim.faults_are_over.get()
         && sim.webhooks.enabled_faults.contains(&fault)
-        && sim.choices.chance(Subject::EventsAndPeople, permille);
+        && sim.choices.chance(RandomStream::EventsAndPeople, permille);
     if is_injected {
         sim.count_fault(fault.name());
     }
@@ -128,7 +128,7 @@ fn full_mailbox() -> PlannedEvent {
 
 /// Draws the sequence of events for one mail.
 fn draw_events(sim: &Sim) -> Vec<PlannedEvent> {
-    match sim.choices.below(Subject::EventsAndPeople, 11) {
+    match sim.choices.below(RandomStream::EventsAndPeople, 11) {
         0 => vec![plain("sent"), plain("delivered")],
         1 => vec![plain("delivered"), full_mailbox()],
         // An out-of-office reply is reported as a transient bounce.
@@ -155,14 +155,16 @@ pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[Strin
         return;
     }
     // All the events concern one of the recipients.
-    let to = &to[sim.choices.below(Subject::Whole, u32::try_from(to.len()).expect("few")) as usize];
+    let to = &to[sim
+        .choices
+        .below(RandomStream::FullMessages, u32::try_from(to.len()).expect("few")) as usize];
     let mut after = 0;
     for planned in draw_events(sim) {
-        after += match sim.choices.below(Subject::EventsAndPeople, 4) {
+        after += match sim.choices.below(RandomStream::EventsAndPeople, 4) {
             // Two events with the same timestamp.
             0 => 0,
-            1 => i64::from(sim.choices.below(Subject::EventsAndPeople, 1_000)),
-            _ => i64::from(sim.choices.below(Subject::EventsAndPeople, 120_000)),
+            1 => i64::from(sim.choices.below(RandomStream::EventsAndPeople, 1_000)),
+            _ => i64::from(sim.choices.below(RandomStream::EventsAndPeople, 120_000)),
         };
         let (world, scope, id, to) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), to.clone());
         sim.kernel.spawn(async move {
@@ -251,7 +253,7 @@ fn build_event(
         event_type: planned.event_type,
         at,
         tagged,
-        suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
+        suppresses: suppresses.then(|| hash_of(sim.config(WorkerVersion::First), to)),
         acknowledged_at: 0,
         is_soft: planned.is_soft_bounce(),
         may_be_out_of_office: !via_cloudflare && planned.resembles_out_of_office(),
@@ -282,7 +284,7 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, plann
         return;
     };
     // Count the event for the coverage report, which calls provider events "news".
-    sim.oracle.report().event(match planned.event_type {
+    sim.oracle.report().count_situation(match planned.event_type {
         "complained" => "news: complained",
         "bounced" => "news: bounced",
         "delivered" => "news: delivered",
@@ -296,7 +298,7 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, plann
     let wait = draw_delay_ms(sim);
     if draws_fault(sim, EventFault::Duplicated, 250) {
         // If two webhooks point at the Worker, the same event arrives under two ids.
-        let second = if sim.choices.chance(Subject::EventsAndPeople, 300) {
+        let second = if sim.choices.chance(RandomStream::EventsAndPeople, 300) {
             sim.webhooks.fresh_id()
         } else {
             event_id.clone()
@@ -317,11 +319,11 @@ fn draw_delay_ms(sim: &Sim) -> i64 {
     if draws_fault(sim, EventFault::Immediate, 400) {
         0
     } else if draws_fault(sim, EventFault::HoursLate, 100) {
-        HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 20_000_000))
+        HOUR_MS + i64::from(sim.choices.below(RandomStream::EventsAndPeople, 20_000_000))
     } else if draws_fault(sim, EventFault::DaysLate, 60) {
-        24 * HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 400_000_000))
+        24 * HOUR_MS + i64::from(sim.choices.below(RandomStream::EventsAndPeople, 400_000_000))
     } else {
-        i64::from(sim.choices.below(Subject::EventsAndPeople, 3_000))
+        i64::from(sim.choices.below(RandomStream::EventsAndPeople, 3_000))
     }
 }
 
@@ -379,19 +381,19 @@ async fn post_with_retries(sim: &Rc<Sim>, event_id: &str, body: &str, reported: 
             Some(425) => {}
             Some(status @ 400..=499) => {
                 let what = format!("a right event was refused with {status}");
-                sim.oracle.report_violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::NothingLost, what);
                 return;
             }
             // The request began during the fault phase, so a 5xx is legitimate.
             Some(_) if !faults_were_over => {}
             Some(status) => {
                 let what = format!("an event was answered {status} although nothing is wrong");
-                sim.oracle.report_violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::NothingLost, what);
             }
             None => {}
         }
     }
-    sim.oracle.report().event("news: the provider gave up");
+    sim.oracle.report().count_situation("news: the provider gave up");
 }
 
 /// Makes one delivery attempt. Returns the status, or `None` if no response came.
@@ -402,7 +404,7 @@ async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
             body: body.to_owned(),
             ..SimRequest::default()
         };
-        return send_request(sim, Role::Receipts, &request)
+        return send_request(sim, Role::ProviderEvents, &request)
             .await
             .map(|(status, _)| status);
     }
@@ -415,7 +417,7 @@ async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
         signature: Some([event_id.to_owned(), now_s.to_string(), signature]),
         ..SimRequest::default()
     };
-    send_request(sim, Role::Receipts, &request)
+    send_request(sim, Role::ProviderEvents, &request)
         .await
         .map(|(status, _)| status)
 }

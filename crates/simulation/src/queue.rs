@@ -13,7 +13,7 @@ use sealpost::pipeline::dead_letter::consume_dead_letters;
 use sealpost_in_memory::queue::{self, Message, received};
 
 use super::apps;
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::faults::{INVOCATION_CRASH, QueueFault};
 use super::kernel::TaskId;
 use super::oracle::Role;
@@ -100,7 +100,7 @@ impl Queue {
         let wait = if sim.faults_are_over.get() {
             1
         } else {
-            i64::from(sim.choices.below(Subject::Queue, 2_000)) + 1
+            i64::from(sim.choices.below(RandomStream::Queue, 2_000)) + 1
         };
         self.schedule_delivery(sim, delay_ms + wait);
     }
@@ -132,9 +132,9 @@ impl Queue {
 
     fn for_role(sim: &Sim, role: Role) -> &Self {
         if role == Role::DeadLetters {
-            &sim.dead
+            &sim.dead_letter_queue
         } else {
-            &sim.main
+            &sim.send_queue
         }
     }
 
@@ -178,11 +178,11 @@ impl Queue {
                 "{} delivers {} to #{invocation} ({})",
                 self.name,
                 batch.len(),
-                instance.program.name()
+                instance.version.name()
             )
         });
         // The await, from the first to the sixteenth, at which the consumer crashes, if it does.
-        let crashes_in = sim.draw_crash(Subject::Crashes, 16);
+        let crashes_in = sim.draw_crash(RandomStream::Crashes, 16);
         let (world, messages) = (Rc::clone(sim), batch.clone());
         let on_crash: Box<dyn FnOnce()> = Box::new(move || {
             world.count_fault(INVOCATION_CRASH);
@@ -194,12 +194,16 @@ impl Queue {
                 return;
             }
             for message in messages {
-                let wait = VISIBLE_AFTER_MS + i64::from(world.choices.below(Subject::Queue, 60_000));
+                let wait = VISIBLE_AFTER_MS + i64::from(world.choices.below(RandomStream::Queue, 60_000));
                 queue.redeliver(&world, message, wait);
             }
         });
-        sim.kernel
-            .spawn_crashable(instance.group, crashes_in, Some(on_crash), handle(worker, role, batch))
+        sim.kernel.spawn_crashable(
+            instance.task_group,
+            crashes_in,
+            Some(on_crash),
+            handle(worker, role, batch),
+        )
     }
 
     /// Takes the due messages and injects faults into them.
@@ -219,20 +223,20 @@ impl Queue {
             !vanishes
         });
         for message in duplicates {
-            let delay = i64::from(sim.choices.below(Subject::Queue, 30_000));
+            let delay = i64::from(sim.choices.below(RandomStream::Queue, 30_000));
             self.put(sim, message.body, delay, message.deliveries);
         }
         if batch.len() > 1 && sim.draws_queue_fault(QueueFault::Reordered) {
             sim.count_fault(QueueFault::Reordered.name());
             let at = sim
                 .choices
-                .below(Subject::Queue, u32::try_from(batch.len()).expect("few")) as usize;
+                .below(RandomStream::Queue, u32::try_from(batch.len()).expect("few")) as usize;
             batch.rotate_left(at);
         }
         if !batch.is_empty() && sim.draws_queue_fault(QueueFault::InvalidMessage) {
             sim.count_fault(QueueFault::InvalidMessage.name());
             batch.push(Message::new(
-                sim.choices.one(Subject::Queue, &INVALID_MESSAGES).to_owned(),
+                sim.choices.one(RandomStream::Queue, &INVALID_MESSAGES).to_owned(),
                 now,
             ));
         }
@@ -243,18 +247,22 @@ impl Queue {
     fn redeliver(&self, sim: &Rc<Sim>, message: Message, wait_ms: i64) {
         let deliveries = message.deliveries + 1;
         // A low retry limit is itself a fault, so scenarios that measure latency use the 100 of wrangler.toml.
-        let max_retries = if sim.recovery.is_timed.get() {
+        let max_retries = if sim.recovery.without_slow_round_trips.get() {
             100
         } else {
             self.max_retries
         };
         if deliveries > max_retries {
             if self.role == Role::DeadLetters {
-                sim.oracle.report().event("dead-letter queue: message dropped");
+                sim.oracle
+                    .report()
+                    .count_situation("dead-letter queue: message dropped");
             } else {
-                sim.oracle.report().event("queue: message to the dead-letter queue");
+                sim.oracle
+                    .report()
+                    .count_situation("queue: message to the dead-letter queue");
                 sim.note(|| format!("{}: a message goes to the dead-letter queue", self.name));
-                sim.dead.put(sim, message.body, 0, 0);
+                sim.dead_letter_queue.put(sim, message.body, 0, 0);
             }
             return;
         }

@@ -2,7 +2,7 @@
 //! type), or for each recipient domain. The `PACE_…` settings are these rate limits.
 //!
 //! Some of these runs also submit a burst of *facts* (business events, one for each mail). The oracle, the invariant
-//! checker, compares the provider calls with the `Intervals` computed here.
+//! checker, compares the provider calls with the `RateLimits` computed here.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -11,9 +11,9 @@ use sealpost::config::policy::FamilyVersion;
 use sealpost_provider_model::fault::FaultKind;
 use serde_json::json;
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::faults::PROVIDER;
-use super::setting::{BATCH_FAMILY, Fact, Program, Setting};
+use super::plan::{BATCH_FAMILY, Fact, RunPlan, WorkerVersion};
 use super::sim::Sim;
 use super::store::OutboxRow;
 
@@ -22,7 +22,7 @@ const RATE_LIMITED_PERMILLE: u32 = 350;
 
 /// The rate limits of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Buckets {
+pub enum RateLimitPreset {
     /// Only those of the base settings. Of these, only `Profile::RateLimited` has one.
     #[default]
     AsTheProfile,
@@ -41,9 +41,14 @@ pub enum Buckets {
 }
 
 /// The limits that this module draws from. `Defaults` and `Tight` are for runs with urgent mails.
-const SLOW_LIMITS: [Buckets; 4] = [Buckets::Provider, Buckets::Domain, Buckets::Family, Buckets::Each];
+const SLOW_LIMITS: [RateLimitPreset; 4] = [
+    RateLimitPreset::Provider,
+    RateLimitPreset::Domain,
+    RateLimitPreset::Family,
+    RateLimitPreset::Each,
+];
 
-impl Buckets {
+impl RateLimitPreset {
     pub const fn settings(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Self::AsTheProfile | Self::Family => &[],
@@ -81,28 +86,28 @@ const DOMAINS: [&str; 3] = ["example.org", "example.net", "example.com"];
 /// The number of a burst's first fact.
 const BURST_FROM: u32 = 300;
 
-impl Setting {
-    /// Randomly adds rate limits, except to a run with a large backlog (`crowd`), which would take hours to send.
+impl RunPlan {
+    /// Randomly adds rate limits, except to a run with a large backlog, which would take hours to send.
     pub fn perhaps_rate_limited(mut self, choices: &Choices) -> Self {
-        let subject = Subject::RateLimits;
-        if !choices.chance(subject, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
+        let stream = RandomStream::RateLimits;
+        if !choices.chance(stream, RATE_LIMITED_PERMILLE) || self.held_backlog_size > 0 {
             return self;
         }
-        self.rate_limit = choices.one(subject, &SLOW_LIMITS);
-        if choices.chance(subject, BURSTS_PERMILLE) {
-            let count = 4 + choices.below(subject, 6);
+        self.rate_limit = choices.one(stream, &SLOW_LIMITS);
+        if choices.chance(stream, BURSTS_PERMILLE) {
+            let count = 4 + choices.below(stream, 6);
             // The burst has mails of all families, or of a single one.
-            let kinds = choices.one(subject, &[&BURST_FAMILIES[..], &["notice"], &[BATCH_FAMILY]]);
+            let kinds = choices.one(stream, &[&BURST_FAMILIES[..], &["notice"], &[BATCH_FAMILY]]);
             self.facts.extend((BURST_FROM..BURST_FROM + count).map(|number| {
-                let fact = Fact::new(number, choices.one(subject, kinds));
-                fact.at_domain(choices.one(subject, &DOMAINS))
+                let fact = Fact::new(number, choices.one(stream, kinds));
+                fact.at_domain(choices.one(stream, &DOMAINS))
             }));
-            if choices.chance(subject, 300) {
+            if choices.chance(stream, 300) {
                 // The provider also responds with 429 frequently, with a short `Retry-After`.
                 let limit = PROVIDER.into_iter().find(|(kind, _)| *kind == FaultKind::RateLimit);
-                self.mix.provider = limit.into_iter().collect();
-                self.mix.provider_permille = choices.one(subject, &[100, 300]);
-                self.mix.short_limits = true;
+                self.faults.provider = limit.into_iter().collect();
+                self.faults.provider_permille = choices.one(stream, &[100, 300]);
+                self.faults.short_limits = true;
             }
         }
         self
@@ -120,7 +125,7 @@ pub fn start(sim: &Rc<Sim>) {
             .and_then(|number| number.parse::<u32>().ok());
         number.is_some_and(|number| (BURST_FROM..BURST_FROM + 100).contains(&number))
     };
-    let facts: Vec<Fact> = sim.setting.facts.iter().filter(is_in_burst).cloned().collect();
+    let facts: Vec<Fact> = sim.plan.facts.iter().filter(is_in_burst).cloned().collect();
     if !facts.is_empty() {
         super::callers::submit(sim, facts);
     }
@@ -131,7 +136,7 @@ impl Fact {
     fn at_domain(mut self, domain: &str) -> Self {
         let name = self.to.split('@').next().unwrap_or_default();
         self.to = format!("{name}@{domain}");
-        for intent in [&mut self.intent, &mut self.other] {
+        for intent in [&mut self.intent, &mut self.conflicting_intent] {
             intent["to"]["email"] = json!(self.to);
         }
         self
@@ -140,7 +145,7 @@ impl Fact {
 
 /// The least time between two sends under each rate limit, in ms; 0 for no limit.
 #[derive(Clone, Debug, Default)]
-pub struct Intervals {
+pub struct RateLimits {
     /// For the provider's rate, without the share that is reserved for urgent mails.
     pub provider: i64,
     /// For the share that is reserved for urgent mails.
@@ -149,19 +154,19 @@ pub struct Intervals {
     pub domain: i64,
     pub families: BTreeMap<String, i64>,
     /// The relay may queue only as many bulk mails as can be sent in this time.
-    pub drain: i64,
+    pub admission_horizon_ms: i64,
 }
 
-impl Intervals {
+impl RateLimits {
     pub fn is_urgent(&self, row: &OutboxRow) -> bool {
         self.urgent_families.contains(&row.family.as_str())
     }
 
     /// Computes the intervals from the settings, independently of the Worker's own calculation.
-    pub fn of(setting: &Setting) -> Self {
-        let config = setting.version(Program::First);
+    pub fn of(plan: &RunPlan) -> Self {
+        let config = plan.config(WorkerVersion::First);
         // The rolled-back version lacks the family `invitation`, so that family's limit cannot be checked.
-        let rolled_back = setting.programs.contains(&Program::RolledBack);
+        let rolled_back = plan.versions.contains(&WorkerVersion::RolledBack);
         // The interval for `count` sends per period, rounded up.
         let interval = |period_ms: i64, count: u32| {
             if count == 0 {
@@ -172,7 +177,7 @@ impl Intervals {
         };
         let timing = &config.timing;
         let families = config.policy.families();
-        let urgent_families = setting.urgency.urgent();
+        let urgent_families = plan.urgency.urgent();
         // If some family is urgent, half of any rate above one call a second is reserved for urgent mails.
         let urgent_rate = match timing.calls_per_second {
             rate_limit if rate_limit > 1 && !urgent_families.is_empty() => rate_limit / 2,
@@ -187,14 +192,14 @@ impl Intervals {
                 .map(|family| (family.name.to_owned(), interval(60_000, family.rate_per_minute)))
                 .filter(|(name, interval)| *interval > 0 && !(rolled_back && name == "invitation"))
                 .collect(),
-            drain: 2 * super::schedule::TICK_MS,
+            admission_horizon_ms: 2 * super::schedule::TICK_MS,
         }
     }
 }
 
 /// Whether this bulk mail rightly waits, because a rate limit is set and other bulk mails are still queued or claimed.
 pub fn waits_for_others(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
-    sim.setting.rate_limit != Buckets::AsTheProfile
+    sim.plan.rate_limit != RateLimitPreset::AsTheProfile
         && ["pending", "retry"].contains(&row.status.as_str())
         && row.bulk
         && sim

@@ -2,8 +2,8 @@
 //!
 //! A wrong API key makes the Worker pause sending, so some new mails (*facts*) wait. The key is fixed, and an operator
 //! lifts the pause. The next probes, the calls that test whether the pause can end, may still fail. The oracle, the
-//! invariant checker, then verifies P4: every mail that met no fault itself is sent within seconds of the last fault.
-//! The cron job does not run meanwhile, because in production its next run may be a minute away.
+//! invariant checker, then verifies `PromptAfterPause`: every mail that met no fault itself is sent within seconds of
+//! the last fault. The cron job does not run meanwhile, because in production its next run may be a minute away.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -11,13 +11,13 @@ use std::rc::Rc;
 
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::faults::provider_name;
+use super::invariant::Invariant;
+use super::plan::{Fact, WorkerVersion};
 use super::ports::ms;
-use super::rate_limited::Buckets;
-use super::report::Invariant;
+use super::rate_limited::RateLimitPreset;
 use super::run::run_until;
-use super::setting::{Fact, Program};
 use super::sim::Sim;
 use super::{callers, pausing};
 
@@ -63,7 +63,7 @@ const INCONCLUSIVE_FAILURES: [ProbeFailure; 6] = [
 #[derive(Default)]
 pub struct Recovery {
     /// Set while any scenario measures latency. It disables slow round trips, which would be a further fault.
-    pub is_timed: Cell<bool>,
+    pub without_slow_round_trips: Cell<bool>,
     key_is_wrong: Cell<bool>,
     /// The failures for the next calls, in order.
     planned_failures: RefCell<VecDeque<ProbeFailure>>,
@@ -95,7 +95,7 @@ impl Recovery {
     /// Takes the next planned failure, and extends the deadline by the time that it costs.
     fn take_failure(&self, sim: &Sim, body: &str) -> Option<ProbeFailure> {
         let failure = self.planned_failures.borrow_mut().pop_front()?;
-        let timeout = sim.config(Program::Last).timing.provider_timeout;
+        let timeout = sim.config(WorkerVersion::Last).timing.provider_timeout;
         let (cost_ms, event) = match failure {
             ProbeFailure::Crash => (REDELIVERY_MS, "recovery: a prober died"),
             ProbeFailure::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
@@ -104,7 +104,7 @@ impl Recovery {
                 (cost_ms, "recovery: a probe had no result")
             }
         };
-        sim.oracle.report().event(event);
+        sim.oracle.report().count_situation(event);
         self.failed_bodies.borrow_mut().push(body.to_owned());
         self.deadline
             .set(self.deadline.get().max(sim.now() + cost_ms + SOON_MS));
@@ -115,30 +115,30 @@ impl Recovery {
 /// Runs the scenario in some runs, but never where extra rate limits or other delays would spoil the measurement.
 /// Returns whether it ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
-    let subject = Subject::RateLimits;
-    if !sim.choices.chance(subject, RECOVERY_PERMILLE)
-        || sim.setting.rate_limit != Buckets::default()
+    let stream = RandomStream::RateLimits;
+    if !sim.choices.chance(stream, RECOVERY_PERMILLE)
+        || sim.plan.rate_limit != RateLimitPreset::default()
         || has_other_delays(sim)
     {
         return false;
     }
     let scene = &sim.recovery;
     sim.note(|| "the key is wrong".to_owned());
-    scene.is_timed.set(true);
+    scene.without_slow_round_trips.set(true);
     scene.key_is_wrong.set(true);
     let facts = new_mails(sim);
-    run_until(sim, sim.now() + sim.choices.one(subject, &WRONG_KEY_MS));
+    run_until(sim, sim.now() + sim.choices.one(stream, &WRONG_KEY_MS));
 
     sim.note(|| "the key is mended".to_owned());
     scene.key_is_wrong.set(false);
-    for _ in 0..sim.choices.below(subject, 3) {
+    for _ in 0..sim.choices.below(stream, 3) {
         scene
             .planned_failures
             .borrow_mut()
-            .push_back(sim.choices.one(subject, &INCONCLUSIVE_FAILURES));
+            .push_back(sim.choices.one(stream, &INCONCLUSIVE_FAILURES));
     }
     // A refusal of the mail itself proves that the key works and ends the pause, so it must come last.
-    if sim.choices.chance(subject, 200) {
+    if sim.choices.chance(stream, 200) {
         scene
             .planned_failures
             .borrow_mut()
@@ -159,20 +159,21 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .iter()
         .filter(|fact| !failed_bodies.iter().any(|body| body.contains(&fact.to)))
     {
-        sim.oracle.check_sent(&fact.name, Invariant::P4, "after the last fault");
+        sim.oracle
+            .check_sent(&fact.name, Invariant::PromptAfterPause, "after the last fault");
     }
     scene.planned_failures.take();
-    scene.is_timed.set(false);
+    scene.without_slow_round_trips.set(false);
     true
 }
 
-/// Whether latency cannot be measured: a version uses another provider account, a pause is active or just over, or I1
-/// (nothing is lost) is already violated.
+/// Whether latency cannot be measured: a version uses another provider account, a pause is active or just over, or
+/// `NothingLost` is already violated.
 pub fn has_other_delays(sim: &Sim) -> bool {
     let pauses = sim.store.pauses();
-    sim.setting.programs.contains(&Program::OtherAccount)
+    sim.plan.versions.contains(&WorkerVersion::OtherAccount)
         || pauses.values().any(|pause| pause.until + SOON_MS > sim.now())
-        || sim.oracle.has_broken(Invariant::I1)
+        || sim.oracle.has_broken(Invariant::NothingLost)
 }
 
 fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {

@@ -4,7 +4,7 @@
 //! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
 //! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
 //!
-//! Throughout, the *oracle* checks invariants, which are listed in `report.rs`. The *relay* is the
+//! Throughout, the *oracle* checks invariants, which are listed in `invariant.rs`. The *relay* is the
 //! Worker's cron job, and a *tick* is one run of it. A *row* is a mail's row in `outbox`. Its `relay_at` is when the
 //! relay must next look at it, and is unset once the mail is finished.
 
@@ -17,9 +17,10 @@ use super::bystander;
 use super::callers;
 use super::campaign;
 use super::choices::{Choices, Tapes};
+use super::deduplication;
 use super::deploys;
 use super::full_messages;
-use super::ledger;
+use super::invariant::Invariant;
 use super::letterbox;
 use super::limits;
 use super::oracle::Violation;
@@ -27,14 +28,14 @@ use super::outage;
 use super::overdue;
 use super::pausing;
 use super::people;
+use super::plan::{HELD_FAMILY, RunPlan, WorkerVersion};
 use super::planted::Planted;
 use super::rate_limited;
 use super::recovery;
-use super::report::{Invariant, Report};
+use super::report::Report;
 use super::rush;
 use super::scenes;
 use super::schedule;
-use super::setting::{HELD_FAMILY, Program, Setting};
 use super::sim::Sim;
 use super::store::OutboxRow;
 use super::store::Store;
@@ -63,13 +64,13 @@ pub struct Outcome {
     pub tapes: Tapes,
 }
 
-/// Executes one run. `planted` is a bug that is inserted on purpose to test the simulation, or `NOTHING`.
+/// Executes one run. `planted` is a bug that is inserted on purpose to test the simulation, or `NO_BUG`.
 pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_trace: bool) -> Outcome {
     store.clear();
     // One run in ten instead follows its own script, which checks that problematic mail does not delay other mail.
-    let setting = bystander::setting(&choices).unwrap_or_else(|| Setting::draw(&choices));
-    let sim = Sim::new(choices, setting, Rc::clone(store), planted, keep_trace);
-    match &sim.setting.bystander {
+    let plan = bystander::draw_plan(&choices).unwrap_or_else(|| RunPlan::draw(&choices));
+    let sim = Sim::new(choices, plan, Rc::clone(store), planted, keep_trace);
+    match &sim.plan.bystander {
         Some(run) => bystander::play(&sim, run),
         None => play(&sim),
     }
@@ -81,7 +82,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
 fn play(sim: &Rc<Sim>) {
     // Each module schedules its actors for the fault phase, if this run uses its feature.
     callers::start(sim);
-    ledger::start(sim);
+    deduplication::start(sim);
     letterbox::start(sim);
     campaign::start(sim);
     rate_limited::start(sim);
@@ -94,7 +95,7 @@ fn play(sim: &Rc<Sim>) {
     deploys::start(sim);
     rush::start(sim);
     limits::start(sim);
-    let end = sim.now() + sim.setting.fault_phase_ms;
+    let end = sim.now() + sim.plan.fault_phase_ms;
     run_until(sim, end);
     run_until_finished(sim);
     if people::resolve_leftovers(sim) {
@@ -110,7 +111,7 @@ fn play(sim: &Rc<Sim>) {
         rush::play(sim);
         limits::bounces::play(sim);
     }
-    if sim.setting.after_retention {
+    if sim.plan.after_retention {
         after_retention(sim);
     }
     deploys::end(sim);
@@ -122,7 +123,8 @@ fn play(sim: &Rc<Sim>) {
 pub fn run_until(sim: &Rc<Sim>, end: i64) {
     while sim.kernel.next_at().is_some_and(|at| at <= end) {
         if exceeds_step_limit(sim) {
-            sim.oracle.report_violation(Invariant::I1, NEVER_ENDS.to_owned());
+            sim.oracle
+                .report_violation(Invariant::NothingLost, NEVER_ENDS.to_owned());
             break;
         }
         if is_bug_caught(sim) {
@@ -159,7 +161,7 @@ pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) ->
     sim.faults_are_over.set(true);
     sim.note(|| "all is quiet".to_owned());
     overdue::excuse_waiting_mails(sim);
-    if sim.setting.quiet_before_the_last {
+    if sim.plan.delays_last_deployment {
         // Keep the old versions for a while. Mails that they hold back unsent must not delay any others.
         for _ in 0..2 * overdue::LATE_TICKS_MAX {
             run_one_tick(sim);
@@ -177,7 +179,7 @@ fn tick_until_finished(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
         run_one_tick(sim);
         let rows = sim.oracle.rows();
         let unfinished = Vec::from_iter(rows.values().filter(|row| row.relay_at.is_some() && !is_stuck(row)));
-        let are_queues_idle = sim.main.is_idle() && sim.dead.is_idle();
+        let are_queues_idle = sim.send_queue.is_idle() && sim.dead_letter_queue.is_idle();
         if unfinished.is_empty() && are_queues_idle && letterbox::all_rows_processed(sim) {
             break;
         }
@@ -208,7 +210,7 @@ fn skip_to_next_due(sim: &Rc<Sim>, unfinished: &[&OutboxRow]) {
 /// Deploys the last version. If the run used two provider accounts, each keeps an instance, because a mail whose
 /// request was prepared for one account must be sent through it.
 fn deploy_last(sim: &Rc<Sim>) {
-    let has_two_accounts = sim.setting.programs.contains(&Program::OtherAccount);
+    let has_two_accounts = sim.plan.versions.contains(&WorkerVersion::OtherAccount);
     let mut instances = sim.instances.borrow_mut();
     if has_two_accounts && instances.len() == 1 {
         let one = instances[0];
@@ -216,11 +218,11 @@ fn deploy_last(sim: &Rc<Sim>) {
     }
     for (number, instance) in instances.iter_mut().enumerate() {
         // An unused task group, which makes this a new isolate.
-        instance.group += 500;
-        instance.program = if has_two_accounts && number % 2 == 1 {
-            Program::LastOtherAccount
+        instance.task_group += 500;
+        instance.version = if has_two_accounts && number % 2 == 1 {
+            WorkerVersion::LastOtherAccount
         } else {
-            Program::Last
+            WorkerVersion::Last
         };
     }
 }
@@ -229,12 +231,12 @@ fn deploy_last(sim: &Rc<Sim>) {
 /// twice.
 fn after_retention(sim: &Rc<Sim>) {
     run_until(sim, sim.now() + WEEK_AND_MORE_MS);
-    sim.oracle.report().event("a week later");
+    sim.oracle.report().count_situation("a week later");
     sim.note(|| "a week later".to_owned());
     run_one_tick(sim);
     for id in sim.oracle.rows().keys() {
         // No delay, and no earlier deliveries.
-        sim.main.put(sim, Envelope::for_mail(id).to_body(), 0, 0);
+        sim.send_queue.put(sim, Envelope::for_mail(id).to_body(), 0, 0);
     }
     callers::repeat_everything(sim);
     run_until(sim, sim.now() + 10 * schedule::TICK_MS);
@@ -246,7 +248,12 @@ pub fn finish(sim: &Rc<Sim>) -> Outcome {
     for (table, text) in sim.store.public_texts() {
         sim.oracle.check_no_personal_data(&table, &text);
     }
-    for body in sim.main.bodies().into_iter().chain(sim.dead.bodies()) {
+    for body in sim
+        .send_queue
+        .bodies()
+        .into_iter()
+        .chain(sim.dead_letter_queue.bodies())
+    {
         sim.oracle.check_no_personal_data("a message", &body);
     }
     sim.oracle.check_last_events(&sim.store);
@@ -257,8 +264,8 @@ pub fn finish(sim: &Rc<Sim>) -> Outcome {
     report.violations = violations.len() as u64;
     // For the coverage report: `arrows` are the state transitions seen, and a held mail makes this one.
     let held = report.arrows.keys().any(|arrow| arrow == "pending -> retry");
-    if held && sim.setting.facts.iter().any(|fact| fact.family == HELD_FAMILY) {
-        report.event("a held family was put aside");
+    if held && sim.plan.facts.iter().any(|fact| fact.family == HELD_FAMILY) {
+        report.count_situation("a held family was put aside");
     }
     Outcome {
         violations,

@@ -1,5 +1,5 @@
 //! Runs the simulation for a range of seeds on several threads. Results are reported in seed order, so the output does
-//! not depend on the number of threads. Each thread has a `Lane`, which executes runs in its own database.
+//! not depend on the number of threads. Each thread has a `RunExecutor`, which executes runs in its own database.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::time::Duration;
 
-use super::lane::{Broken, Lane, TraceText};
-use super::planted::{NOTHING, Planted};
+use super::executor::{Failure, RunExecutor, TraceText};
+use super::planted::{NO_BUG, Planted};
 use super::report::Report;
 
 /// How many seeds a thread takes at a time. Kept small, so that a request to stop takes effect soon.
@@ -21,16 +21,16 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A violation or panic, and the seed that produced it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct SeedFailure {
     pub seed: u64,
-    pub broken: Broken,
+    pub broken: Failure,
 }
 
 /// The results of consecutive seeds.
 pub struct Chunk {
     pub seeds: Range<u64>,
     pub report: Report,
-    pub found: Vec<Found>,
+    pub found: Vec<SeedFailure>,
 }
 
 /// The argument of the progress callback.
@@ -50,7 +50,7 @@ pub fn threads() -> usize {
 pub fn run(
     seeds: Range<u64>,
     threads: usize,
-    lane: impl Fn() -> Lane + Sync,
+    executor: impl Fn() -> RunExecutor + Sync,
     stop: &AtomicBool,
     mut on_update: impl FnMut(Update),
 ) {
@@ -58,12 +58,12 @@ pub fn run(
     let (send, receive) = sync_channel::<Chunk>(WAITING_MAX);
     std::thread::scope(|scope| {
         for _ in 0..threads.max(1) {
-            let (send, lane, next, end) = (send.clone(), &lane, &next, seeds.end);
+            let (send, executor, next, end) = (send.clone(), &executor, &next, seeds.end);
             scope.spawn(move || {
-                let mut lane = lane();
+                let mut executor = executor();
                 while !stop.load(Ordering::Relaxed) {
                     let from = next.fetch_add(CHUNK, Ordering::Relaxed);
-                    if from >= end || send.send(chunk(&mut lane, from..end.min(from + CHUNK))).is_err() {
+                    if from >= end || send.send(chunk(&mut executor, from..end.min(from + CHUNK))).is_err() {
                         return;
                     }
                 }
@@ -88,12 +88,12 @@ pub fn run(
     });
 }
 
-fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
+fn chunk(executor: &mut RunExecutor, seeds: Range<u64>) -> Chunk {
     let (mut report, mut found) = (Report::default(), Vec::new());
     for seed in seeds.clone() {
-        let ran = lane.run_seed(seed, TraceText::Discard);
+        let ran = executor.run_seed(seed, TraceText::Discard);
         report.add(&ran.report);
-        found.extend(ran.broken.into_iter().map(|broken| Found { seed, broken }));
+        found.extend(ran.broken.into_iter().map(|broken| SeedFailure { seed, broken }));
     }
     Chunk { seeds, report, found }
 }
@@ -134,7 +134,7 @@ pub fn check_threads() {
         run(
             5..22,
             threads,
-            || Lane::new(&super::shrink::self_check::PANICS),
+            || RunExecutor::new(&super::shrink::self_check::PANICS),
             &never,
             |update| {
                 if let Update::Done(chunk) = update {
@@ -159,14 +159,14 @@ pub fn check_stop() {
     // A deliberate bug that makes each run panic early, which keeps this test fast.
     static ENDS_AT_ONCE: Planted = Planted {
         config: |_| panic!("planted panic"),
-        ..NOTHING
+        ..NO_BUG
     };
     let stop = AtomicBool::new(false);
     let mut next_seed = 0;
     run(
         0..1_000_000,
         2,
-        || Lane::new(&ENDS_AT_ONCE),
+        || RunExecutor::new(&ENDS_AT_ONCE),
         &stop,
         |update| {
             if let Update::Done(chunk) = update {

@@ -9,12 +9,12 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::endpoints::{Responded, SimRequest, request_instance};
-use super::group_commit::SUBJECT;
+use super::group_commit::STREAM;
+use super::invariant::Invariant::{GroupMembersIndependent, NoFalseFailure, OneMailPerFact};
 use super::oracle::Role;
+use super::plan::{Fact, PLAIN_FAMILY, WorkerVersion};
 use super::provider_events::send_provider_events;
-use super::report::Invariant::{G1, I2, I3};
 use super::run::run_until_finished;
-use super::setting::{Fact, PLAIN_FAMILY, Program};
 use super::sim::{Instance, Sim};
 use super::{recovery, scenes};
 
@@ -60,13 +60,13 @@ const SUBMISSIONS: [&[Data]; 4] = [
 
 /// Runs with deployments get no rushes, because their tokens and families differ.
 fn has_rushes(sim: &Sim) -> bool {
-    sim.sharing.is_on() && !sim.setting.deploys.is_on()
+    sim.sharing.is_on() && !sim.plan.deploys.is_on()
 }
 
 /// Schedules the first rush for a random time in the next 20 s, and returns at once.
 pub fn start(sim: &Rc<Sim>) {
     if has_rushes(sim) {
-        let (world, at) = (Rc::clone(sim), sim.choices.below(SUBJECT, 20_000));
+        let (world, at) = (Rc::clone(sim), sim.choices.below(STREAM, 20_000));
         sim.kernel.spawn(async move {
             world.kernel.sleep(at.into()).await;
             rush(world, Phase::WithFaults).await;
@@ -78,10 +78,10 @@ pub fn start(sim: &Rc<Sim>) {
 pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::has_other_delays(sim) {
         // Disable slow round trips, because response times are checked.
-        sim.recovery.is_timed.set(true);
+        sim.recovery.without_slow_round_trips.set(true);
         sim.kernel.spawn(rush(Rc::clone(sim), Phase::FaultFree));
         scenes::wait(sim, 2 * EVENTS_AFTER_MS_MAX);
-        sim.recovery.is_timed.set(false);
+        sim.recovery.without_slow_round_trips.set(false);
         run_until_finished(sim);
     }
 }
@@ -105,7 +105,7 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
     let choices = &sim.choices;
     let instance = sim.instances.borrow()[0];
     let mut facts = Vec::new();
-    let crash_permille = choices.one(SUBJECT, &[0, 200, 500]);
+    let crash_permille = choices.one(STREAM, &[0, 200, 500]);
     // The first two facts use Resend's API, with these idempotency keys.
     let (first_number, keys) = match phase {
         Phase::WithFaults => (FACTS_FROM, ["rush 1", "rush 2"]),
@@ -118,8 +118,8 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
             fact.family = "emails";
         }
         sim.oracle
-            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
-        let submissions = choices.one(SUBJECT, &SUBMISSIONS);
+            .record_fact(&fact.name, fact.expected_mail(sim.config(WorkerVersion::First)));
+        let submissions = choices.one(STREAM, &SUBMISSIONS);
         for &data in submissions {
             sim.oracle
                 .record_submission(&fact.name, matches!(data, Data::Conflicting));
@@ -129,20 +129,20 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
                 data,
                 is_sole_request: submissions.len() == 1,
                 crashes_in: choices
-                    .chance(SUBJECT, crash_permille)
-                    .then(|| 1 + choices.below(SUBJECT, AWAITS)),
+                    .chance(STREAM, crash_permille)
+                    .then(|| 1 + choices.below(STREAM, AWAITS)),
                 phase,
             };
             sim.kernel.spawn(caller.call(Rc::clone(&sim), instance));
         }
         facts.push(fact);
     }
-    sim.kernel.sleep(choices.one(SUBJECT, &EVENTS_AFTER_MS)).await;
+    sim.kernel.sleep(choices.one(STREAM, &EVENTS_AFTER_MS)).await;
     // Each mail gets two events: `delivered`, and a random other one.
     let event_types = || {
         [
             "delivered",
-            choices.one(SUBJECT, &["delivery_delayed", "bounced", "complained"]),
+            choices.one(STREAM, &["delivery_delayed", "bounced", "complained"]),
         ]
     };
     facts
@@ -152,10 +152,10 @@ async fn rush(sim: Rc<Sim>, phase: Phase) {
 
 impl Caller {
     async fn call(self, sim: Rc<Sim>, instance: Instance) {
-        sim.kernel.sleep(sim.choices.below(SUBJECT, WITHIN_MS).into()).await;
+        sim.kernel.sleep(sim.choices.below(STREAM, WITHIN_MS).into()).await;
         let intent = match self.data {
             Data::Original => &self.fact.intent,
-            Data::Conflicting => &self.fact.other,
+            Data::Conflicting => &self.fact.conflicting_intent,
         };
         let (path, body) = match self.key {
             None => ("/v1/intents", json!({ "intents": [intent] })),
@@ -180,7 +180,7 @@ impl Caller {
         self.check_response(&sim, responded, asked_at);
     }
 
-    /// Checks that the response is prompt and the request's own, and reports no false conflict (I2) and no false failure (I3).
+    /// Checks that the response is prompt and the request's own, and reports no false conflict and no false failure.
     fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
         // Status 0 stands for no response.
@@ -194,30 +194,38 @@ impl Caller {
                     .unwrap_or_default();
                 oracle.check_returned_id(name, id, asked_at, sim.now());
                 if row.is_none_or(|row| row.id != id) {
-                    oracle.report_violation(G1, format!("{name} was accepted as {id}, which is not its mail"));
+                    oracle.report_violation(
+                        GroupMembersIndependent,
+                        format!("{name} was accepted as {id}, which is not its mail"),
+                    );
                 }
             }
-            409 if !is_contested => oracle.report_violation(I2, format!("{name} was refused for another's conflict")),
+            409 if !is_contested => {
+                oracle.report_violation(OneMailPerFact, format!("{name} was refused for another's conflict"))
+            }
             // These two errors promise that nothing was recorded, and no other request can have recorded this fact.
             _ if self.is_sole_request
                 && row.is_some()
                 && (body["code"] == "database_busy" || body["code"] == "database_refused") =>
             {
                 oracle.report_violation(
-                    I3,
+                    NoFalseFailure,
                     format!("{name} is recorded, and its caller was told that it is not"),
                 );
             }
             _ => {}
         }
         if self.phase == Phase::FaultFree && self.crashes_in.is_none() && !is_contested {
-            oracle.report().checked(G1);
+            oracle.report().checked(GroupMembersIndependent);
             let ms = sim.now() - asked_at;
             if !(200..300).contains(&status) || ms > RESPONSE_MS {
-                oracle.report_violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
+                oracle.report_violation(
+                    GroupMembersIndependent,
+                    format!("{name} did nothing wrong, and got {status} after {ms} ms"),
+                );
             } else if ms > 1_000 {
                 // Without faults, such a delay shows that the request waited for a crashed leader.
-                oracle.report().event("group: a caller outlived its leader");
+                oracle.report().count_situation("group: a caller outlived its leader");
             }
         }
     }

@@ -3,9 +3,9 @@
 //!
 //! Each scenario submits new mails (*facts*), and has the oracle, the invariant checker, verify one of these:
 //!
-//! - P5: An urgent mail is sent at once despite a backlog, and a flood of urgent mails does not starve others.
-//! - P6: If one mail of a shared (batched) provider call is refused, canceled or suppressed, the others are sent.
-//! - I2: Operators who race to resend a dead letter cause no second mail.
+//! - An urgent mail is sent at once despite a backlog, and a flood of urgent mails does not starve others.
+//! - If one mail of a shared (batched) provider call is refused, canceled or suppressed, the others are sent.
+//! - Operators who race to resend a dead letter cause no second mail.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,13 +13,13 @@ use std::rc::Rc;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 
 use super::faults::provider_name;
+use super::invariant::Invariant;
 use super::people::{STOPS, Stop};
-use super::rate_limited::Buckets;
-use super::report::Invariant;
+use super::plan::{Fact, PLAIN_FAMILY, Profile, WorkerVersion};
+use super::rate_limited::RateLimitPreset;
 use super::run::{run_until, run_until_finished};
-use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
 use super::sim::Sim;
-use super::urgent::{SUBJECT, Urgency};
+use super::urgent::{STREAM, Urgency};
 use super::{callers, people, recovery};
 
 /// The time allowed until an urgent mail is accepted, in ms: four round trips of up to 60 ms, doubled in case a queue
@@ -66,34 +66,39 @@ impl Scenes {
 
 /// Runs one random scenario among those whose invariant applies under the run's settings.
 pub fn play(sim: &Rc<Sim>) {
-    if sim.setting.urgency == Urgency::None || recovery::has_other_delays(sim) {
+    if sim.plan.urgency == Urgency::None || recovery::has_other_delays(sim) {
         return;
     }
     // Disable slow round trips, because the scenarios check deadlines.
-    sim.recovery.is_timed.set(true);
+    sim.recovery.without_slow_round_trips.set(true);
     play_timed_scenario(sim);
-    sim.recovery.is_timed.set(false);
+    sim.recovery.without_slow_round_trips.set(false);
     run_until_finished(sim);
-    if sim.choices.chance(SUBJECT, 300) {
+    if sim.choices.chance(STREAM, 300) {
         race_for_dead_letter(sim);
     }
 }
 
 /// Plays the backlog or the flood one time in four each, if the settings allow it, and otherwise the batch.
 fn play_timed_scenario(sim: &Rc<Sim>) {
-    let setting = &sim.setting;
+    let plan = &sim.plan;
     // These profiles allow too few subrequests to send a mail right after the response.
-    let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
+    let sends_at_once = ![Profile::Short, Profile::NoIdempotencyKeys].contains(&plan.profile);
     // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
-    let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
+    let has_a_slot = ![
+        RateLimitPreset::Provider,
+        RateLimitPreset::Family,
+        RateLimitPreset::Each,
+    ]
+    .contains(&plan.rate_limit);
     // Even a pause that has run out makes all mails wait for one trial call.
     let has_no_pause = sim.store.pauses().is_empty();
     let allows_backlog = has_no_pause && sends_at_once && has_a_slot;
-    let allows_flood = has_no_pause && setting.rate_limit == Buckets::Tight;
+    let allows_flood = has_no_pause && plan.rate_limit == RateLimitPreset::Tight;
     // With a fallback, a paused provider's mails would not share a call, and the arranged fault could hit a call that
     // is never retried.
-    let allows_batch = has_no_pause || !setting.fallback.is_set_in(Program::Last);
-    let drawn = sim.choices.below(SUBJECT, 4);
+    let allows_batch = has_no_pause || !plan.fallback.is_set_in(WorkerVersion::Last);
+    let drawn = sim.choices.below(STREAM, 4);
     if drawn == 0 && allows_backlog {
         check_urgent_passes_backlog(sim);
     } else if drawn == 1 && allows_flood {
@@ -116,9 +121,9 @@ fn race_for_dead_letter(sim: &Rc<Sim>) {
     // `lone_deaths` counts the consumers that crashed while handling only this mail. A high count makes it a dead
     // letter. Only an unfinished mail has a `relay_at`.
     let fake_crashes = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
-    sim.operator(fake_crashes, vec![row.id.clone().into()]);
+    sim.run_sql_directly(fake_crashes, vec![row.id.clone().into()]);
     run_until_finished(sim);
-    let draw_delay = || sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
+    let draw_delay = || sim.choices.one(STREAM, &OPERATORS_AFTER_MS);
     let request_copy = |id: String| sim.spawn_after(draw_delay(), async move |sim| people::send_again(&sim, &id).await);
     request_copy(row.id.clone());
     sim.spawn_after(draw_delay(), async |sim| people::retry_dead(&sim).await);
@@ -150,13 +155,14 @@ fn check_urgent_passes_backlog(sim: &Rc<Sim>) {
 
 /// Submits the urgent mail `number` in one request with the `ordinary` mails.
 fn check_sent_at_once(sim: &Rc<Sim>, number: u32, ordinary: Vec<Fact>) {
-    let urgent = Fact::new(number, sim.setting.urgency.main_urgent_family());
+    let urgent = Fact::new(number, sim.plan.urgency.main_urgent_family());
     callers::submit_new(sim, &[vec![urgent.clone()], ordinary].concat());
     wait(sim, AT_ONCE_MS);
-    sim.oracle.check_sent(&urgent.name, Invariant::P5, "and is urgent");
+    sim.oracle
+        .check_sent(&urgent.name, Invariant::UrgentPromptAndFair, "and is urgent");
     // For the coverage report: some mail is still unfinished (has a `relay_at`), so there was a backlog.
     if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
-        sim.oracle.report().event("urgent: went past a backlog");
+        sim.oracle.report().count_situation("urgent: went past a backlog");
     }
     wait(sim, URGENT_APART_MS);
 }
@@ -167,14 +173,14 @@ fn check_flood_starves_nobody(sim: &Rc<Sim>) {
     // The second in which the ordinary mails arrive. The flood continues until their deadline.
     let arrival_second = sim
         .choices
-        .below(SUBJECT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
+        .below(STREAM, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
     let mut others = Vec::new();
     for second in 0..arrival_second + THROUGH_A_FLOOD_MS as u32 / 1_000 {
         let from = 1_200 + second * FLOOD_MAILS_A_SECOND;
         submit(
             sim,
             from..from + FLOOD_MAILS_A_SECOND,
-            sim.setting.urgency.main_urgent_family(),
+            sim.plan.urgency.main_urgent_family(),
         );
         if second == arrival_second {
             others = submit(sim, 1_000..1_002, PLAIN_FAMILY);
@@ -182,23 +188,23 @@ fn check_flood_starves_nobody(sim: &Rc<Sim>) {
         wait(sim, 1_000);
     }
     for fact in others {
-        sim.oracle.check_sent(&fact.name, Invariant::P5, "behind urgent mails");
+        sim.oracle
+            .check_sent(&fact.name, Invariant::UrgentPromptAndFair, "behind urgent mails");
     }
     if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
-        sim.oracle.report().event("urgent: others got through a flood");
+        sim.oracle
+            .report()
+            .count_situation("urgent: others got through a flood");
     }
 }
 
 /// Submits four mails for one batched call, and checks that three are sent whatever happens to the fourth.
 fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
-    let stop = sim
-        .choices
-        .chance(SUBJECT, 750)
-        .then(|| sim.choices.one(SUBJECT, &STOPS));
+    let stop = sim.choices.chance(STREAM, 750).then(|| sim.choices.one(STREAM, &STOPS));
     let first_fault = draw_first_fault(sim);
-    let mut others = submit(sim, 1_000..1_004, sim.setting.urgency.main_batched_family());
-    let target = others.remove(sim.choices.below(SUBJECT, 4) as usize);
+    let mut others = submit(sim, 1_000..1_004, sim.plan.urgency.main_batched_family());
+    let target = others.remove(sim.choices.below(STREAM, 4) as usize);
     match stop {
         Some(stop) => check_stopped_member(sim, &target, &others, first_fault, stop),
         None => check_refused_member(sim, &target, &others, first_fault),
@@ -209,12 +215,12 @@ fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
 fn draw_first_fault(sim: &Sim) -> FaultKind {
     // A call that may have been accepted is retried only while the provider remembers its idempotency key. In the other
     // profiles it has no keys, or may forget one while the rate limit delays the retry.
-    let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
+    let keeps_keys = [Profile::Resend, Profile::Short, Profile::RateLimited].contains(&sim.plan.profile);
     let mut faults = vec![FaultKind::RateLimit];
     if keeps_keys {
         faults.extend([FaultKind::AcceptThenDrop, FaultKind::InternalError]);
     }
-    sim.choices.one(SUBJECT, &faults)
+    sim.choices.one(STREAM, &faults)
 }
 
 /// The first call fails, and `target` is canceled, suppressed or unsubscribed before the retry.
@@ -231,11 +237,11 @@ fn check_stopped_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fau
     }
     if first_fault == FaultKind::RateLimit {
         // A throttled call was certainly not accepted, so the mail can still be removed.
-        sim.oracle.report().event("shared: one was stopped");
+        sim.oracle.report().count_situation("shared: one was stopped");
         sim.oracle.check_final_state(&target.name, &["canceled", "suppressed"]);
     } else {
         // The batch may have been accepted, and must be repeated unchanged.
-        sim.oracle.report().event("shared: too late to stop one");
+        sim.oracle.report().count_situation("shared: too late to stop one");
         sim.oracle.check_final_state(&target.name, &["sent"]);
     }
 }
@@ -257,7 +263,7 @@ fn check_refused_member(sim: &Rc<Sim>, target: &Fact, others: &[Fact], first_fau
     } else {
         ("failed", "shared: one mail was refused")
     };
-    sim.oracle.report().event(situation);
+    sim.oracle.report().count_situation(situation);
     sim.oracle.check_final_state(&target.name, &[expected_state]);
 }
 

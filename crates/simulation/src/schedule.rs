@@ -6,12 +6,12 @@ use std::rc::Rc;
 use sealpost::pipeline::relay::tick;
 
 use super::apps;
-use super::choices::Subject;
+use super::choices::RandomStream;
 use super::faults::{CLOCK_SKEW, INSTANCE_CRASH, INVOCATION_CRASH, MIXED_VERSIONS, OVERLAPPING_TICKS, SKIPPED_TICK};
 use super::kernel::TaskId;
 use super::oracle::Role;
+use super::plan::HELD_FAMILY;
 use super::ports::Worker;
-use super::setting::HELD_FAMILY;
 use super::sim::Sim;
 
 /// The interval of the cron trigger.
@@ -26,44 +26,45 @@ pub fn start(sim: &Rc<Sim>) {
     sim.kernel.spawn(async move {
         while !world.faults_are_over.get() {
             // A long run sees fewer ticks: most would find nothing.
-            let sparse = world.setting.fault_phase_ms > SPARSE_FROM_MS;
+            let sparse = world.plan.fault_phase_ms > SPARSE_FROM_MS;
             world.kernel.sleep(if sparse { 10 * TICK_MS } else { TICK_MS }).await;
-            let Some(mix) = world.active_faults() else { return };
-            if world.choices.chance(Subject::Schedule, mix.skip_permille) {
+            let Some(faults) = world.active_faults() else { return };
+            if world.choices.chance(RandomStream::Schedule, faults.skip_permille) {
                 world.count_fault(SKIPPED_TICK);
                 continue;
             }
             start_tick(&world);
-            if world.choices.chance(Subject::Schedule, mix.overlap_permille) {
+            if world.choices.chance(RandomStream::Schedule, faults.overlap_permille) {
                 world.count_fault(OVERLAPPING_TICKS);
                 start_tick(&world);
             }
         }
     });
-    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
-    for _ in 0..sim.setting.mix.instance_crashes {
-        let at = i64::from(sim.choices.below(Subject::Crashes, fault_phase_ms));
+    let fault_phase_ms = u32::try_from(sim.plan.fault_phase_ms).expect("hours");
+    for _ in 0..sim.plan.faults.instance_crashes {
+        let at = i64::from(sim.choices.below(RandomStream::Crashes, fault_phase_ms));
         sim.spawn_after(at, async move |world| {
             restart(&world);
         });
     }
-    for _ in 0..sim.setting.suppressions {
-        let at = i64::from(sim.choices.below(Subject::Operators, fault_phase_ms));
+    for _ in 0..sim.plan.suppressions {
+        let at = i64::from(sim.choices.below(RandomStream::Operators, fault_phase_ms));
         // Suppress the recipient of a random fact (a business event for which an app requests a mail).
-        let which = sim
-            .choices
-            .below(Subject::Operators, u32::try_from(sim.setting.facts.len()).expect("few"));
+        let which = sim.choices.below(
+            RandomStream::Operators,
+            u32::try_from(sim.plan.facts.len()).expect("few"),
+        );
         sim.spawn_after(at, async move |world| {
-            world.suppress(&world.setting.facts[which as usize].to);
+            world.suppress(&world.plan.facts[which as usize].to);
         });
     }
-    for _ in 0..sim.setting.pauses {
-        let at = i64::from(sim.choices.below(Subject::Operators, fault_phase_ms));
+    for _ in 0..sim.plan.pauses {
+        let at = i64::from(sim.choices.below(RandomStream::Operators, fault_phase_ms));
         // Pause all mail (`*`) or one mail type.
         let scope = sim
             .choices
-            .one(Subject::Operators, &["*", "notice", "invitation", HELD_FAMILY]);
-        let lasts = sim.choices.one(Subject::Operators, &[60_000, 600_000, 3_600_000]);
+            .one(RandomStream::Operators, &["*", "notice", "invitation", HELD_FAMILY]);
+        let lasts = sim.choices.one(RandomStream::Operators, &[60_000, 600_000, 3_600_000]);
         sim.spawn_after(at, async move |world| {
             world.pause(scope, lasts);
         });
@@ -76,7 +77,7 @@ fn count_versions(sim: &Rc<Sim>) {
     let instances = sim.instances.borrow();
     if instances
         .iter()
-        .any(|instance| instance.program != instances[0].program)
+        .any(|instance| instance.version != instances[0].version)
     {
         sim.count_fault(MIXED_VERSIONS);
     }
@@ -90,16 +91,16 @@ pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Relay, instance);
     let invocation = worker.who.invocation;
-    sim.note(|| format!("the schedule fires #{invocation} ({})", instance.program.name()));
+    sim.note(|| format!("the schedule fires #{invocation} ({})", instance.version.name()));
     // The await, from the first to the tenth, at which the tick crashes, if it does.
-    let crashes_in = sim.draw_crash(Subject::Crashes, 10);
+    let crashes_in = sim.draw_crash(RandomStream::Crashes, 10);
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);
         world.note(|| format!("#{invocation} dies"));
     });
     sim.kernel
-        .spawn_crashable(instance.group, crashes_in, Some(on_crash), async move {
+        .spawn_crashable(instance.task_group, crashes_in, Some(on_crash), async move {
             let config = worker.config();
             tick(&worker, &worker.broker(), &config).await;
             apps::start_webhook(&worker.sim);
@@ -112,21 +113,21 @@ fn restart(sim: &Rc<Sim>) {
         return;
     }
     let (at, instance) = sim.any_instance();
-    let program = sim.choices.one(Subject::Crashes, &sim.setting.programs);
+    let version = sim.choices.one(RandomStream::Crashes, &sim.plan.versions);
     sim.count_fault(INSTANCE_CRASH);
     sim.note(|| {
         format!(
             "instance {at} dies ({}) and comes back ({})",
-            instance.program.name(),
-            program.name()
+            instance.version.name(),
+            version.name()
         )
     });
-    sim.kernel.kill_group(instance.group);
+    sim.kernel.kill_group(instance.task_group);
     {
         let mut instances = sim.instances.borrow_mut();
         // An unused task group, which makes this a new isolate.
-        instances[at].group += 1_000;
-        instances[at].program = program;
+        instances[at].task_group += 1_000;
+        instances[at].version = version;
     }
     count_versions(sim);
 }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::faults::{DatabaseFault, QueueFault};
-use super::oracle::{Role, Who};
+use super::oracle::{Invocation, Role};
 use super::sim::Sim;
 
 /// The kind of a step.
@@ -79,7 +79,7 @@ impl Injection {
 
 /// Selects a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum StepSelector {
     /// The n-th of all, from 0.
     Nth(usize),
     /// The n-th of its kind, from 0.
@@ -88,7 +88,7 @@ pub enum Step {
 
 /// A step that was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Taken {
+pub struct TakenStep {
     pub invocation: u64,
     pub role: Role,
     pub io: Io,
@@ -97,18 +97,18 @@ pub struct Taken {
 /// The plan of a run, and the steps taken since it was armed.
 #[derive(Default)]
 pub struct Script {
-    plan: RefCell<Vec<(Step, Injection)>>,
-    taken: RefCell<Vec<Taken>>,
+    plan: RefCell<Vec<(StepSelector, Injection)>>,
+    taken: RefCell<Vec<TakenStep>>,
     injected_count: Cell<usize>,
     /// The invocation that `DatabaseOutage` has cut off from the database.
     cut_off: Cell<Option<u64>>,
     /// Skips the await for each response, for searches in which only the order of effects matters.
-    pub coarse: Cell<bool>,
+    pub skips_response_delays: Cell<bool>,
 }
 
 impl Script {
     /// Sets the faults to inject, and restarts the numbering of steps.
-    pub fn arm(&self, plan: Vec<(Step, Injection)>) {
+    pub fn arm(&self, plan: Vec<(StepSelector, Injection)>) {
         self.plan.replace(plan);
         self.taken.borrow_mut().clear();
         self.injected_count.set(0);
@@ -116,7 +116,7 @@ impl Script {
     }
 
     /// The steps taken since the script was armed.
-    pub fn taken(&self) -> Vec<Taken> {
+    pub fn taken(&self) -> Vec<TakenStep> {
         self.taken.borrow().clone()
     }
 
@@ -126,19 +126,19 @@ impl Script {
     }
 
     /// Records the start of a step, and returns the fault that is planned for it.
-    pub fn next(&self, who: Who, io: Io) -> Scripted {
+    pub fn next(&self, who: Invocation, io: Io) -> Scripted {
         let mut taken = self.taken.borrow_mut();
         let of_its_kind = taken.iter().filter(|step| step.io == io).count();
         let all = taken.len();
-        taken.push(Taken {
+        taken.push(TakenStep {
             invocation: who.invocation,
             role: who.role,
             io,
         });
         let planned = self.plan.borrow().iter().find_map(|(step, injection)| {
             let matches = match *step {
-                Step::Nth(number) => number == all,
-                Step::NthOf(kind, number) => kind == io && number == of_its_kind,
+                StepSelector::Nth(number) => number == all,
+                StepSelector::NthOf(kind, number) => kind == io && number == of_its_kind,
             };
             matches.then_some(*injection)
         });

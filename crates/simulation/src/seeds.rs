@@ -2,17 +2,17 @@
 //! summary.
 //!
 //! On request it *shrinks* a failing run, by simplifying its tapes (its recorded random decisions), and saves the
-//! result as a *find*, a regression test in `finds/`. A *lane* executes runs on one thread.
+//! result as a *find*, a regression test in `finds/`. An *executor* runs seeds on one thread.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::command::SeedArgs;
-use super::finds::{self, Find};
-use super::lane::{Kind, Ran, TraceText};
+use super::executor::{FailureKind, Ran, TraceText};
+use super::finds::{self, SavedRun};
 use super::progress::Progress;
 use super::report::Report;
-use super::runner::{self, Found, Update};
+use super::runner::{self, SeedFailure, Update};
 use super::shrink::{self, Shrunk, shrink};
 use super::stop;
 
@@ -27,7 +27,7 @@ const ALL_INVARIANTS_SEEDS: u64 = 100;
 /// The combined results of all seeds.
 struct Total {
     report: Report,
-    found: Vec<Found>,
+    found: Vec<SeedFailure>,
     interrupted: bool,
 }
 
@@ -87,7 +87,7 @@ fn run_range(args: &SeedArgs) -> Total {
     runner::run(
         args.from..args.from.saturating_add(args.seeds),
         args.threads,
-        || args.lane(),
+        || args.executor(),
         &ended,
         |update| {
             let late = args.minutes.is_some_and(|minutes| progress.took(minutes));
@@ -116,7 +116,7 @@ fn run_range(args: &SeedArgs) -> Total {
 }
 
 /// Prints and keeps each kind of failure once for each seed.
-fn report_new_failures(failures: Vec<Found>, reported: &mut Vec<Found>) {
+fn report_new_failures(failures: Vec<SeedFailure>, reported: &mut Vec<SeedFailure>) {
     for failure in failures {
         // Seeds arrive in order, so this seed's failures are at the end.
         let mut of_same_seed = reported.iter().rev().take_while(|earlier| earlier.seed == failure.seed);
@@ -128,7 +128,7 @@ fn report_new_failures(failures: Vec<Found>, reported: &mut Vec<Found>) {
     }
 }
 
-fn print_failure(found: &Found) {
+fn print_failure(found: &SeedFailure) {
     let kind = found.broken.kind;
     println!(
         "seed {} breaks {} ({}): {}",
@@ -158,18 +158,18 @@ fn print_coverage(total: &Total) {
 }
 
 fn shrink_first_of_each_kind(total: &Total, args: &SeedArgs) {
-    let mut shrunk: Vec<Kind> = Vec::new();
+    let mut shrunk: Vec<FailureKind> = Vec::new();
     for found in &total.found {
         if shrunk.len() < SHRUNK_MAX && !shrunk.contains(&found.broken.kind) && !total.interrupted {
             shrunk.push(found.broken.kind);
-            let mut lane = args.lane();
+            let mut executor = args.executor();
             // Run the seed again, without keeping its trace, to get its tapes.
-            let ran = lane.run_seed(found.seed, TraceText::Discard);
+            let ran = executor.run_seed(found.seed, TraceText::Discard);
             print_shrunk(
                 found.seed,
                 args,
                 &ran,
-                shrink(&mut lane, &ran.tapes, found.broken.kind, shrink::RUNS_MAX).as_ref(),
+                shrink(&mut executor, &ran.tapes, found.broken.kind, shrink::RUNS_MAX).as_ref(),
             );
         }
     }
@@ -177,17 +177,17 @@ fn shrink_first_of_each_kind(total: &Total, args: &SeedArgs) {
 
 /// Runs a single seed, and handles `--trace`, `--shrink` and `--keep`.
 fn run_one_seed(seed: u64, args: &SeedArgs) -> Result<Total, String> {
-    let mut lane = args.lane();
-    let ran = lane.run_seed(seed, TraceText::Keep);
+    let mut executor = args.executor();
+    let ran = executor.run_seed(seed, TraceText::Keep);
     if args.trace {
         for line in &ran.trace {
             println!("{line}");
         }
     }
-    let found: Vec<Found> = ran
+    let found: Vec<SeedFailure> = ran
         .broken
         .iter()
-        .map(|broken| Found {
+        .map(|broken| SeedFailure {
             seed,
             broken: broken.clone(),
         })
@@ -195,11 +195,11 @@ fn run_one_seed(seed: u64, args: &SeedArgs) -> Result<Total, String> {
     found.iter().for_each(print_failure);
     if args.shrink || args.keep.is_some() {
         let first = ran.broken.first().ok_or(format!("seed {seed} breaks nothing"))?;
-        let shrunk = shrink(&mut lane, &ran.tapes, first.kind, shrink::RUNS_MAX);
+        let shrunk = shrink(&mut executor, &ran.tapes, first.kind, shrink::RUNS_MAX);
         let shrunk = shrunk.ok_or(format!("seed {seed} breaks nothing when it runs from its tapes"))?;
         print_shrunk(seed, args, &ran, Some(&shrunk));
         if let Some(name) = &args.keep {
-            let find = Find {
+            let find = SavedRun {
                 broke: first.kind,
                 why: args.why.clone(),
                 fixed_by: args.fixed_by.clone(),

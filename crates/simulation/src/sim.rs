@@ -8,18 +8,19 @@ use std::rc::Rc;
 use sealpost::config::Config;
 use sealpost_in_memory::files::Objects;
 use sealpost_provider_model::model::Model;
-use sealpost_testkit::{mix, provider};
+use sealpost_testkit::{provider, scramble};
 
 use super::apps::Apps;
-use super::choices::{Choices, Subject};
-use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
-use super::faults::{Mix, POISON_MAIL, QueueFault};
+use super::choices::{Choices, RandomStream};
+use super::deploys::{CHANGED_FAMILIES, Deployment, EarlierResponses};
+use super::faults::{EnabledFaults, POISON_MAIL, QueueFault};
 use super::full_messages::AllowList;
 use super::group_commit::Sharing;
 use super::kernel::Kernel;
-use super::oracle::{self, Oracle, Role, Who};
+use super::oracle::{self, Invocation, Oracle, Role};
 use super::overdue::Excuses;
 use super::people::People;
+use super::plan::{RunPlan, WorkerVersion, hash_of};
 use super::planted::Planted;
 use super::ports::ms;
 use super::provider_events::Webhooks;
@@ -27,7 +28,6 @@ use super::queue::Queue;
 use super::recovery::Recovery;
 use super::scenes::Scenes;
 use super::script::Script;
-use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
 use super::trace::Trace;
 
@@ -39,9 +39,9 @@ const FOR_APPS_FROM: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug)]
 pub struct Instance {
     /// The kernel's task group for the instance's invocations. It changes with each restart.
-    pub group: u64,
+    pub task_group: u64,
     /// The version of the Worker.
-    pub program: Program,
+    pub version: WorkerVersion,
     /// The offset of the instance's clock, in ms.
     pub skew: i64,
 }
@@ -53,10 +53,10 @@ pub struct Sim {
     pub choices: Choices,
     pub store: Rc<Store>,
     /// The plan of the run: its mails, Worker versions and enabled faults.
-    pub setting: Setting,
+    pub plan: RunPlan,
     pub oracle: Oracle,
     pub trace: Trace,
-    /// The bug that is inserted on purpose to test the simulation, or `NOTHING`.
+    /// The bug that is inserted on purpose to test the simulation, or `NO_BUG`.
     pub planted: &'static Planted,
     /// Faults that are planned for specific IO steps.
     pub script: Script,
@@ -75,8 +75,8 @@ pub struct Sim {
     pub people: People,
     /// The apps that receive events about their mails.
     pub apps: Apps,
-    pub main: Queue,
-    pub dead: Queue,
+    pub send_queue: Queue,
+    pub dead_letter_queue: Queue,
     pub instances: RefCell<Vec<Instance>>,
     /// When each mail last had a valid reason to wait.
     pub excuses: Excuses,
@@ -89,7 +89,7 @@ pub struct Sim {
     /// The state of the scenarios in `scenes.rs`.
     pub scenes: Scenes,
     /// Earlier responses, for comparison when a request is repeated after a deployment.
-    pub seen: Seen,
+    pub earlier_responses: EarlierResponses,
     // The counters behind `fresh_invocation` and `fresh_randomness`.
     invocations: Cell<u64>,
     invocations_for_apps: Cell<u64>,
@@ -99,42 +99,42 @@ pub struct Sim {
 impl Sim {
     pub fn new(
         choices: Choices,
-        setting: Setting,
+        plan: RunPlan,
         store: Rc<Store>,
         planted: &'static Planted,
         keep_trace: bool,
     ) -> Rc<Self> {
         // Randomly add events for apps, deployments and sending limits. A bystander run, which checks that protective
         // limits spare legitimate mails, follows its own script instead.
-        let (setting, apps) = if setting.bystander.is_some() {
-            (setting, Apps::default())
+        let (plan, apps) = if plan.bystander.is_some() {
+            (plan, Apps::default())
         } else {
             let apps = Apps::draw(&choices);
-            let setting = setting.perhaps_deploying(&choices, apps.is_on);
-            (setting.perhaps_limited(&choices), apps)
+            let plan = plan.perhaps_deploying(&choices, apps.is_on);
+            (plan.perhaps_limited(&choices), apps)
         };
-        let kernel = Kernel::starting_at(setting.start_ms);
-        let oracle = oracle_for(&setting);
-        let instances = (0..setting.instances)
+        let kernel = Kernel::starting_at(plan.start_ms);
+        let oracle = oracle_for(&plan);
+        let instances = (0..plan.instances)
             .map(|number| Instance {
-                group: 1_000_000 + number as u64,
-                program: setting.programs[number % setting.programs.len()],
-                skew: setting.skews[number],
+                task_group: 1_000_000 + number as u64,
+                version: plan.versions[number % plan.versions.len()],
+                skew: plan.skews[number],
             })
             .collect();
         Rc::new(Self {
-            trace: Trace::begin(keep_trace, setting.start_ms),
-            main: Queue::new("main", Role::Consumer, setting.max_retries),
+            trace: Trace::begin(keep_trace, plan.start_ms),
+            send_queue: Queue::new("main", Role::Consumer, plan.max_retries),
             // 100 is the queue's retry limit.
-            dead: Queue::new("dead letters", Role::DeadLetters, 100),
+            dead_letter_queue: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
-            sharing: Sharing::draw(&choices, setting.has_sending_limits()),
+            sharing: Sharing::draw(&choices, plan.has_sending_limits()),
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
             apps,
             choices,
             store,
-            setting,
+            plan,
             oracle,
             planted,
             script: Script::default(),
@@ -148,7 +148,7 @@ impl Sim {
             faults_are_over: Cell::new(false),
             recovery: Recovery::default(),
             scenes: Scenes::default(),
-            seen: Seen::default(),
+            earlier_responses: EarlierResponses::default(),
             invocations: Cell::new(0),
             invocations_for_apps: Cell::new(FOR_APPS_FROM),
             randomness: Cell::new(0),
@@ -165,20 +165,20 @@ impl Sim {
     }
 
     /// The enabled faults, or `None` after the fault phase.
-    pub fn active_faults(&self) -> Option<&Mix> {
-        (!self.faults_are_over.get()).then_some(&self.setting.mix)
+    pub fn active_faults(&self) -> Option<&EnabledFaults> {
+        (!self.faults_are_over.get()).then_some(&self.plan.faults)
     }
 
     /// Like `active_faults`, but `None` for the app webhook and feed in runs that exempt them from faults.
-    pub fn active_faults_for(&self, role: Role) -> Option<&Mix> {
+    pub fn active_faults_for(&self, role: Role) -> Option<&EnabledFaults> {
         self.active_faults()
             .filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
     /// During the fault phase, draws whether an invocation crashes, and at which await from 1 to `awaits_max`.
-    pub fn draw_crash(&self, subject: Subject, awaits_max: u32) -> Option<u32> {
-        let crashes = self.choices.chance(subject, self.active_faults()?.crash_permille);
-        crashes.then(|| self.choices.below(subject, awaits_max) + 1)
+    pub fn draw_crash(&self, stream: RandomStream, awaits_max: u32) -> Option<u32> {
+        let crashes = self.choices.chance(stream, self.active_faults()?.crash_permille);
+        crashes.then(|| self.choices.below(stream, awaits_max) + 1)
     }
 
     /// Runs `work` in the background after a delay. It belongs to no Worker instance, so it never crashes.
@@ -192,8 +192,10 @@ impl Sim {
 
     /// Draws whether this fault of the queue strikes now.
     pub fn draws_queue_fault(&self, fault: QueueFault) -> bool {
-        self.active_faults()
-            .is_some_and(|mix| self.choices.chance(Subject::Queue, mix.queue_permille[fault as usize]))
+        self.active_faults().is_some_and(|faults| {
+            self.choices
+                .chance(RandomStream::Queue, faults.queue_permille[fault as usize])
+        })
     }
 
     /// Counts an injected fault for the coverage report.
@@ -212,16 +214,16 @@ impl Sim {
     }
 
     /// Returns a seed for an invocation's randomness.
-    pub fn fresh_randomness(&self, who: Who) -> u64 {
+    pub fn fresh_randomness(&self, who: Invocation) -> u64 {
         if who.role.is_for_apps() {
-            return mix(who.invocation);
+            return scramble(who.invocation);
         }
         self.randomness.set(self.randomness.get() + 1);
-        mix(self.randomness.get())
+        scramble(self.randomness.get())
     }
 
     /// Crashes the running task because it handles a poison mail, one that crashes every invocation that sends it.
-    pub async fn crash_on_poison(&self, who: Who) {
+    pub async fn crash_on_poison(&self, who: Invocation) {
         self.count_fault(POISON_MAIL);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
         self.kernel.kill(self.kernel.current());
@@ -232,7 +234,7 @@ impl Sim {
     /// Draws the one-way network latency for an invocation of this role, in ms.
     pub fn latency_for(&self, role: Role) -> i64 {
         if role.is_for_apps() {
-            self.latency_from(Subject::Apps, self.apps.is_calm)
+            self.latency_from(RandomStream::Apps, self.apps.is_calm)
         } else {
             self.latency()
         }
@@ -240,23 +242,23 @@ impl Sim {
 
     /// Draws a one-way network latency for anything but the app webhook and feed, in ms.
     pub fn latency(&self) -> i64 {
-        self.latency_from(Subject::Latency, self.recovery.is_timed.get())
+        self.latency_from(RandomStream::Latency, self.recovery.without_slow_round_trips.get())
     }
 
-    fn latency_from(&self, subject: Subject, is_timed: bool) -> i64 {
-        let ms = 1 + i64::from(self.choices.below(subject, 30));
-        if ms == 30 && !is_timed {
+    fn latency_from(&self, stream: RandomStream, without_slow_round_trips: bool) -> i64 {
+        let ms = 1 + i64::from(self.choices.below(stream, 30));
+        if ms == 30 && !without_slow_round_trips {
             // One message in 30 takes up to 3 s longer, unless a deadline is being checked.
-            ms + i64::from(self.choices.below(subject, 3_000))
+            ms + i64::from(self.choices.below(stream, 3_000))
         } else {
             ms
         }
     }
 
-    /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A `coarse`
-    /// search skips it, because only the order of effects matters there.
+    /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A
+    /// `skips_response_delays` search skips it, because only the order of effects matters there.
     pub async fn response_delay(&self, ms: i64) {
-        if !self.script.coarse.get() {
+        if !self.script.skips_response_delays.get() {
             self.kernel.sleep(ms).await;
         }
     }
@@ -266,12 +268,12 @@ impl Sim {
         let instances = self.instances.borrow();
         let at = self
             .choices
-            .below(Subject::Schedule, u32::try_from(instances.len()).expect("few")) as usize;
+            .below(RandomStream::Schedule, u32::try_from(instances.len()).expect("few")) as usize;
         (at, instances[at])
     }
 
-    pub fn config(&self, program: Program) -> &'static Config {
-        self.setting.version(program)
+    pub fn config(&self, version: WorkerVersion) -> &'static Config {
+        self.plan.config(version)
     }
 
     /// Calls `work` with the provider model of the account `scope`.
@@ -281,13 +283,13 @@ impl Sim {
     }
 
     /// Runs a statement directly in the database, bypassing the Worker, and notifies the oracle.
-    pub fn operator(&self, sql: &'static str, args: Vec<libsql::Value>) {
+    pub fn run_sql_directly(&self, sql: &'static str, args: Vec<libsql::Value>) {
         use sealpost::ports::database::{Statement, Transaction};
         self.store
             .execute(&Transaction::write(vec![Statement::new(sql, args)]))
             .unwrap_or_else(|_| panic!("the operator's own statement runs: {sql}"));
-        let who = Who {
-            role: Role::Operator,
+        let who = Invocation {
+            role: Role::DirectSql,
             invocation: 0,
             skew: 0,
         };
@@ -296,11 +298,11 @@ impl Sim {
 
     /// Suppresses an address from now on.
     pub fn suppress(&self, to: &str) {
-        let hash = hash_of(self.config(Program::First), to);
+        let hash = hash_of(self.config(WorkerVersion::First), to);
         self.oracle.record_manual_suppression(&hash);
         self.note(|| format!("operator suppresses {to}"));
-        self.oracle.report().event("operator: recipient suppressed");
-        self.operator(
+        self.oracle.report().count_situation("operator: recipient suppressed");
+        self.run_sql_directly(
             "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES (?1, '*', 'complained', ?2)
              ON CONFLICT DO NOTHING",
             vec![hash.clone().into(), self.now().into()],
@@ -310,8 +312,8 @@ impl Sim {
     /// Pauses everything, or a family, for a while.
     pub fn pause(&self, scope: &'static str, ms: i64) {
         self.note(|| format!("operator pauses {scope} for {} s", ms / 1_000));
-        self.oracle.report().event("operator: pause");
-        self.operator(
+        self.oracle.report().count_situation("operator: pause");
+        self.run_sql_directly(
             "INSERT INTO pauses (scope, reason, until, created_at) VALUES (?1, 'operator', ?2, ?3) ON CONFLICT DO NOTHING",
             vec![scope.into(), (self.now() + ms).into(), self.now().into()],
         );
@@ -319,8 +321,8 @@ impl Sim {
 }
 
 /// Creates the oracle, and tells it the settings and the planned mails of the run.
-fn oracle_for(setting: &Setting) -> Oracle {
-    let config = setting.version(Program::First);
+fn oracle_for(plan: &RunPlan) -> Oracle {
+    let config = plan.config(WorkerVersion::First);
     let timing = config.timing_of(config.providers.usual);
     let oracle = Oracle::new(oracle::Settings {
         // How long each provider's idempotency keys can be relied on.
@@ -330,19 +332,19 @@ fn oracle_for(setting: &Setting) -> Oracle {
             .iter()
             .map(|one| (one.provider, ms(one.key_lifetime.usable())))
             .collect(),
-        at_least_once_families: setting.fallback.routes.at_least_once_families(),
+        at_least_once_families: plan.fallback.routes.at_least_once_families(),
         skew_ms: ms(timing.skew),
         call_ms: ms(timing.provider_timeout),
-        is_restricted: setting.whole.allow_list != AllowList::Never || setting.deploys.any(|one| one.is_restricted),
-        removed_families: if setting.deploys.any(Deployment::removes_families) {
+        is_restricted: plan.full_messages.allow_list != AllowList::Never || plan.deploys.any(|one| one.is_restricted),
+        removed_families: if plan.deploys.any(Deployment::removes_families) {
             &CHANGED_FAMILIES
         } else {
             &[]
         },
     });
-    oracle.record_rate_limits(super::rate_limited::Intervals::of(setting));
-    let crowd = super::setting::crowd(setting.crowd);
-    for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
+    oracle.record_rate_limits(super::rate_limited::RateLimits::of(plan));
+    let held_backlog = super::plan::held_backlog(plan.held_backlog_size);
+    for fact in plan.facts.iter().chain(&held_backlog).chain(&plan.full_messages.emails) {
         oracle.record_fact(&fact.name, fact.expected_mail(config));
     }
     oracle

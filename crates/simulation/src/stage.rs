@@ -19,12 +19,12 @@ use super::fallback::Fallback;
 use super::faults::DatabaseFault;
 use super::kernel::TaskId;
 use super::people;
+use super::plan::{BATCH_FAMILY, Fact, Profile, RunPlan, WorkerVersion};
 use super::planted::Planted;
 use super::provider_events::{self, MailId};
 use super::run::{Outcome, finish, run_until, run_until_finished};
 use super::schedule;
-use super::script::{Injection, Io, Step, Taken};
-use super::setting::{BATCH_FAMILY, Fact, Profile, Program, Setting};
+use super::script::{Injection, Io, StepSelector, TakenStep};
 use super::sim::Sim;
 use super::store::{OutboxRow, Store};
 use sealpost_provider_model::fault::FaultKind;
@@ -46,13 +46,13 @@ pub const UNAVAILABLE: Injection = Injection::Provider(FaultKind::ServiceUnavail
 /// The provider refuses the mail for good.
 pub const REFUSED: Injection = Injection::Provider(FaultKind::Refuse, "provider: 422");
 
-impl Setting {
+impl RunPlan {
     /// Nothing happens by chance: one instance, no faults, the shortest waits.
     pub fn calm(profile: Profile, facts: Vec<Fact>) -> Self {
         Self {
             profile,
             facts,
-            programs: vec![Program::First],
+            versions: vec![WorkerVersion::First],
             instances: 1,
             skews: vec![0],
             fallback: Fallback::scripted(profile),
@@ -66,7 +66,7 @@ impl Setting {
 pub struct ScriptedRun {
     pub outcome: Outcome,
     /// The IO steps that the run took after `begin`.
-    pub taken: Vec<Taken>,
+    pub taken: Vec<TakenStep>,
     /// How many of the planned faults were injected.
     pub injected: usize,
 }
@@ -79,11 +79,11 @@ pub struct Stage {
 impl Stage {
     pub fn new(profile: Profile, facts: Vec<Fact>, store: &Rc<Store>, planted: &'static Planted, trace: bool) -> Self {
         store.clear();
-        let setting = Setting::calm(profile, facts);
+        let plan = RunPlan::calm(profile, facts);
         let choices = Choices::from_tapes(&Tapes::default());
-        let sim = Sim::new(choices, setting, Rc::clone(store), planted, trace);
-        sim.main.set_suspended(&sim, true);
-        sim.dead.set_suspended(&sim, true);
+        let sim = Sim::new(choices, plan, Rc::clone(store), planted, trace);
+        sim.send_queue.set_suspended(&sim, true);
+        sim.dead_letter_queue.set_suspended(&sim, true);
         Self { sim }
     }
 
@@ -92,7 +92,7 @@ impl Stage {
     }
 
     pub fn fact(&self, number: usize) -> Fact {
-        self.sim.setting.facts[number].clone()
+        self.sim.plan.facts[number].clone()
     }
 
     /// Submits these facts in one request.
@@ -131,12 +131,14 @@ impl Stage {
 
     /// Starts a consumer with the queue messages of these mails, plus the raw message bodies `others`.
     pub fn start_consumer_with(&self, numbers: &[usize], others: &[&str]) -> TaskId {
-        self.sim.main.hand_over(&self.sim, self.messages(numbers, others))
+        self.sim.send_queue.hand_over(&self.sim, self.messages(numbers, others))
     }
 
     /// Like `start_consumer_with`, for the dead-letter queue.
     pub fn start_dead_letter_consumer_with(&self, numbers: &[usize], others: &[&str]) -> TaskId {
-        self.sim.dead.hand_over(&self.sim, self.messages(numbers, others))
+        self.sim
+            .dead_letter_queue
+            .hand_over(&self.sim, self.messages(numbers, others))
     }
 
     /// Sends a provider event about an accepted mail.
@@ -178,7 +180,7 @@ impl Stage {
     /// with them the Worker would simply retry.
     pub fn make_unknown(&self, numbers: &[usize]) {
         self.make_enqueued(numbers);
-        self.inject(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
+        self.inject(StepSelector::NthOf(Io::Provider, 0), LOST_RESPONSE);
         self.run_consumer(numbers);
         self.assert_status(numbers, "unknown");
     }
@@ -198,10 +200,10 @@ impl Stage {
     pub fn run_consumer(&self, numbers: &[usize]) {
         self.start_consumer(numbers);
         self.wait(CALM_MS);
-        self.sim.main.take();
+        self.sim.send_queue.take();
     }
 
-    fn inject(&self, step: Step, injection: Injection) {
+    fn inject(&self, step: StepSelector, injection: Injection) {
         self.sim.script.arm(vec![(step, injection)]);
     }
 
@@ -210,22 +212,22 @@ impl Stage {
         self.sim.script.arm(Vec::new());
         self.submit(numbers);
         self.wait(CALM_MS);
-        let is_bulk = |number: &usize| self.sim.setting.facts[*number].family == BATCH_FAMILY;
+        let is_bulk = |number: &usize| self.sim.plan.facts[*number].family == BATCH_FAMILY;
         if numbers.iter().any(is_bulk) {
             // Only the relay publishes bulk mails.
             self.start_tick();
             self.wait(CALM_MS);
         }
-        self.sim.main.take();
+        self.sim.send_queue.take();
         self.assert_status(numbers, "enqueued");
     }
 
     /// Records the mails, and crashes the submitting request before it publishes them to the queue.
     pub fn make_pending(&self, numbers: &[usize]) {
-        self.inject(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
+        self.inject(StepSelector::NthOf(Io::Queue, 0), Injection::DieBefore);
         self.submit(numbers);
         self.wait(CALM_MS);
-        self.sim.main.take();
+        self.sim.send_queue.take();
     }
 
     /// Submits the mails, makes one provider call with this outcome, and waits until the retry is due.
@@ -236,7 +238,7 @@ impl Stage {
 
     /// Like `prepare_retry_after`, for mails that are already recorded and due.
     pub fn prepare_another_retry_after(&self, numbers: &[usize], outcome: Injection) {
-        self.inject(Step::NthOf(Io::Provider, 0), outcome);
+        self.inject(StepSelector::NthOf(Io::Provider, 0), outcome);
         self.run_consumer(numbers);
         self.wait_until_due(numbers);
     }
@@ -244,14 +246,14 @@ impl Stage {
     /// Leaves the mails claimed by a consumer that crashed after recording the attempt, before its call arrived.
     pub fn submit_and_crash_before_call(&self, numbers: &[usize]) {
         self.make_enqueued(numbers);
-        self.inject(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
+        self.inject(StepSelector::NthOf(Io::Provider, 0), Injection::DieBefore);
         self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
 
     /// Leaves recorded mails claimed by a consumer that crashed after the provider accepted them.
     pub fn crash_after_acceptance(&self, numbers: &[usize]) {
-        self.inject(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
+        self.inject(StepSelector::NthOf(Io::Provider, 0), Injection::DieAfter);
         self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
@@ -259,7 +261,7 @@ impl Stage {
     /// Leaves the mails claimed by a consumer that crashed right after claiming.
     pub fn submit_and_crash_before_attempt(&self, numbers: &[usize]) {
         self.make_enqueued(numbers);
-        self.inject(Step::NthOf(Io::Database, 0), Injection::DieAfter);
+        self.inject(StepSelector::NthOf(Io::Database, 0), Injection::DieAfter);
         self.run_consumer(numbers);
         self.assert_status(numbers, "processing");
     }
@@ -301,7 +303,7 @@ impl Stage {
     }
 
     /// Ends the preparation. IO steps are numbered from here, and `plan` gives the faults to inject at them.
-    pub fn begin(&self, plan: Vec<(Step, Injection)>) {
+    pub fn begin(&self, plan: Vec<(StepSelector, Injection)>) {
         self.sim.note(|| "the path begins".to_owned());
         self.sim.script.arm(plan);
     }
@@ -311,9 +313,9 @@ impl Stage {
         let sim = self.sim;
         // Undo a search's control over scheduling: wake tasks in time order again, and at every await.
         sim.kernel.schedule_by(None);
-        sim.script.coarse.set(false);
-        sim.main.set_suspended(&sim, false);
-        sim.dead.set_suspended(&sim, false);
+        sim.script.skips_response_delays.set(false);
+        sim.send_queue.set_suspended(&sim, false);
+        sim.dead_letter_queue.set_suspended(&sim, false);
         run_until(&sim, sim.now() + PATH_MS);
         run_until_finished(&sim);
         // Let a delayed request take effect after everything else has finished.

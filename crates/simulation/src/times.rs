@@ -11,8 +11,8 @@ use sealpost::mail::family::Family;
 use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
-use super::choices::{Choices, Subject};
-use super::setting::{Fact, MARKER, START_MS};
+use super::choices::{Choices, RandomStream};
+use super::plan::{Fact, MARKER, START_MS};
 
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
@@ -86,8 +86,8 @@ pub struct Start {
 impl Start {
     /// Draws a start: a random entry of `STARTS` in half of the runs (chances are out of 1,000), else the default.
     pub fn draw(choices: &Choices) -> Self {
-        let (at, zone, family) = if choices.chance(Subject::Times, 500) {
-            choices.one(Subject::Times, &STARTS)
+        let (at, zone, family) = if choices.chance(RandomStream::Times, 500) {
+            choices.one(RandomStream::Times, &STARTS)
         } else {
             STARTS[0]
         };
@@ -99,8 +99,8 @@ impl Start {
 
     /// Draws up to three facts with time constraints, numbered from 100.
     pub fn facts(self, choices: &Choices) -> Vec<Fact> {
-        let count = if choices.chance(Subject::Times, 500) {
-            1 + choices.below(Subject::Times, 3)
+        let count = if choices.chance(RandomStream::Times, 500) {
+            1 + choices.below(RandomStream::Times, 3)
         } else {
             0
         };
@@ -109,13 +109,13 @@ impl Start {
 
     /// Draws a fact with quiet hours, a delay or a send window.
     fn fact(self, choices: &Choices, number: u32) -> Fact {
-        let subject = Subject::Times;
-        match choices.below(subject, 8) {
+        let stream = RandomStream::Times;
+        match choices.below(stream, 8) {
             0..=3 => self.fact_with_quiet_hours(choices, number, self.family),
             4 => self.fact_with_quiet_hours(choices, number, NIGHT_FAMILY),
             5 => {
                 let mut fact = Fact::new(number, "notice");
-                fact.set_field("delay", &json!(choices.below(subject, 300_000)));
+                fact.set_field("delay", &json!(choices.below(stream, 300_000)));
                 fact
             }
             _ => self.renewal_notice(choices, number),
@@ -126,9 +126,9 @@ impl Start {
     fn fact_with_quiet_hours(self, choices: &Choices, number: u32, family: QuietFamily) -> Fact {
         let mut fact = Fact::new(number, family.name);
         let (from, until) = family.hours;
-        let zone = match choices.below(Subject::Times, 10) {
+        let zone = match choices.below(RandomStream::Times, 10) {
             0..=6 => Some(self.zone),
-            7..=8 => Some(choices.one(Subject::Times, &ZONES)),
+            7..=8 => Some(choices.one(RandomStream::Times, &ZONES)),
             _ => None,
         };
         match zone {
@@ -147,10 +147,10 @@ impl Start {
 
     /// A renewal notice, which must be sent between three days and one day before the charge.
     fn renewal_notice(self, choices: &Choices, number: u32) -> Fact {
-        let subject = Subject::Times;
+        let stream = RandomStream::Times;
         let charge = self.at
             + choices.one(
-                subject,
+                stream,
                 &[
                     // The window opens in three minutes, is open, closes soon, has closed.
                     72 * HOUR + 3 * MINUTE,
@@ -164,11 +164,11 @@ impl Start {
         fact.set_field("businessAt", &json!(Millis::new(charge).to_string()));
         let (mut opens, mut closes) = (charge + WINDOW_OPENS_MS, charge + WINDOW_CLOSES_MS);
         // Sometimes the intent narrows the family's window by a few minutes, with ISO 8601 offsets from the charge.
-        if choices.chance(subject, 300) {
+        if choices.chance(stream, 300) {
             fact.set_field("notBefore", &json!("-PT71H58M"));
             opens = opens.max(charge - 71 * HOUR - 58 * MINUTE);
         }
-        if choices.chance(subject, 300) {
+        if choices.chance(stream, 300) {
             fact.set_field("notAfter", &json!("-P1DT5M"));
             closes = closes.min(charge - 24 * HOUR - 5 * MINUTE);
         }
@@ -181,7 +181,7 @@ impl Start {
 impl Fact {
     /// Removes a field from the fact's intent and from its conflicting variant.
     fn remove_field(&mut self, field: &str) {
-        for intent in [&mut self.intent, &mut self.other] {
+        for intent in [&mut self.intent, &mut self.conflicting_intent] {
             if let Some(members) = intent.as_object_mut() {
                 members.remove(field);
             }
@@ -191,7 +191,7 @@ impl Fact {
     /// Sets a field in the fact's intent and in its conflicting variant.
     fn set_field(&mut self, name: &str, value: &Json) {
         self.intent[name] = value.clone();
-        self.other[name] = value.clone();
+        self.conflicting_intent[name] = value.clone();
     }
 }
 

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use super::report::Invariant;
+use super::invariant::Invariant;
 
 thread_local! {
     /// The trace of this thread's latest run. It is kept here so that it can still be read after the run panics.

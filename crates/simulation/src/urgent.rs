@@ -7,14 +7,13 @@ use std::rc::Rc;
 use sealpost::config::policy::FamilyVersion;
 
 use super::callers;
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::people::STOPS;
-use super::rate_limited::Buckets;
-use super::setting::{Fact, Setting};
+use super::plan::{Fact, RunPlan};
+use super::rate_limited::RateLimitPreset;
 use super::sim::Sim;
 
-/// The label under which this module draws its random choices.
-pub const SUBJECT: Subject = Subject::Urgent;
+pub const STREAM: RandomStream = RandomStream::Urgent;
 /// How many of a thousand runs have such families.
 const RUNS_PERMILLE: u32 = 250;
 /// The numbers of their urgent facts, and of those that share a call.
@@ -83,14 +82,17 @@ impl Urgency {
     }
 }
 
-impl Setting {
+impl RunPlan {
     /// Randomly adds urgent and batching families, usually with a rate limit that reserves a share for urgent mails.
     pub fn perhaps_urgent(mut self, choices: &Choices) -> Self {
-        if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
+        if !choices.chance(STREAM, RUNS_PERMILLE) || self.held_backlog_size > 0 {
             return self;
         }
-        self.urgency = choices.one(SUBJECT, &URGENCIES);
-        self.rate_limit = choices.one(SUBJECT, &[self.rate_limit, Buckets::Defaults, Buckets::Tight]);
+        self.urgency = choices.one(STREAM, &URGENCIES);
+        self.rate_limit = choices.one(
+            STREAM,
+            &[self.rate_limit, RateLimitPreset::Defaults, RateLimitPreset::Tight],
+        );
         self.facts
             .extend(Fact::numbered(URGENT_FACTS, self.urgency.main_urgent_family()));
         self.facts
@@ -101,17 +103,17 @@ impl Setting {
 
 /// Submits the batching mails and the urgent mails in one request each, and then tries to stop one mail of the batch.
 pub fn start(sim: &Rc<Sim>) {
-    let urgency = sim.setting.urgency;
+    let urgency = sim.plan.urgency;
     if urgency == Urgency::None {
         return;
     }
     let batched = Fact::numbered(BATCHED_FACTS, urgency.main_batched_family());
-    let target = batched[sim.choices.below(SUBJECT, BATCHED_FACTS.len() as u32) as usize].clone();
-    let (world, stop) = (Rc::clone(sim), sim.choices.one(SUBJECT, &STOPS));
-    let stop_after_ms = i64::from(sim.choices.below(SUBJECT, 20_000));
+    let target = batched[sim.choices.below(STREAM, BATCHED_FACTS.len() as u32) as usize].clone();
+    let (world, stop) = (Rc::clone(sim), sim.choices.one(STREAM, &STOPS));
+    let stop_after_ms = i64::from(sim.choices.below(STREAM, 20_000));
     sim.kernel.spawn(async move {
         callers::submit(&world, batched);
-        world.kernel.sleep(i64::from(world.choices.below(SUBJECT, 2_000))).await;
+        world.kernel.sleep(i64::from(world.choices.below(STREAM, 2_000))).await;
         callers::submit(&world, Fact::numbered(URGENT_FACTS, urgency.main_urgent_family()));
         world.kernel.sleep(stop_after_ms).await;
         stop.apply_to(&world, &target).await;

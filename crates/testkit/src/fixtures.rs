@@ -19,7 +19,7 @@ use super::world::{TestWorld, notice_with_key};
 pub async fn world_with_sent_mail() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
     let id = world.record_notice().await;
-    world.deliver().await;
+    world.consume_all_once().await;
     assert_eq!(world.status(&id).await, "sent");
     let message_id = message_ids(&world).remove(0);
     (world, id, message_id)
@@ -42,7 +42,7 @@ pub async fn world_without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
 pub async fn unknown_mails(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.record_notices(count).await;
     world.mailer.fault_always("accept_then_drop");
-    world.deliver().await;
+    world.consume_all_once().await;
     world.mailer.clear_faults();
     world.clock.advance(Duration::from_secs(25 * 3_600));
     let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
@@ -73,7 +73,7 @@ pub async fn pipeline_dead_letters(world: &mut TestWorld, count: usize) -> Vec<S
     let original_config = world.config.clone();
     let ids = world.record_notices(count).await;
     world.config = config_without_family("notice", &original_config);
-    world.deliver().await;
+    world.consume_all_once().await;
     world.config = original_config;
     for id in &ids {
         assert_eq!(world.status(id).await, "dead_letter");
@@ -103,7 +103,7 @@ pub async fn record_bulk_mails(world: &TestWorld, family: &str, prefix: &str, co
 }
 
 /// An intent of the family `report` with these attachments. `run` makes its key unique.
-pub fn report(run: &str, attachments: Json) -> Json {
+pub fn report_intent(run: &str, attachments: Json) -> Json {
     json!({
         "family": "report",
         "key": { "reportId": "weekly", "period": run, "readerId": "ada" },

@@ -52,14 +52,14 @@ pub use copies::copy_rows;
 pub use crash::crash_when;
 pub use file_store::TestFileStore;
 pub use fixtures::{
-    calls_by_domain, config_without_family, file, pipeline_dead_letters, record_bulk_mails, report, unknown_mail,
-    unknown_mails, with_provider, world_with_sent_mail, world_without_quiet_hours,
+    calls_by_domain, config_without_family, file, pipeline_dead_letters, record_bulk_mails, report_intent,
+    unknown_mail, unknown_mails, with_provider, world_with_sent_mail, world_without_quiet_hours,
 };
 pub use gate::TestGate;
 pub use policy::{ONE_CALL_AT_A_TIME, policy_with};
 pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
 pub use queue::queue_message_for;
-pub use random::{Seeded, mix};
+pub use random::{Seeded, scramble};
 pub use requests::{
     APP, Lifted, OPERATOR, all_pages, forget_address, id_of, lift_suppression, list_items, ok, one_intent,
     operator_get, operator_post, resolve, status_and_code,

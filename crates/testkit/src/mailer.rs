@@ -118,12 +118,12 @@ impl ModelMailer {
     }
 
     /// The number of mails that the provider accepted.
-    pub fn accepted(&self) -> usize {
+    pub fn accepted_count(&self) -> usize {
         self.model.borrow().ledger().sent().len()
     }
 
     /// The mails that went out: recipient, subject and plain text.
-    pub fn mails(&self) -> Vec<String> {
+    pub fn accepted_texts(&self) -> Vec<String> {
         let model = self.model.borrow();
         let sent = model.ledger().sent().iter();
         sent.map(|sent| {
@@ -139,25 +139,25 @@ impl ModelMailer {
     }
 
     /// The mails that went out, with their addresses, headers, tags and files, as the model lists them.
-    pub fn messages(&self) -> Vec<Json> {
+    pub fn accepted_json(&self) -> Vec<Json> {
         serde_json::from_str(&self.model.borrow().ledger().accepted_json()).expect("a list")
     }
 
     /// All send requests that the provider received, whether or not it accepted them.
-    pub fn sends(&self) -> Vec<RecordedRequest> {
+    pub fn send_requests(&self) -> Vec<RecordedRequest> {
         let model = self.model.borrow();
         let requests = model.ledger().requests().iter();
         requests.filter(|request| request.method == "POST").cloned().collect()
     }
 
     /// The number of send requests.
-    pub fn calls(&self) -> usize {
-        self.sends().len()
+    pub fn call_count(&self) -> usize {
+        self.send_requests().len()
     }
 
     /// The path of each send request.
     pub fn paths(&self) -> Vec<String> {
-        self.sends().into_iter().map(|request| request.path).collect()
+        self.send_requests().into_iter().map(|request| request.path).collect()
     }
 
     /// Maps each idempotency key to the hashes of the request bodies that were sent with it.

@@ -127,7 +127,7 @@ impl TestWorld {
     }
 
     /// Advances the clock by `time`. After each `step`, runs a tick and delivers the due messages.
-    pub async fn run_queue_for(&self, time: Duration, step: Duration) {
+    pub async fn run_with_redelivery_for(&self, time: Duration, step: Duration) {
         let end = self.clock.now().plus(time);
         while self.clock.now() < end {
             self.clock.advance(step);

@@ -14,12 +14,12 @@ impl Seeded {
     /// Returns the next number of the splitmix64 sequence.
     pub fn number(&self) -> u64 {
         self.0.set(self.0.get().wrapping_add(0x9e37_79b9_7f4a_7c15));
-        mix(self.0.get())
+        scramble(self.0.get())
     }
 }
 
 /// Scrambles a number with the output function of splitmix64.
-pub fn mix(state: u64) -> u64 {
+pub fn scramble(state: u64) -> u64 {
     let mut mixed = state;
     mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

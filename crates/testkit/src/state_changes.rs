@@ -28,13 +28,13 @@ pub struct StateChange {
 #[derive(Clone, Copy, Debug)]
 pub enum Causes {
     /// One of these.
-    Of(&'static [Cause]),
+    Only(&'static [Cause]),
     /// One of these, or the error code of a provider call.
-    Attempt(&'static [Cause]),
+    OrProviderError(&'static [Cause]),
     /// One of these, or an error code for stored data that cannot be read.
-    Unreadable(&'static [Cause]),
+    OrReadError(&'static [Cause]),
     /// One of these, or any code.
-    Code(&'static [Cause]),
+    OrAnyCode(&'static [Cause]),
 }
 
 /// The states of an unfinished mail that no consumer is processing.
@@ -76,53 +76,53 @@ pub const ALL: &[StateChange] = &[
         &[],
         Pending,
         // `Held`: sending is not enabled for this kind of mail.
-        Causes::Of(&[Cause::Recorded, Cause::Held]),
+        Causes::Only(&[Cause::Recorded, Cause::Held]),
     ),
     // In shadow mode, mails are recorded but never sent.
     change(
         "It is recorded in shadow mode",
         &[],
         Shadowed,
-        Causes::Of(&[Cause::ShadowMode]),
+        Causes::Only(&[Cause::ShadowMode]),
     ),
     change(
         "It is recorded too late",
         &[],
         Expired,
-        Causes::Of(&[Cause::WindowMissed]),
+        Causes::Only(&[Cause::WindowMissed]),
     ),
     change(
         "Another system has sent it",
         &[],
         External,
-        Causes::Of(&[Cause::Backfilled]),
+        Causes::Only(&[Cause::Backfilled]),
     ),
     change(
         "It is recorded beyond `max_per_recipient`",
         &[Pending],
         Suppressed,
-        Causes::Of(&[Cause::RecipientLimit]),
+        Causes::Only(&[Cause::RecipientLimit]),
     ),
     change(
         "Its app has used up its `per_day`",
         &[Pending, Processing],
         Retry,
-        Causes::Of(&[Cause::AppLimit]),
+        Causes::Only(&[Cause::AppLimit]),
     ),
     change(
         "It is put into the queue",
         &[Pending, Retry],
         Enqueued,
-        Causes::Of(&[Cause::Published]),
+        Causes::Only(&[Cause::Published]),
     ),
     // To claim a mail is to lease it for sending.
-    change("A Worker claims it", OPEN, Processing, Causes::Of(&[Cause::Claimed])),
+    change("A Worker claims it", OPEN, Processing, Causes::Only(&[Cause::Claimed])),
     change(
         "It has to wait, or is to be retried",
         &[Processing],
         Retry,
         // The causes of waiting, which `src/mail/wait.rs` lists, are allowed too.
-        Causes::Attempt(&[
+        Causes::OrProviderError(&[
             // The stored provider request is outdated, and is built again.
             Cause::FrozenAnew,
             Cause::SenderChanged,
@@ -137,81 +137,81 @@ pub const ALL: &[StateChange] = &[
         "The queue's retries run out",
         WAITING,
         Retry,
-        Causes::Of(&[Cause::QueueExhausted]),
+        Causes::Only(&[Cause::QueueExhausted]),
     ),
     change(
         "Its cause of waiting ends",
         &[Retry],
         Retry,
-        Causes::Of(&[Cause::PauseLifted, Cause::PauseRanOut, Cause::Released, Cause::TriedNow]),
+        Causes::Only(&[Cause::PauseLifted, Cause::PauseRanOut, Cause::Released, Cause::TriedNow]),
     ),
     change(
         "The provider accepts it",
         WITHOUT_ID,
         Sent,
-        Causes::Of(&[Cause::Accepted]),
+        Causes::Only(&[Cause::Accepted]),
     ),
     change(
         "The provider refuses it for good",
         &[Processing],
         Failed,
-        Causes::Attempt(&[]),
+        Causes::OrProviderError(&[]),
     ),
     change(
         "The provider declines it too often",
         &[Processing],
         DeadLetter,
-        Causes::Attempt(&[]),
+        Causes::OrProviderError(&[]),
     ),
     change(
         "Its recipient must not get mail",
         &[Processing, DeadLetter],
         Suppressed,
-        Causes::Of(&[Cause::RecipientSuppressed, Cause::RecipientNotAllowed]),
+        Causes::Only(&[Cause::RecipientSuppressed, Cause::RecipientNotAllowed]),
     ),
     change(
         "Its deadline passes",
         &[Processing, DeadLetter],
         Expired,
-        Causes::Of(&[Cause::WindowMissed]),
+        Causes::Only(&[Cause::WindowMissed]),
     ),
     change(
         "It was canceled while a Worker held it, or repeats a mail that was sent",
         &[Processing, DeadLetter],
         Canceled,
-        Causes::Of(&[Cause::CanceledByProducer, Cause::FirstWasSent]),
+        Causes::Only(&[Cause::CanceledByProducer, Cause::FirstWasSent]),
     ),
     change(
         "An operator has sent the dead letter again as a new mail",
         &[Processing, DeadLetter],
         Canceled,
-        Causes::Of(&[Cause::ReplacedByCopy]),
+        Causes::Only(&[Cause::ReplacedByCopy]),
     ),
     change(
         "This version cannot send it",
         &[Processing],
         DeadLetter,
-        Causes::Unreadable(&[Cause::PartlySentAgain, Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
+        Causes::OrReadError(&[Cause::PartlySentAgain, Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
     ),
     change(
         "It must not be repeated, and may have been accepted",
         &[Processing],
         Unknown,
-        Causes::Code(STOPPED),
+        Causes::OrAnyCode(STOPPED),
     ),
     change(
         "Its recipient unsubscribes",
         OPEN,
         Suppressed,
-        Causes::Of(&[Cause::Unsubscribed]),
+        Causes::Only(&[Cause::Unsubscribed]),
     ),
-    change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Of(CANCELLATIONS)),
+    change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Only(CANCELLATIONS)),
     // An unsubscribe or a cancellation after an attempt with no clear result, such as a timeout.
     change(
         "The same, where it may have been accepted",
         OPEN,
         Unknown,
-        Causes::Of(&[
+        Causes::Only(&[
             Cause::Unsubscribed,
             Cause::CanceledByProducer,
             Cause::CanceledByOperator,
@@ -221,84 +221,89 @@ pub const ALL: &[StateChange] = &[
         "A backup is restored in which it was still to be sent",
         OPEN_OR_DEAD,
         Unknown,
-        Causes::Of(&[Cause::Restored]),
+        Causes::Only(&[Cause::Restored]),
     ),
     // To purge is to cancel waiting mails in bulk.
     change(
         "An operator purges it",
         &[Pending, Enqueued, Retry, DeadLetter],
         Canceled,
-        Causes::Of(&[Cause::Purged]),
+        Causes::Only(&[Cause::Purged]),
     ),
     change(
         "An operator discards the dead letter",
         &[DeadLetter],
         Canceled,
-        Causes::Of(&[Cause::Discarded]),
+        Causes::Only(&[Cause::Discarded]),
     ),
     change(
         "Another system has sent it meanwhile",
         OPEN_OR_DEAD,
         External,
-        Causes::Of(&[Cause::Backfilled]),
+        Causes::Only(&[Cause::Backfilled]),
     ),
     change(
         "A version runs that can read it",
         &[DeadLetter],
         Retry,
-        Causes::Of(&[Cause::ReadableAgain]),
+        Causes::Only(&[Cause::ReadableAgain]),
     ),
     change(
         "An operator retries a dead letter, or a mail that was purged or has failed",
         &[DeadLetter, Failed, Canceled],
         Retry,
-        Causes::Of(&[Cause::RetriedByOperator]),
+        Causes::Only(&[Cause::RetriedByOperator]),
     ),
     change(
         "An event of the provider proves that it was accepted",
         WITHOUT_ID,
         Sent,
-        Causes::Of(&[Cause::ProvedByProviderEvent]),
+        Causes::Only(&[Cause::ProvedByProviderEvent]),
     ),
     change(
         "It was accepted under the message id of another mail",
         WITHOUT_ID,
         Unknown,
-        Causes::Of(&[Cause::MessageIdConflict]),
+        Causes::Only(&[Cause::MessageIdConflict]),
     ),
     // A look-up through the provider's API finds the mail.
     change(
         "The provider's list has it",
         &[Unknown, Failed],
         Sent,
-        Causes::Of(&[Cause::LookUpFound]),
+        Causes::Only(&[Cause::LookUpFound]),
     ),
     change(
         "An operator says that it went out",
         &[Unknown],
         Sent,
-        Causes::Of(&[Cause::VerdictSent]),
+        Causes::Only(&[Cause::VerdictSent]),
     ),
     // A provider event contradicts the operator's verdict that the mail went out.
     change(
         "An event disproves that",
         &[Sent],
         Unknown,
-        Causes::Of(&[Cause::VerdictDisproved]),
+        Causes::Only(&[Cause::VerdictDisproved]),
     ),
     change(
         "An operator says that it did not go out",
         &[Unknown],
         Failed,
-        Causes::Of(&[Cause::VerdictNotSent]),
+        Causes::Only(&[Cause::VerdictNotSent]),
     ),
     change(
         "An operator has it sent again: the old mail",
         &[Unknown],
         Unknown,
-        Causes::Of(&[Cause::SentAgain]),
+        Causes::Only(&[Cause::SentAgain]),
     ),
-    change("The same: the new mail", &[], Pending, Causes::Of(&[Cause::SentAgain])),
+    change(
+        "The same: the new mail",
+        &[],
+        Pending,
+        Causes::Only(&[Cause::SentAgain]),
+    ),
 ];
 
 const fn change(event: &'static str, from: &'static [Status], to: Status, causes: Causes) -> StateChange {

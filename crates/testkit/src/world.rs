@@ -1,9 +1,9 @@
 //! `TestWorld`, the environment in which a test runs the Worker's code: an in-memory database and queue, a fake
 //! provider, a virtual clock and a captured log.
 //!
-//! A typical test records mails with `record_notices`, runs the consumer with `deliver`, and checks the result with
-//! `state`. An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no template.
-//! Other files of this crate add more methods.
+//! A typical test records mails with `record_notices`, runs the consumer with `consume_all_once`, and checks the result
+//! with `state`. An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no
+//! template. Other files of this crate add more methods.
 
 use std::time::Duration;
 
@@ -203,7 +203,7 @@ impl TestWorld {
     }
 
     /// Delivers all queue messages to the consumer as one batch, due or not. Messages that it retries are not requeued.
-    pub async fn deliver(&self) -> Vec<AckOrRetry> {
+    pub async fn consume_all_once(&self) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = self.broker.take().into_iter().map(|message| message.body).collect();
         self.deliver_bodies(&bodies).await
     }
@@ -229,15 +229,15 @@ impl TestWorld {
         tick(self, &self.broker, &self.config).await
     }
 
-    /// Advances the clock by `time`, with a tick and [`Self::deliver`] after each `step`. The queue redelivers nothing,
-    /// so only the relay retries mails.
-    pub async fn run_for(&self, time: Duration, step: Duration) {
+    /// Advances the clock by `time`, with a tick and [`Self::consume_all_once`] after each `step`. The queue redelivers
+    /// nothing, so only the relay retries mails.
+    pub async fn run_without_redelivery_for(&self, time: Duration, step: Duration) {
         let end = self.clock.now().plus(time);
         while self.clock.now() < end {
             self.clock.advance(step);
             self.tick().await;
             while self.broker.len() > 0 {
-                self.deliver().await;
+                self.consume_all_once().await;
             }
         }
     }

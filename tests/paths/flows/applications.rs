@@ -50,7 +50,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
         world.mailer.fault_once("rate_limit");
         world.mailer.hold_next_response.set(while_it_is_sent);
         let reverse_decision = async {
-            while world.mailer.calls() == 0 {
+            while world.mailer.call_count() == 0 {
                 tokio::task::yield_now().await;
             }
             if while_it_is_sent {
@@ -58,13 +58,13 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
                 world.mailer.release_held_response.set(true);
             }
         };
-        tokio::join!(world.deliver(), reverse_decision);
+        tokio::join!(world.consume_all_once(), reverse_decision);
         if !while_it_is_sent {
             assert_eq!(decide(&world, "declined", &first).await.status, 202);
         }
-        world.run_for(HOUR, 20 * MINUTE).await;
+        world.run_without_redelivery_for(HOUR, 20 * MINUTE).await;
         assert_eq!(world.status(first.as_str().expect("an id")).await, "canceled");
-        let mails = world.mailer.mails();
+        let mails = world.mailer.accepted_texts();
         assert!(
             mails.len() == 1 && mails[0].contains("cannot offer you a place"),
             "{mails:?}"
@@ -91,8 +91,8 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
     let mut outcomes = [status_and_code(&one), status_and_code(&other)];
     outcomes.sort_unstable();
     assert_eq!(outcomes, [(202, ""), (409, "decided_otherwise")]);
-    world.run_for(5 * MINUTE, 5 * MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    world.run_without_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 /// The response to a decision is lost; somebody else decides otherwise; then the first one is repeated.
@@ -129,6 +129,6 @@ async fn a_decision_whose_mail_reached_nobody_is_mailed_again_only_on_purpose() 
         mail(&decide(&world, "accepted", &first).await).is_duplicate,
         "a double click"
     );
-    world.run_for(5 * MINUTE, 5 * MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    world.run_without_redelivery_for(5 * MINUTE, 5 * MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
 }

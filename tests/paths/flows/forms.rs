@@ -53,8 +53,8 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
             assert_eq!(response.status, 202, "{path}: {}", response.body);
             world.clock.advance(MINUTE);
         }
-        world.run_for(10 * MINUTE, 5 * MINUTE).await;
-        assert_eq!(world.mailer.accepted(), mails, "{path}");
+        world.run_without_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
+        assert_eq!(world.mailer.accepted_count(), mails, "{path}");
     }
 }
 
@@ -82,10 +82,14 @@ async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers
     let body = json!({ "notices": notices.collect::<Vec<_>>() });
     let response = world.post("/v1/flows/renewal-notices", APP, &body).await;
     assert_eq!(response.status, 202, "{}", response.body);
-    world.run_for(6 * DAY, 24 * HOUR).await;
-    assert_eq!(world.mailer.accepted(), 0, "not sooner than 72 hours before the charge");
-    world.run_for(2 * DAY, 6 * HOUR).await;
-    let mails = world.mailer.mails();
+    world.run_without_redelivery_for(6 * DAY, 24 * HOUR).await;
+    assert_eq!(
+        world.mailer.accepted_count(),
+        0,
+        "not sooner than 72 hours before the charge"
+    );
+    world.run_without_redelivery_for(2 * DAY, 6 * HOUR).await;
+    let mails = world.mailer.accepted_texts();
     assert_eq!(mails.len(), cases.len());
     for (number, (_, _, day)) in cases.iter().enumerate() {
         let mail = mails
@@ -105,8 +109,8 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
     });
     let response = world.post("/v1/flows/pledges", APP, &pledge).await;
     assert_eq!(response.status, 202, "{}", response.body);
-    world.run_for(10 * MINUTE, 5 * MINUTE).await;
-    let mails = world.mailer.mails();
+    world.run_without_redelivery_for(10 * MINUTE, 5 * MINUTE).await;
+    let mails = world.mailer.accepted_texts();
     for words in [
         "pledge of EUR 49.90\n",
         "Dear K.Ramesh,",

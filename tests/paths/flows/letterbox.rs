@@ -34,8 +34,8 @@ async fn unreadable_rows_are_quarantined_and_delay_no_other() {
     world
         .put_in_letterbox("letter-good", &notice_with_key("good").to_string())
         .await;
-    world.run_for(3 * MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
     let quarantined = operator_get(&world, "/v1/parking").await.body["items"].clone();
     let quarantined = quarantined.as_array().expect("a list");
     assert_eq!(quarantined.len(), 4, "{quarantined:?}");
@@ -71,8 +71,8 @@ async fn a_row_with_a_wrong_address_can_be_fixed_as_the_runbook_describes() {
     world.sql(fix.leak(), vec![]).await;
     let replayed = operator_post(&world, "/v1/parking/box-letter-bad/replay", &json!({})).await;
     assert_eq!(replayed.body["state"], "replayed", "{}", replayed.body);
-    world.run_for(2 * MINUTE, MINUTE).await;
-    assert_eq!(world.mailer.accepted(), 1);
+    world.run_without_redelivery_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted_count(), 1);
 }
 
 /// A family is a kind of mail. The relay retries such a row after ten minutes.
@@ -90,10 +90,10 @@ async fn a_row_of_an_unknown_family_is_adopted_once_that_family_is_deployed() {
         "family_unknown"
     );
     world.config = newer;
-    world.run_for(12 * MINUTE, MINUTE).await;
+    world.run_without_redelivery_for(12 * MINUTE, MINUTE).await;
     assert_eq!(
         (
-            world.mailer.accepted(),
+            world.mailer.accepted_count(),
             operator_get(&world, "/v1/parking").await.body["items"].clone()
         ),
         (1, json!([]))
@@ -122,7 +122,7 @@ async fn a_row_that_the_app_changes_while_it_is_read_makes_one_mail() {
             world.sql(change, vec![notice_with_key("new").to_string().into()]).await;
         };
         tokio::join!(tick, change);
-        world.run_for(3 * MINUTE, MINUTE).await;
-        assert_eq!(world.mailer.accepted(), 1, "changed after {requests} requests");
+        world.run_without_redelivery_for(3 * MINUTE, MINUTE).await;
+        assert_eq!(world.mailer.accepted_count(), 1, "changed after {requests} requests");
     }
 }

@@ -24,8 +24,8 @@ pub async fn submit_notices(world: &TestWorld, notices: &[Json]) -> Json {
 
 /// Lets every window pass, and returns the subjects of the mails that went out.
 pub async fn run_and_list_subjects(world: &TestWorld) -> Vec<String> {
-    world.run_for(12 * DAY, 12 * HOUR).await;
-    let mails = world.mailer.mails();
+    world.run_without_redelivery_for(12 * DAY, 12 * HOUR).await;
+    let mails = world.mailer.accepted_texts();
     mails
         .iter()
         .map(|mail| mail.lines().nth(1).unwrap().to_owned())
@@ -81,7 +81,7 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
         [&first["id"], &json!(true), &json!("canceled")]
     );
     assert_eq!(run_and_list_subjects(&world).await.len(), others.len() + 1);
-    assert!(world.mailer.mails().last().unwrap().contains("/cancel/1"));
+    assert!(world.mailer.accepted_texts().last().unwrap().contains("/cancel/1"));
 }
 
 #[tokio::test]

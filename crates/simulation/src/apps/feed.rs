@@ -1,8 +1,8 @@
 //! Simulated apps that read the event feed (`GET /v1/events`) with a cursor.
 //!
 //! They may start late and lose responses, and they stop reading between the fault phase and the end of the run. With
-//! the oracle, the simulation's invariant checker, they verify E3: the feed returns each event exactly once, or reports
-//! that the cursor has expired.
+//! the oracle, the simulation's invariant checker, they verify `FeedComplete`: the feed returns each event exactly
+//! once, or reports that the cursor has expired.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -11,10 +11,10 @@ use std::rc::Rc;
 use sealpost::api::respond;
 use sealpost::http::Request;
 
-use super::{SUBJECT, any_instance};
+use super::{STREAM, any_instance};
+use crate::invariant::Invariant::FeedComplete;
 use crate::oracle::{KEPT_MS, Role};
 use crate::ports::Worker;
-use crate::report::Invariant::E3;
 use crate::run::run_until;
 use crate::schedule::TICK_MS;
 use crate::sim::Sim;
@@ -44,21 +44,21 @@ pub struct Reader {
 
 /// Gives each of the two apps a reader in 60% of the runs, and schedules its polls at random times.
 pub fn start(sim: &Rc<Sim>) {
-    let fault_period_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_period_ms = u32::try_from(sim.plan.fault_phase_ms).expect("hours");
     for is_shop in [false, true] {
-        if !sim.choices.chance(SUBJECT, 600) {
+        if !sim.choices.chance(STREAM, 600) {
             continue;
         }
         let reader = Rc::new(Reader {
             is_shop,
-            limit: sim.choices.one(SUBJECT, &[100, 3, 1]),
+            limit: sim.choices.one(STREAM, &[100, 3, 1]),
             caught_up_at: Cell::new(sim.now()),
             ..Reader::default()
         });
-        for _ in 0..sim.choices.below(SUBJECT, POLLS_MAX + 1) {
+        for _ in 0..sim.choices.below(STREAM, POLLS_MAX + 1) {
             let at = sim
                 .choices
-                .below(SUBJECT, sim.choices.one(SUBJECT, &[fault_period_ms, 120_000]));
+                .below(STREAM, sim.choices.one(STREAM, &[fault_period_ms, 120_000]));
             schedule_poll(sim, &reader, i64::from(at));
         }
         sim.apps.readers.borrow_mut().push(reader);
@@ -77,7 +77,7 @@ pub fn end(sim: &Rc<Sim>) {
         }
         if reader.caught_up_at.get() < began {
             sim.oracle
-                .report_violation(E3, "the feed never comes to its end".to_owned());
+                .report_violation(FeedComplete, "the feed never comes to its end".to_owned());
         }
     }
 }
@@ -123,7 +123,7 @@ async fn read_page(sim: &Rc<Sim>, reader: &Reader) -> bool {
             worker.who.invocation, response.status
         )
     });
-    if has_faults && sim.choices.chance(SUBJECT, 100) {
+    if has_faults && sim.choices.chance(STREAM, 100) {
         // The response is lost.
         return true;
     }
@@ -131,27 +131,26 @@ async fn read_page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         200 => {}
         // A cursor may expire only if the reader has been behind for longer than events are kept. It then starts over.
         410 if reader.caught_up_at.get() + KEPT_MS < sim.now() && !cursor.is_empty() => {
-            sim.oracle.report().event("app: a cursor expired");
+            sim.oracle.report().count_situation("app: a cursor expired");
             reader.cursor.take();
             return true;
         }
         500.. if has_faults => return false,
         status => {
             sim.oracle
-                .report_violation(E3, format!("the feed answers {status} to {query}"));
+                .report_violation(FeedComplete, format!("the feed answers {status} to {query}"));
             return false;
         }
     }
     if cursor.is_empty() {
         // A reader without a cursor need not get the events that retention may already have deleted.
-        reader
-            .since
-            .set(sim.oracle.feed_begins(sim.setting.start_ms, sim.now()));
+        reader.since.set(sim.oracle.feed_begins(sim.plan.start_ms, sim.now()));
     }
     for event in response.body["items"].as_array().expect("a page has items") {
         let id = sim.oracle.check_feed_event(reader.is_shop, event, sim.now());
         if !reader.seen.borrow_mut().insert(id.to_owned()) {
-            sim.oracle.report_violation(E3, format!("the feed has {id} twice"));
+            sim.oracle
+                .report_violation(FeedComplete, format!("the feed has {id} twice"));
         }
     }
     let next = response.body["next"].as_str().expect("a page has a cursor");

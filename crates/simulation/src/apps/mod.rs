@@ -2,8 +2,8 @@
 //! webhook" is the Worker's job that posts events, and an "endpoint" is the app's URL that receives them.
 //!
 //! Besides the default app there is a second one, the shop, which may have its own endpoint and may be isolated, so
-//! that it sees only its own mails (`mails=own`, here `is_apart`). The oracle, the invariant checker, verifies that
-//! events arrive, and that they are posted in time (invariant E4). A *tick* is one run of the Worker's cron job.
+//! that it sees only its own mails (`mails=own`). The oracle, the invariant checker, verifies that events arrive, and
+//! that they are posted in time. A *tick* is one run of the Worker's cron job.
 //!
 //! All random decisions here use a separate sequence, so enabling apps does not change what happens to a run's mails.
 
@@ -19,18 +19,18 @@ use sealpost_testkit::config_with;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::faults::{INVOCATION_CRASH, Outage};
+use super::invariant::Invariant::EventsPostedInTime;
 use super::kernel::NO_INSTANCE;
 use super::oracle::{DAY_MS, Role, Routes, SOON_MS};
 use super::people::post_operation;
 use super::ports::Worker;
-use super::report::Invariant::E4;
 use super::run::run_until;
 use super::schedule::TICK_MS;
 use super::sim::{Instance, Sim};
 
-pub const SUBJECT: Subject = Subject::Apps;
+pub const STREAM: RandomStream = RandomStream::Apps;
 /// The second app's name and token.
 pub const SHOP: &str = "shop";
 /// Indexes into `ENDPOINTS`.
@@ -90,23 +90,23 @@ pub struct Apps {
 impl Apps {
     /// Randomly plans the apps of a run. Chances are out of 1,000, and times are in ms.
     pub fn draw(choices: &Choices) -> Self {
-        if !choices.chance(SUBJECT, RUNS_PERMILLE) {
+        if !choices.chance(STREAM, RUNS_PERMILLE) {
             return Self::default();
         }
         let routes = Routes {
-            has_endpoint: [choices.chance(SUBJECT, 750), choices.chance(SUBJECT, 400)],
-            is_apart: choices.chance(SUBJECT, 400),
+            has_endpoint: [choices.chance(STREAM, 750), choices.chance(STREAM, 400)],
+            is_shop_isolated: choices.chance(STREAM, 400),
         };
-        let is_calm = choices.chance(SUBJECT, 350);
-        let outage = choices.chance(SUBJECT, 300).then(|| {
-            let from = i64::from(choices.below(SUBJECT, 200_000));
-            let until = from + choices.one(SUBJECT, &[60_000, 600_000, 7_200_000, 72_000_000]);
+        let is_calm = choices.chance(STREAM, 350);
+        let outage = choices.chance(STREAM, 300).then(|| {
+            let from = i64::from(choices.below(STREAM, 200_000));
+            let until = from + choices.one(STREAM, &[60_000, 600_000, 7_200_000, 72_000_000]);
             (
-                choices.one(SUBJECT, &[COMMON_ENDPOINT, SHOP_ENDPOINT]),
+                choices.one(STREAM, &[COMMON_ENDPOINT, SHOP_ENDPOINT]),
                 Outage { from, until },
             )
         });
-        let fault_permille = choices.one(SUBJECT, &[0, 100, 500]);
+        let fault_permille = choices.one(STREAM, &[0, 100, 500]);
         let apps = Self {
             is_on: true,
             routes,
@@ -114,11 +114,11 @@ impl Apps {
             hanging: None,
             fault_permille: if is_calm { 0 } else { fault_permille },
             outage,
-            refused_event: Cell::new(choices.chance(SUBJECT, 300).then(|| choices.below(SUBJECT, 4) as usize)),
+            refused_event: Cell::new(choices.chance(STREAM, 300).then(|| choices.below(STREAM, 4) as usize)),
             readers: RefCell::default(),
         };
-        if choices.chance(SUBJECT, HANGING_PERMILLE) {
-            apps.with_hanging_endpoint(choices.one(SUBJECT, &[COMMON_ENDPOINT, SHOP_ENDPOINT]))
+        if choices.chance(STREAM, HANGING_PERMILLE) {
+            apps.with_hanging_endpoint(choices.one(STREAM, &[COMMON_ENDPOINT, SHOP_ENDPOINT]))
         } else {
             apps
         }
@@ -166,7 +166,7 @@ impl Apps {
             return;
         }
         config.app_tokens.clone_from(&ALL.app_tokens);
-        if self.routes.is_apart {
+        if self.routes.is_shop_isolated {
             config.apps.clone_from(&ALL.apps);
         }
         let endpoints = ALL.app_endpoints.iter().zip(self.routes.has_endpoint);
@@ -184,7 +184,7 @@ impl Apps {
 /// the shop's isolation is removed here.
 pub fn config_of_caller(worker: &Worker) -> Config {
     let (sim, mut config) = (&worker.sim, worker.config());
-    if !sim.apps.is_on || !sim.choices.chance(SUBJECT, 400) {
+    if !sim.apps.is_on || !sim.choices.chance(STREAM, 400) {
         return config;
     }
     sim.oracle.record_shop_invocation(worker.who);
@@ -203,7 +203,7 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     // In the other half of the runs, the webhook first runs when events already exist.
-    if sim.choices.chance(SUBJECT, 500) {
+    if sim.choices.chance(STREAM, 500) {
         start_webhook(sim);
     }
     let world = Rc::clone(sim);
@@ -225,7 +225,7 @@ pub fn start_webhook(sim: &Rc<Sim>) {
     }
     spawn_webhook_invocation(sim, RunState::default());
     // Check the deadline, except with a large backlog of mails, whose events take longer.
-    if sim.apps.is_calm && sim.setting.crowd == 0 {
+    if sim.apps.is_calm && sim.plan.held_backlog_size == 0 {
         sim.kernel.spawn(check_posted_in_time(Rc::clone(sim), sim.now()));
     }
 }
@@ -242,16 +242,17 @@ async fn check_posted_in_time(sim: Rc<Sim>, started: i64) {
         0
     };
     sim.kernel.sleep(SOON_MS + detection_ms).await;
-    sim.oracle.report().checked(E4);
+    sim.oracle.report().checked(EventsPostedInTime);
     let left = unposted();
     if left.len() > may_be_left {
         let late = &left[may_be_left];
-        sim.oracle.report_violation(E4, format!("{late} is not posted in time"));
+        sim.oracle
+            .report_violation(EventsPostedInTime, format!("{late} is not posted in time"));
     }
 }
 
 fn any_instance(sim: &Sim) -> Instance {
-    sim.choices.one(SUBJECT, &sim.instances.borrow())
+    sim.choices.one(STREAM, &sim.instances.borrow())
 }
 
 /// Runs one webhook invocation, which may crash or start a successor. `before` is its predecessor's state.
@@ -263,12 +264,12 @@ fn spawn_webhook_invocation(sim: &Rc<Sim>, before: RunState) {
     let (group, crashes_in) = if sim.apps.is_calm {
         (NO_INSTANCE, None)
     } else {
-        (instance.group, sim.draw_crash(SUBJECT, AWAITS))
+        (instance.task_group, sim.draw_crash(STREAM, AWAITS))
     };
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         world.count_fault(INVOCATION_CRASH);
-        world.oracle.report().event("app: a run of the webhook died");
+        world.oracle.report().count_situation("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });
     sim.kernel
@@ -278,7 +279,7 @@ fn spawn_webhook_invocation(sim: &Rc<Sim>, before: RunState) {
                 config.timing.subrequest_budget = HANGING_SUBREQUESTS;
             }
             let start_next = async |next| {
-                sim.oracle.report().event("app: a run started the next");
+                sim.oracle.report().count_situation("app: a run started the next");
                 spawn_webhook_invocation(sim, next);
             };
             deliver_events(&worker, &config, before, start_next).await;

@@ -8,13 +8,13 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::refusals::JUNK_DOMAIN;
-use super::{CODES, EXPIRES_AFTER_S};
+use super::{EXPIRES_AFTER_S, SIGN_IN_FAMILY};
 use crate::endpoints::SimRequest;
+use crate::invariant::Invariant::{NothingLost, OnlyPermittedCalls, QuotaLosesNothing, UrgentBystanderPrompt};
 use crate::limits::flood;
-use crate::report::Invariant::{B1, B2, I1, I6};
+use crate::plan::{Fact, MARKER, PLAIN_FAMILY, WorkerVersion};
 use crate::run::run_until;
 use crate::schedule::{self, TICK_MS};
-use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
 use crate::sim::Sim;
 
 /// The time allowed until a provider accepts a legitimate code, in ms. It covers one refusal and a switch to the
@@ -65,7 +65,7 @@ impl App<'_> {
         for number in first_number as u32..(first_number + count) as u32 {
             let fact = build_fact(number, family, recipients);
             sim.oracle
-                .record_fact(&fact.name, fact.expected_mail(sim.config(Program::Last)));
+                .record_fact(&fact.name, fact.expected_mail(sim.config(WorkerVersion::Last)));
             // Every mail comes from the app `metered`, which may have a daily limit.
             let is_metered = true;
             sim.oracle.record_limited_fact(&fact.name, is_metered);
@@ -95,34 +95,38 @@ impl App<'_> {
     /// Submits a code, and checks that it is sent within seconds. `when` describes the situation in a violation's
     /// message.
     pub(super) fn expect_prompt_code(&mut self, recipients: &[(&str, To)], when: &str) {
-        let code = self.submit(1, CODES, recipients).remove(0);
+        let code = self.submit(1, SIGN_IN_FAMILY, recipients).remove(0);
         self.advance(SOON_MS);
         if self.is_calm {
-            self.sim.oracle.check_sent(&code.name, B1, when);
+            self.sim.oracle.check_sent(&code.name, UrgentBystanderPrompt, when);
         }
     }
 
     /// Checks that every mail to a valid address was sent, except codes, which may expire.
     pub(super) fn check_nothing_lost(&self) {
-        let must_be_sent = |fact: &&Fact| self.is_calm && fact.family != CODES && !fact.to.ends_with(JUNK_DOMAIN);
+        let must_be_sent =
+            |fact: &&Fact| self.is_calm && fact.family != SIGN_IN_FAMILY && !fact.to.ends_with(JUNK_DOMAIN);
         for fact in self.facts.iter().filter(must_be_sent) {
-            self.sim.oracle.check_sent(&fact.name, B2, "in the end");
+            self.sim.oracle.check_sent(&fact.name, QuotaLosesNothing, "in the end");
         }
     }
 
     /// Checks that no code was sent after its `expires_after`, and that none expired earlier.
     pub(super) fn check_expiry(&self) {
         let oracle = &self.sim.oracle;
-        for code in self.facts.iter().filter(|fact| fact.family == CODES) {
+        for code in self.facts.iter().filter(|fact| fact.family == SIGN_IN_FAMILY) {
             let Some(row) = oracle.row_of(&code.name) else { continue };
             let end = row.created_at + i64::from(EXPIRES_AFTER_S) * 1_000;
             if oracle.calls_for(&code.name).iter().any(|call| call.at > end + SLACK_MS) {
-                oracle.report_violation(I6, format!("a call for {} after its expires_after", row.id));
+                oracle.report_violation(
+                    OnlyPermittedCalls,
+                    format!("a call for {} after its expires_after", row.id),
+                );
             }
             if row.status == "expired" {
-                oracle.report().event("bystander: a code expired");
+                oracle.report().count_situation("bystander: a code expired");
                 if row.not_after.is_none_or(|at| at < end - SLACK_MS) {
-                    oracle.report_violation(I1, format!("{} has expired before its expires_after", row.id));
+                    oracle.report_violation(NothingLost, format!("{} has expired before its expires_after", row.id));
                 }
             }
         }
@@ -132,7 +136,7 @@ impl App<'_> {
 fn build_fact(number: u32, family: &'static str, recipients: &[(&str, To)]) -> Fact {
     // `Fact::new` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
     // code and then gets its own name.
-    let base_family = if family == PLAIN_FAMILY { family } else { CODES };
+    let base_family = if family == PLAIN_FAMILY { family } else { SIGN_IN_FAMILY };
     let mut fact = Fact::new(number, base_family);
     fact.family = family;
     fact.intent["family"] = family.into();

@@ -4,8 +4,8 @@
 //! One app sends sign-in codes, ordinary mail and bulk mailings. The cron job runs every minute (a *tick*), and no
 //! operator helps. The invariants are:
 //!
-//! - B1: A code for a valid address goes out within seconds while a provider would accept it.
-//! - B2: No legitimate mail is lost. An exhausted provider quota raises an alarm and gets few calls.
+//! - A code for a valid address goes out within seconds while a provider would accept it.
+//! - No legitimate mail is lost. An exhausted provider quota raises an alarm and gets few calls.
 //!
 //! Some of these runs also have the usual random faults. They check every invariant except these two.
 
@@ -14,25 +14,25 @@ pub mod refusals;
 mod troubles;
 
 use refusals::Refusals;
-use sealpost_testkit::mix;
+use sealpost_testkit::scramble;
 pub use troubles::play;
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::fallback::{Fallback, PROVIDERS};
-use super::faults::Mix;
-use super::limits::Stage;
-use super::rate_limited::Buckets;
+use super::faults::EnabledFaults;
+use super::limits::DeployedLimits;
+use super::plan::{Profile, RunPlan, START_MS, WorkerVersion};
+use super::rate_limited::RateLimitPreset;
 use super::schedule::TICK_MS;
-use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
 
-const SUBJECT: Subject = Subject::Bystander;
+const STREAM: RandomStream = RandomStream::Bystander;
 /// Salts the hash that makes one run in ten a bystander run. `planted/seen.txt` lists seeds that expose bugs inserted
 /// on purpose. This value keeps the ordinary runs among them from becoming bystander runs.
 const SALT: u64 = 3_366;
 /// The family (mail type) of the codes, which is urgent here, and that of the mailings.
-const CODES: &str = "notice";
-const MAILINGS: &str = "announcement";
+const SIGN_IN_FAMILY: &str = "notice";
+const BULK_FAMILY: &str = "announcement";
 /// The codes' `expires_after`, and their `max_per_recipient` in an hour.
 const EXPIRES_AFTER_S: u32 = 600;
 const CODES_PER_PERSON: u32 = 10;
@@ -66,7 +66,7 @@ pub struct Bystander {
 }
 
 /// Randomly decides whether this is a bystander run, and returns its parameters if so.
-pub fn setting(choices: &Choices) -> Option<Setting> {
+pub fn draw_plan(choices: &Choices) -> Option<RunPlan> {
     if !draws_bystander_run(choices) {
         return None;
     }
@@ -74,46 +74,46 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     let profile = match trouble == Trouble::PartlyJunk {
         true => Profile::Smtp,
         false => choices.one(
-            SUBJECT,
-            &[Profile::Smtp, Profile::Binding, Profile::Ses, Profile::Usual],
+            STREAM,
+            &[Profile::Smtp, Profile::Cloudflare, Profile::Ses, Profile::Resend],
         ),
     };
     let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != profile.provider()));
-    let fallback = choices.chance(SUBJECT, 400).then(|| choices.one(SUBJECT, &others));
+    let fallback = choices.chance(STREAM, 400).then(|| choices.one(STREAM, &others));
     // The fallback may refuse junk too. Not for `PartlyJunk`: an HTTP provider cannot refuse only some recipients.
-    let refusing_fallback = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
-    let per_day = (trouble == Trouble::Mailing && choices.chance(SUBJECT, 800)).then_some(PER_DAY);
-    let mut limits = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
+    let refusing_fallback = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(STREAM, 700));
+    let per_day = (trouble == Trouble::Mailing && choices.chance(STREAM, 800)).then_some(PER_DAY);
+    let mut limits = DeployedLimits::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
     limits.expires_after_s = Some(EXPIRES_AFTER_S);
-    Some(Setting {
+    Some(RunPlan {
         start_ms: START_MS - EVENING_TICKS * TICK_MS,
-        programs: vec![Program::Last],
+        versions: vec![WorkerVersion::Last],
         instances: 2,
         // The second instance's clock may be off by 900 ms.
-        skews: vec![0, choices.one(SUBJECT, &[0, 0, -900, 900])],
-        mix: Mix::draw(choices),
-        rate_limit: choices.one(SUBJECT, &[Buckets::AsTheProfile, Buckets::Defaults]),
-        // This makes `CODES` urgent.
+        skews: vec![0, choices.one(STREAM, &[0, 0, -900, 900])],
+        faults: EnabledFaults::draw(choices),
+        rate_limit: choices.one(STREAM, &[RateLimitPreset::AsTheProfile, RateLimitPreset::Defaults]),
+        // This makes `SIGN_IN_FAMILY` urgent.
         urgency: Urgency::NoticesAndReports,
         fallback: fallback.map(Fallback::in_every_version).unwrap_or_default(),
-        stages: vec![limits],
+        successive_limits: vec![limits],
         bystander: Some(Bystander {
             trouble,
-            has_faults: choices.chance(SUBJECT, 250),
+            has_faults: choices.chance(STREAM, 250),
             refusals: Refusals::draw(choices, [Some(profile.provider()), refusing_fallback]),
         }),
-        ..Setting::calm(profile, Vec::new())
+        ..RunPlan::calm(profile, Vec::new())
     })
 }
 
 /// True for one run in ten.
 fn draws_bystander_run(choices: &Choices) -> bool {
-    let drawn = u64::from(choices.below(SUBJECT, 1_000_000));
-    mix(drawn * SALT) % 10 == 9
+    let drawn = u64::from(choices.below(STREAM, 1_000_000));
+    scramble(drawn * SALT) % 10 == 9
 }
 
 fn draw_trouble(choices: &Choices) -> Trouble {
-    match choices.below(SUBJECT, 12) {
+    match choices.below(STREAM, 12) {
         0..6 => Trouble::Junk,
         6 => Trouble::PartlyJunk,
         7 => Trouble::Loop,

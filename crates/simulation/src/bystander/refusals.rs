@@ -7,9 +7,9 @@ use std::cell::Cell;
 use sealpost::ports::CallResult;
 use serde_json::json;
 
-use super::SUBJECT;
+use super::STREAM;
 use crate::choices::Choices;
-use crate::setting::MARKER;
+use crate::plan::MARKER;
 
 /// The domain of all junk addresses.
 pub(super) const JUNK_DOMAIN: &str = "@junk.example.org";
@@ -71,7 +71,7 @@ impl Refusals {
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
         let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|(of, ..)| *of == provider));
         Self {
-            of_junk: Cell::new(providers.map(|provider| Some(choices.one(SUBJECT, &replies_of(provider?))))),
+            of_junk: Cell::new(providers.map(|provider| Some(choices.one(STREAM, &replies_of(provider?))))),
             full: Cell::new(None),
         }
     }

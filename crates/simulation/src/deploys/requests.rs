@@ -9,11 +9,11 @@ use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
-use super::SUBJECT;
+use super::STREAM;
 use super::settings::team;
 use crate::choices::Choices;
-use crate::ledger::{LINK, SECRET_FAMILY};
-use crate::setting::{Fact, MARKER, PLAIN_FAMILY};
+use crate::deduplication::{LINK, SECRET_FAMILY};
+use crate::plan::{Fact, MARKER, PLAIN_FAMILY};
 
 /// The probability in 1,000 that a run uses a given way, and that the blog then uses it too.
 const WAY_PERMILLE: u32 = 300;
@@ -100,15 +100,15 @@ struct RequestBuilder {
 pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
     let mut requests = Vec::new();
     for (way, _) in WAYS {
-        if !choices.chance(SUBJECT, WAY_PERMILLE) {
+        if !choices.chance(STREAM, WAY_PERMILLE) {
             continue;
         }
         let mail = |_| {
-            let from = choices.one(SUBJECT, &["App <app@example.com>", "Shop <app@shop.example>"]);
+            let from = choices.one(STREAM, &["App <app@example.com>", "Shop <app@shop.example>"]);
             MailOptions {
                 from,
-                is_allowed: !choices.chance(SUBJECT, 200),
-                has_extra: choices.chance(SUBJECT, 300),
+                is_allowed: !choices.chance(STREAM, 200),
+                has_extra: choices.chance(STREAM, 300),
             }
         };
         let builder = RequestBuilder {
@@ -116,12 +116,12 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
             is_from_blog: false,
             mails: std::array::from_fn(mail),
             // The notice's window opens at once, or ten minutes into the run, so that a correction can overtake it.
-            charge_at: Millis::new(start + NOTICE_MS + choices.one(SUBJECT, &[0, 600_000])),
+            charge_at: Millis::new(start + NOTICE_MS + choices.one(STREAM, &[0, 600_000])),
         };
         requests.extend(builder.requests());
         // Forms and letterbox rows belong to no app, so the blog has no separate version of them.
         let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
-        if !is_common && choices.chance(SUBJECT, BLOG_PERMILLE) {
+        if !is_common && choices.chance(STREAM, BLOG_PERMILLE) {
             let is_from_blog = true;
             requests.extend(
                 RequestBuilder {

@@ -3,10 +3,10 @@
 //! Each expected mail is a *fact*, whose row and provider calls are tracked by the oracle, the invariant checker. The
 //! two apps are called the shop and the blog. These invariants are checked here:
 //!
-//! - D1: A request that is already recorded gets its first response again.
-//! - D2: A renewal notice that the app has replaced by a correction is not sent.
-//! - I1: No mail is lost, or refused without a reason.
-//! - I5: A mail's content does not change. Here, it must not get the other app's secret link.
+//! - A request that is already recorded gets its first response again.
+//! - A renewal notice that the app has replaced by a correction is not sent.
+//! - No mail is lost, or refused without a reason.
+//! - A mail's content does not change. Here, it must not get the other app's secret link.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,12 +16,12 @@ use serde_json::{Value as Json, json};
 
 use super::requests::{APPLICATION, Request, WAYS, Way, is_unsupported_by_cloudflare};
 use super::settings::ORIGIN;
-use super::{Deployment, SUBJECT};
+use super::{Deployment, STREAM};
 use crate::endpoints::{SimRequest, send_request};
+use crate::invariant::Invariant::{CorrectionReplacesNotice, NothingLost, RepeatGetsFirstResponse, SameBytesOnRetry};
 use crate::letterbox;
 use crate::oracle::Role;
-use crate::report::Invariant::{D1, D2, I1, I5};
-use crate::setting::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
+use crate::plan::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::sim::Sim;
 use crate::store::OutboxRow;
 
@@ -30,7 +30,7 @@ const ATTEMPTS_MAX: u32 = 4;
 
 /// Observations from earlier requests, kept for later checks.
 #[derive(Default)]
-pub struct Seen {
+pub struct EarlierResponses {
     /// The id in the link of each invitation, by its fact.
     invitations: RefCell<BTreeMap<String, Json>>,
     /// By fact, when a notice's correction was first confirmed while no consumer was already sending the notice.
@@ -40,7 +40,7 @@ pub struct Seen {
     new_letterbox_rows: RefCell<BTreeSet<String>>,
 }
 
-impl Seen {
+impl EarlierResponses {
     /// Whether this letterbox row was for a new mail, which changed settings may rightly refuse.
     pub fn is_new_letterbox_row(&self, id: &str) -> bool {
         self.new_letterbox_rows.borrow().contains(id)
@@ -75,7 +75,7 @@ struct Attempt<'a> {
 /// Sends a request, retries it after a 5xx or a lost response, and checks the response.
 pub async fn call(sim: &Rc<Sim>, request: &Request) {
     if request.mails.iter().all(|mail| is_recorded(sim, mail)) {
-        sim.oracle.report().event(WAYS[request.way as usize].1);
+        sim.oracle.report().count_situation(WAYS[request.way as usize].1);
     }
     let route = draw_route(sim, request);
     if route == Route::Letterbox {
@@ -109,7 +109,7 @@ fn draw_route(sim: &Sim, request: &Request) -> Route {
             (Route::Api, Route::Api)
         }
     };
-    if sim.choices.chance(SUBJECT, 300) {
+    if sim.choices.chance(STREAM, 300) {
         alternative
     } else {
         usual
@@ -119,7 +119,7 @@ fn draw_route(sim: &Sim, request: &Request) -> Route {
 async fn write_letterbox_row(sim: &Rc<Sim>, mail: &Fact) {
     let id = format!("letter-at-{}", sim.now());
     if !is_recorded(sim, mail) {
-        sim.seen.new_letterbox_rows.borrow_mut().insert(id.clone());
+        sim.earlier_responses.new_letterbox_rows.borrow_mut().insert(id.clone());
     }
     letterbox::put(sim, mail, &id, false).await;
 }
@@ -136,7 +136,7 @@ async fn send_and_check(sim: &Rc<Sim>, request: &Request, route: Route) -> Resul
     let attempt = Attempt {
         sim,
         request,
-        deployment: sim.setting.deployed_at(sim.now()).expect("the run deploys"),
+        deployment: sim.plan.deployed_at(sim.now()).expect("the run deploys"),
         asked_at: sim.now(),
         recorded: request.mails.iter().map(|mail| is_recorded(sim, mail)).collect(),
     };
@@ -180,7 +180,7 @@ fn build_request(sim: &Sim, request: &Request, route: Route) -> SimRequest {
 /// Builds a POST with the app's current token, or with a web page's origin and no token.
 fn build_post(sim: &Sim, request: &Request, route: Route, path: &str, body: &Json) -> SimRequest {
     let by_page = route == Route::WebPage;
-    let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
+    let of_shop = sim.plan.deployed_at(sim.now()).map(Deployment::authorization);
     let token = if request.is_from_blog {
         Some("Bearer blog")
     } else {
@@ -223,12 +223,12 @@ impl Attempt<'_> {
             let id = stored_row.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
             sim.oracle
                 .check_returned_id(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
-            sim.oracle.report().checked(D1);
+            sim.oracle.report().checked(RepeatGetsFirstResponse);
             // A repetition must not be reported as changed, and must return the first response's invitation id.
-            let (mut invitations, link) = (sim.seen.invitations.borrow_mut(), &item["invitationId"]);
+            let (mut invitations, link) = (sim.earlier_responses.invitations.borrow_mut(), &item["invitationId"]);
             if item["outcome"] == "changed" || invitations.entry(mail.name.clone()).or_insert(link.clone()) != link {
                 let what = format!("{} is said to be another mail than before", mail.name);
-                sim.oracle.report_violation(D1, what);
+                sim.oracle.report_violation(RepeatGetsFirstResponse, what);
             }
         }
         self.check_replaced_notices();
@@ -241,11 +241,17 @@ impl Attempt<'_> {
             let status = sim.oracle.row_of(fact).map(|row| row.status).unwrap_or_default();
             // Check now: a later repetition could still cancel the notice and hide the bug.
             if status == "pending" {
-                sim.oracle
-                    .report_violation(D2, format!("{fact} still waits after its correction"));
+                sim.oracle.report_violation(
+                    CorrectionReplacesNotice,
+                    format!("{fact} still waits after its correction"),
+                );
             }
             if status != "processing" {
-                sim.seen.corrected.borrow_mut().entry(fact.clone()).or_insert(sim.now());
+                sim.earlier_responses
+                    .corrected
+                    .borrow_mut()
+                    .entry(fact.clone())
+                    .or_insert(sim.now());
             }
         }
     }
@@ -260,7 +266,7 @@ impl Attempt<'_> {
         if request.way == Way::Decision && status == 403 && self.deployment.hides_applications() {
             return;
         }
-        oracle.report().checked(D1);
+        oracle.report().checked(RepeatGetsFirstResponse);
         let name = &request.mails[mails.start].name;
         // A repeated permissive batch returns its original errors, whatever the settings are by then.
         let repeats_first_errors =
@@ -270,11 +276,17 @@ impl Attempt<'_> {
             || request.mails[mails.clone()].iter().any(is_unsupported_by_cloudflare);
         let were_all_recorded = self.recorded[mails].iter().all(|was_recorded| *was_recorded);
         if were_all_recorded {
-            oracle.report_violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
+            oracle.report_violation(
+                RepeatGetsFirstResponse,
+                format!("{name} is recorded, and was refused with {status} {code}"),
+            );
         } else if status == 409 || !has_reason {
-            oracle.report_violation(I1, format!("{name} is right, and was refused with {status} {code}"));
+            oracle.report_violation(
+                NothingLost,
+                format!("{name} is right, and was refused with {status} {code}"),
+            );
         } else {
-            oracle.report().event("repeated: a new mail was refused");
+            oracle.report().count_situation("repeated: a new mail was refused");
         }
     }
 }
@@ -287,7 +299,7 @@ fn listed_mails(response: &Json) -> Option<&Vec<Json>> {
 
 /// Checks every recorded mail at the end of the run.
 pub fn end(sim: &Sim) {
-    for request in &sim.setting.deploys.requests {
+    for request in &sim.plan.deploys.requests {
         for mail in &request.mails {
             if let Some(row) = sim.oracle.row_of(&mail.name) {
                 check_not_sent_after_correction(sim, mail, &row);
@@ -300,10 +312,13 @@ pub fn end(sim: &Sim) {
 
 fn check_not_sent_after_correction(sim: &Sim, mail: &Fact, row: &OutboxRow) {
     let oracle = &sim.oracle;
-    if let Some(corrected_at) = sim.seen.corrected.borrow().get(&mail.name) {
-        oracle.report().checked(D2);
+    if let Some(corrected_at) = sim.earlier_responses.corrected.borrow().get(&mail.name) {
+        oracle.report().checked(CorrectionReplacesNotice);
         if oracle.last_call(row) > *corrected_at {
-            oracle.report_violation(D2, format!("{} goes out after its correction", mail.name));
+            oracle.report_violation(
+                CorrectionReplacesNotice,
+                format!("{} goes out after its correction", mail.name),
+            );
         }
     }
 }
@@ -317,8 +332,10 @@ fn check_not_dropped(sim: &Sim, mail: &Fact, row: &OutboxRow) {
         _ => false,
     };
     if is_lost {
-        sim.oracle
-            .report_violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
+        sim.oracle.report_violation(
+            NothingLost,
+            format!("{} is {}, and nobody wanted that", mail.name, row.status),
+        );
     }
 }
 
@@ -332,7 +349,7 @@ fn may_be_canceled(sim: &Sim, mail: &Fact, row: &OutboxRow) -> bool {
         .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
     has_occurred("producer: cancels")
         || has_occurred("operator: purges")
-        || sim.setting.deploys.requests.iter().any(corrects_it)
+        || sim.plan.deploys.requests.iter().any(corrects_it)
         || (row.cause == "replaced_by_copy" && has_copy)
 }
 
@@ -340,6 +357,6 @@ fn check_has_own_link(sim: &Sim, request: &Request, mail: &Fact, row: &OutboxRow
     let link = sim.oracle.link_of(&row.id);
     if link.is_some_and(|link| link.contains(".blog.") != request.is_from_blog) {
         sim.oracle
-            .report_violation(I5, format!("{} has the other app's link", mail.name));
+            .report_violation(SameBytesOnRetry, format!("{} has the other app's link", mail.name));
     }
 }

@@ -13,10 +13,10 @@ use sealpost::render::template::version_of;
 use sealpost_testkit::config_with;
 use sha2::{Digest, Sha256};
 
-use super::{PROGRAMS, SUBJECT};
+use super::{STREAM, VERSIONS};
 use crate::choices::Choices;
 use crate::full_messages::ALLOWED;
-use crate::setting::{MARKER, Program};
+use crate::plan::{MARKER, WorkerVersion};
 
 /// The site whose pages may post forms.
 pub const ORIGIN: &str = "https://www.example.com";
@@ -58,7 +58,7 @@ pub const CHANGES: [(&str, HasChanged); 14] = [
         new.token != old.token && !new.gets_name(old) && !new.is_rotated()
     }),
     ("deployed: another provider or sender", |old, new| {
-        new.program != old.program
+        new.version != old.version
     }),
     ("deployed: ALLOWED_RECIPIENTS", |old, new| {
         new.is_restricted != old.is_restricted
@@ -118,7 +118,7 @@ impl Rules {
 #[derive(Clone, Debug)]
 pub struct Deployment {
     /// The base version of the Worker, which determines the provider and the sender.
-    pub(super) program: Program,
+    pub(super) version: WorkerVersion,
     token: Token,
     rules: Rules,
     families: Families,
@@ -141,32 +141,32 @@ impl Deployment {
             &[Token::Unnamed, Token::Named, Token::Renamed],
             &[Token::Named, Token::Renamed, Token::Unnamed],
         ];
-        let (token_history, mut age) = (choices.one(SUBJECT, &token_histories), 0);
-        let last = 2 + choices.below(SUBJECT, 3);
+        let (token_history, mut age) = (choices.one(STREAM, &token_histories), 0);
+        let last = 2 + choices.below(STREAM, 3);
         let mut deployments = Vec::new();
         for number in 0..=last {
             let token = token_history[age.min(token_history.len() - 1)];
             // Chances are out of 1,000.
-            age += usize::from(choices.chance(SUBJECT, 500));
+            age += usize::from(choices.chance(STREAM, 500));
             deployments.push(Self::draw(choices, token, number == last));
         }
         deployments
     }
 
     fn draw(choices: &Choices, token: Token, is_last: bool) -> Self {
-        let now_and_then = || !is_last && choices.chance(SUBJECT, 300);
-        let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
+        let now_and_then = || !is_last && choices.chance(STREAM, 300);
+        let rule = |all: &[&'static str]| if now_and_then() { choices.one(STREAM, all) } else { "" };
         let rules = Rules {
-            mails: choices.one(SUBJECT, &["", "mails=own"]),
+            mails: choices.one(STREAM, &["", "mails=own"]),
             families: rule(&["families=report_test", "families=emails,notice,invitation"]),
             senders: rule(&["senders=example.com", "senders=shop.example"]),
         };
         let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
         // Two draws raise the chance from 30% to about half.
-        let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
-        let is_restricted = now_and_then() && choices.chance(SUBJECT, 500);
+        let families = (now_and_then() || now_and_then()).then(|| choices.one(STREAM, &other));
+        let is_restricted = now_and_then() && choices.chance(STREAM, 500);
         Self {
-            program: choices.one(SUBJECT, &PROGRAMS),
+            version: choices.one(STREAM, &VERSIONS),
             token,
             rules,
             families: families.unwrap_or(Families::Usual),
@@ -246,8 +246,8 @@ impl Deployment {
 
 impl std::fmt::Display for Deployment {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (program, rules) = (self.program.name(), self.rules.text());
-        write!(out, "{program}, token {:?}, rules {:?}", self.token, rules.trim())?;
+        let (version, rules) = (self.version.name(), self.rules.text());
+        write!(out, "{version}, token {:?}, rules {:?}", self.token, rules.trim())?;
         write!(out, ", families {:?}", self.families)?;
         write!(out, ", allow list {}, store {}", self.is_restricted, self.has_store)
     }

@@ -14,11 +14,11 @@ use std::time::Instant;
 
 use super::faults::DatabaseFault;
 use super::oracle::{Role, Violation};
-use super::planted::{NOTHING, Planted};
+use super::plan::{Fact, Profile};
+use super::planted::{NO_BUG, Planted};
 use super::run::Outcome;
 use super::runner::parallel_map;
-use super::script::{Injection, Io, Step, Taken};
-use super::setting::{Fact, Profile};
+use super::script::{Injection, Io, StepSelector, TakenStep};
 use super::stage::{LOST_RESPONSE, REFUSED, ScriptedRun, Stage, UNAVAILABLE, database_injections, provider_injections};
 use super::store::Store;
 
@@ -51,7 +51,7 @@ pub struct Path {
 }
 
 /// Runs a path once. `plan` lists step numbers with the fault to inject at each. `planted` is a deliberate bug, or
-/// `NOTHING`.
+/// `NO_BUG`.
 fn run(
     path: &Path,
     store: &Rc<Store>,
@@ -63,7 +63,7 @@ fn run(
     (path.prepare)(&stage);
     stage.begin(
         plan.iter()
-            .map(|(step, injection)| (Step::Nth(*step), *injection))
+            .map(|(step, injection)| (StepSelector::Nth(*step), *injection))
             .collect(),
     );
     (path.start)(&stage);
@@ -71,7 +71,7 @@ fn run(
 }
 
 /// Returns the numbers of the steps that the invocations under test took.
-fn steps_under_test(path: &Path, taken: &[Taken]) -> Vec<usize> {
+fn steps_under_test(path: &Path, taken: &[TakenStep]) -> Vec<usize> {
     let mut invocations = BTreeSet::new();
     let mut steps = Vec::new();
     for (number, step) in taken.iter().enumerate().filter(|(_, step)| step.role == path.role) {
@@ -237,7 +237,7 @@ pub fn main(only: &str) -> bool {
         paths.len(),
         // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
         || Rc::new(Store::open(&[], &[])),
-        |store, at| exhaust(paths[at], store, &NOTHING, true),
+        |store, at| exhaust(paths[at], store, &NO_BUG, true),
     );
     for (path, totals) in paths.into_iter().zip(results) {
         println!("{}", totals.line(path.name));
@@ -291,7 +291,7 @@ pub fn repeat(name: &str, plan: &[&str]) -> bool {
         }
     }
     let store = Rc::new(Store::open(&[], &[]));
-    print_outcome(&run(path, &store, &NOTHING, &steps, true).outcome)
+    print_outcome(&run(path, &store, &NO_BUG, &steps, true).outcome)
 }
 
 /// Prints a run's trace and violations, and returns whether it passed.

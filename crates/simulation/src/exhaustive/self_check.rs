@@ -2,18 +2,14 @@
 //! find bugs at all.
 //!
 //! Each bug below is planted into the Worker on purpose. It must stay hidden in a run without faults, and some single
-//! fault must make it violate the invariant in `breaks`:
-//!
-//! - I3: A mail that may have gone out is never reported as not sent.
-//! - I6: The provider is called only when that is allowed, so a mail that it may have accepted is not retried unsafely.
-//! - I11: A queue message is acknowledged only after its outcome is stored.
+//! fault must make it violate the invariant in `breaks`.
 
 use std::rc::Rc;
 
 use super::{Path, describe_plan, exhaust, paths};
-use crate::planted::{NOTHING, Planted};
-use crate::report::Invariant;
-use crate::setting::ConfigKey;
+use crate::invariant::Invariant;
+use crate::plan::ConfigKey;
+use crate::planted::{NO_BUG, Planted};
 use crate::store::Store;
 
 /// A planted bug, and the name of the path that must reveal it.
@@ -24,36 +20,36 @@ struct Expected {
 
 static ALWAYS_ACKNOWLEDGES: Planted = Planted {
     name: "acknowledges whatever happened",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     decisions: |decisions| vec![sealpost::pipeline::consume::AckOrRetry::Acknowledge; decisions.len()],
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// The schema overlooks an attempt without an outcome, although a Worker that crashed may have sent its mail.
 static IGNORES_OPEN_ATTEMPTS: Planted = Planted {
     name: "an attempt that was opened and not closed leaves no doubt",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     schema: &[("(a.outcome IS NULL OR a.outcome IN", "(a.outcome IN")],
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// The Worker gets the default provider's settings, and so relies on idempotency keys that its real provider ignores.
 static TRUSTS_KEYS: Planted = Planted {
     name: "trusts in keys where the provider keeps none",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     config: |config| config.providers = ConfigKey::default().config().providers.clone(),
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// A mail went to two providers, and the second one's refusal is taken as proof that the first did not send it either.
 static RULES_OUT_THE_FIRST_COPY: Planted = Planted {
     name: "second copy: its refusal rules out the first",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     sql: &[(
         "AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)",
         "",
     )],
-    ..NOTHING
+    ..NO_BUG
 };
 
 static EXPECTED: [Expected; 4] = [

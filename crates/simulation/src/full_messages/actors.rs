@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::{PEOPLE, SUBJECT, address};
+use super::{PEOPLE, STREAM, address};
 use crate::endpoints::{SimRequest, send_request};
+use crate::invariant::Invariant;
 use crate::oracle::Role;
 use crate::people::post_operation;
-use crate::report::Invariant;
 use crate::run::{run_one_tick, run_until};
 use crate::schedule::TICK_MS;
 use crate::sim::Sim;
@@ -22,22 +22,22 @@ const GRACE_MS: i64 = 3_660_000;
 /// Starts the app that uses Resend's API, and the operators who suppress and forget people. If the file store has
 /// faults, also simulates other invocations that use up the memory for files.
 pub fn start(sim: &Rc<Sim>) {
-    let whole = &sim.setting.whole;
-    if !whole.is_on {
+    let full_messages = &sim.plan.full_messages;
+    if !full_messages.is_on {
         return;
     }
     crate::ports::start_memory_pressure(sim);
-    let repetitions = sim.choices.below(SUBJECT, 2);
-    if !whole.emails.is_empty() {
+    let repetitions = sim.choices.below(STREAM, 2);
+    if !full_messages.emails.is_empty() {
         for _ in 0..=repetitions {
             sim.spawn_after(random_delay_ms(sim), async |sim| send_emails(&sim).await);
         }
     }
-    if sim.choices.chance(SUBJECT, 400) {
+    if sim.choices.chance(STREAM, 400) {
         let (delay_ms, to) = (random_delay_ms(sim), random_address(sim));
         sim.spawn_after(delay_ms, async move |sim| sim.suppress(&to));
     }
-    if sim.choices.chance(SUBJECT, 400) {
+    if sim.choices.chance(STREAM, 400) {
         let (delay_ms, to) = (random_delay_ms(sim), random_address(sim));
         sim.spawn_after(delay_ms, async move |sim| {
             // Skipped if apps write requests directly into the database (the letterbox): forgetting would delete the
@@ -51,18 +51,18 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// A time within either the first 20 s or the whole phase in which faults are injected.
 fn random_delay_ms(sim: &Sim) -> i64 {
-    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
-    let within_ms = sim.choices.one(SUBJECT, &[20_000, fault_phase_ms]);
-    i64::from(sim.choices.below(SUBJECT, within_ms))
+    let fault_phase_ms = u32::try_from(sim.plan.fault_phase_ms).expect("hours");
+    let within_ms = sim.choices.one(STREAM, &[20_000, fault_phase_ms]);
+    i64::from(sim.choices.below(STREAM, within_ms))
 }
 
 fn random_address(sim: &Sim) -> String {
-    address(sim.choices.below(SUBJECT, PEOPLE.len() as u32) as usize, 0)
+    address(sim.choices.below(STREAM, PEOPLE.len() as u32) as usize, 0)
 }
 
 /// Posts one mail or a batch to the Resend-compatible API, always with the same idempotency key.
 async fn send_emails(sim: &Rc<Sim>) {
-    let facts = &sim.setting.whole.emails;
+    let facts = &sim.plan.full_messages.emails;
     let (path, body, event) = match &facts[..] {
         [one] => ("/emails", one.intent.clone(), "emails: a mail was accepted"),
         _ => {
@@ -82,7 +82,7 @@ async fn send_emails(sim: &Rc<Sim>) {
         let asked_at = sim.now();
         match send_request(sim, Role::Intake, &request).await {
             Some((200, response)) => {
-                sim.oracle.report().event(event);
+                sim.oracle.report().count_situation(event);
                 for (position, fact) in facts.iter().enumerate() {
                     // A batch's response lists the ids under `data`, while a single mail's has its id at the top.
                     let id = &response["data"].get(position).unwrap_or(&response)["id"];
@@ -96,7 +96,7 @@ async fn send_emails(sim: &Rc<Sim>) {
                     "a right request to {path} was refused with {status} {}",
                     response["code"]
                 );
-                return sim.oracle.report_violation(Invariant::I1, what);
+                return sim.oracle.report_violation(Invariant::NothingLost, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
         }
@@ -120,11 +120,11 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
         .values()
         .filter(|row| row.status == "sent" && row.cause != "verdict_sent")
     {
-        sim.oracle.report().checked(Invariant::I8);
+        sim.oracle.report().checked(Invariant::NoPersonalDataLeak);
         let content = sim.store.one_text(CONTENT, &row.id).unwrap_or_default();
         if content.contains(&to.to_lowercase()) {
             let what = format!("the letter of {} names somebody who was forgotten", row.id);
-            sim.oracle.report_violation(Invariant::I8, what);
+            sim.oracle.report_violation(Invariant::NoPersonalDataLeak, what);
         }
     }
 }
@@ -133,7 +133,7 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
 /// only files of mails whose content is still stored.
 pub fn end(sim: &Rc<Sim>) {
     const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
-    if sim.setting.whole.is_on && sim.choices.chance(SUBJECT, 500) {
+    if sim.plan.full_messages.is_on && sim.choices.chance(STREAM, 500) {
         let (world, to) = (Rc::clone(sim), random_address(sim));
         sim.kernel.spawn(async move { forget(&world, &to).await });
         run_until(sim, sim.now() + TICK_MS);
@@ -147,10 +147,10 @@ pub fn end(sim: &Rc<Sim>) {
     run_until(sim, newest.unwrap_or_default() + GRACE_MS);
     run_one_tick(sim);
     for key in sim.objects.borrow().keys() {
-        sim.oracle.report().checked(Invariant::I8);
+        sim.oracle.report().checked(Invariant::NoPersonalDataLeak);
         if sim.store.one_number(NEEDED, key) == 0 {
             let what = format!("the file {key} is left, and no mail needs it");
-            sim.oracle.report_violation(Invariant::I8, what);
+            sim.oracle.report_violation(Invariant::NoPersonalDataLeak, what);
         }
     }
 }

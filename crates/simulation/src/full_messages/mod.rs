@@ -11,8 +11,8 @@ pub use actors::{end, start};
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use serde_json::{Value as Json, json};
 
-use super::choices::{Choices, Subject};
-use super::setting::{Fact, MARKER, Program, Setting};
+use super::choices::{Choices, RandomStream};
+use super::plan::{Fact, MARKER, RunPlan, WorkerVersion};
 
 /// The family (mail type) with the option `requested`, whose mails are sent despite a complaint about another family.
 pub const REQUESTED_FAMILY: &str = "notice";
@@ -27,7 +27,7 @@ const FIRST_RECIPIENTS: [usize; 6] = [0, 0, 1, 1, 2, 2];
 /// How often in 1,000 a report's first and second attachment are large.
 const LARGE_FILE_PERMILLE: [u32; 2] = [600, 150];
 
-const SUBJECT: Subject = Subject::Whole;
+const STREAM: RandomStream = RandomStream::FullMessages;
 /// How many of a thousand runs have these features.
 const RUNS_PERMILLE: u32 = 200;
 /// The number of the first of their facts.
@@ -37,7 +37,7 @@ const LATER_MS: i64 = 300_000;
 
 /// One run's options for these features.
 #[derive(Clone, Debug, Default)]
-pub struct Whole {
+pub struct FullMessages {
     pub is_on: bool,
     /// Whether the Worker has a file store (R2) for large attachments.
     pub has_store: bool,
@@ -57,40 +57,40 @@ pub enum AllowList {
     Always,
 }
 
-impl Whole {
-    pub fn restricts(&self, program: Program) -> bool {
+impl FullMessages {
+    pub fn restricts(&self, version: WorkerVersion) -> bool {
         match self.allow_list {
             AllowList::Never => false,
-            AllowList::AfterFirstVersion => program != Program::First,
+            AllowList::AfterFirstVersion => version != WorkerVersion::First,
             AllowList::Always => true,
         }
     }
 }
 
-impl Setting {
+impl RunPlan {
     /// Randomly enables these features, and replaces all facts but the first with ones that use them.
-    pub fn perhaps_whole(mut self, choices: &Choices) -> Self {
-        if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
+    pub fn perhaps_full_messages(mut self, choices: &Choices) -> Self {
+        if !choices.chance(STREAM, RUNS_PERMILLE) || self.held_backlog_size > 0 {
             return self;
         }
         self.facts.truncate(1);
-        for number in 0..2 + choices.below(SUBJECT, 2) {
+        for number in 0..2 + choices.below(STREAM, 2) {
             let family = if number == 1 { REQUESTED_FAMILY } else { "report" };
-            let waits = family == REQUESTED_FAMILY && choices.chance(SUBJECT, 700);
+            let waits = family == REQUESTED_FAMILY && choices.chance(STREAM, 700);
             let not_before = waits.then_some(self.start_ms + LATER_MS);
             self.facts.push(draw_fact(choices, number, family, not_before));
         }
         // The facts above use the numbers 0 to 2. Up to three more go through Resend's API.
-        let emails = 3..3 + choices.below(SUBJECT, 4);
-        let is_restricted = choices.chance(SUBJECT, 250);
-        self.whole = Whole {
+        let emails = 3..3 + choices.below(STREAM, 4);
+        let is_restricted = choices.chance(STREAM, 250);
+        self.full_messages = FullMessages {
             is_on: true,
-            has_store: choices.chance(SUBJECT, 800),
-            store_permille: choices.one(SUBJECT, &[0, 100, 400]),
+            has_store: choices.chance(STREAM, 800),
+            store_permille: choices.one(STREAM, &[0, 100, 400]),
             emails: emails.map(|number| draw_email(choices, number)).collect(),
             allow_list: if !is_restricted {
                 AllowList::Never
-            } else if choices.chance(SUBJECT, 500) {
+            } else if choices.chance(STREAM, 500) {
                 AllowList::Always
             } else {
                 AllowList::AfterFirstVersion
@@ -112,12 +112,12 @@ fn draw_fact(choices: &Choices, number: u32, family: &'static str, not_before: O
     let mut fact = Fact::with_window(FACTS_FROM + number, family, not_before, None);
     fact.to = address(FIRST_RECIPIENTS[number as usize], number);
     fact.intent["to"] = json!([fact.to]);
-    if choices.chance(SUBJECT, 600) {
+    if choices.chance(STREAM, 600) {
         add_recipients(choices, &mut fact.intent, number);
     }
     enlarge_attachments(choices, &mut fact.intent, number);
-    fact.other = fact.intent.clone();
-    fact.other["content"]["text"] = json!("Other news.");
+    fact.conflicting_intent = fact.intent.clone();
+    fact.conflicting_intent["content"]["text"] = json!("Other news.");
     fact
 }
 
@@ -125,7 +125,7 @@ fn draw_fact(choices: &Choices, number: u32, family: &'static str, not_before: O
 fn add_recipients(choices: &Choices, intent: &mut Json, number: u32) {
     let first = FIRST_RECIPIENTS[number as usize];
     for person in (0..PEOPLE.len()).filter(|person| *person != first) {
-        if let Some(field) = choices.one(SUBJECT, &[None, Some("to"), Some("cc"), Some("bcc")]) {
+        if let Some(field) = choices.one(STREAM, &[None, Some("to"), Some("cc"), Some("bcc")]) {
             let mut list = intent[field].as_array().cloned().unwrap_or_default();
             list.push(json!(address(person, number)));
             intent[field] = list.into();
@@ -137,7 +137,7 @@ fn add_recipients(choices: &Choices, intent: &mut Json, number: u32) {
 fn enlarge_attachments(choices: &Choices, intent: &mut Json, number: u32) {
     let attachments = intent.get_mut("attachments").and_then(Json::as_array_mut);
     for (position, attachment) in attachments.into_iter().flatten().enumerate() {
-        if choices.chance(SUBJECT, LARGE_FILE_PERMILLE[position]) {
+        if choices.chance(STREAM, LARGE_FILE_PERMILLE[position]) {
             let bytes = [number as u8, position as u8].repeat(SMALL_FILE_BYTES_MAX / 2 + 1);
             attachment["content"] = Bytes::from(&bytes[..]).base64_pieces().collect::<String>().into();
         }
@@ -146,7 +146,7 @@ fn enlarge_attachments(choices: &Choices, intent: &mut Json, number: u32) {
 
 /// Draws a fact whose request has Resend's format. Those based on a `report` have attachments.
 fn draw_email(choices: &Choices, number: u32) -> Fact {
-    let base_family = if choices.chance(SUBJECT, 250) {
+    let base_family = if choices.chance(STREAM, 250) {
         "report"
     } else {
         "notice"

@@ -19,12 +19,12 @@ use decider::Decider;
 use super::exhaustive::{print_outcome, print_unknown};
 use super::kernel::{Scheduler, TaskId};
 use super::oracle::Violation;
-use super::planted::{NOTHING, Planted};
+use super::plan::{Fact, Profile, WorkerVersion};
+use super::planted::{NO_BUG, Planted};
 use super::ports::ms;
 use super::run::Outcome;
 use super::runner::parallel_map;
-use super::script::{Injection, Io, Step};
-use super::setting::{Fact, Profile, Program};
+use super::script::{Injection, Io, StepSelector};
 use super::sim::Sim;
 use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE};
 use super::store::Store;
@@ -79,13 +79,13 @@ struct Order {
     prefix: Vec<usize>,
 }
 
-/// Runs a pair once, and returns its scheduling decisions and its outcome. `planted` is a deliberate bug, or `NOTHING`.
+/// Runs a pair once, and returns its scheduling decisions and its outcome. `planted` is a deliberate bug, or `NO_BUG`.
 fn run(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, order: Order, trace: bool) -> (Decider, Outcome) {
     let stage = Stage::new(pair.profile, (pair.facts)(), store, planted, trace);
     (pair.prepare)(&stage);
     let sim = &stage.sim;
-    sim.script.coarse.set(order.grain == Grain::Coarse);
-    let first_call = Step::NthOf(Io::Provider, 0);
+    sim.script.skips_response_delays.set(order.grain == Grain::Coarse);
+    let first_call = StepSelector::NthOf(Io::Provider, 0);
     stage.begin(Vec::from_iter(order.provider_fault.map(|fault| (first_call, fault))));
     (pair.start)(&stage);
 
@@ -141,7 +141,7 @@ fn participants(sim: &Rc<Sim>) -> Vec<TaskId> {
 }
 
 fn standstill_ms(sim: &Sim) -> i64 {
-    let timing = &sim.config(Program::First).timing;
+    let timing = &sim.config(WorkerVersion::First).timing;
     ms(timing.lease) + ms(timing.skew) + STANDSTILL_MARGIN_MS
 }
 
@@ -278,7 +278,7 @@ pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> bool 
         provider_fault,
         prefix,
     };
-    let (_, outcome) = run(pair, &store, &NOTHING, order, true);
+    let (_, outcome) = run(pair, &store, &NO_BUG, order, true);
     print_outcome(&outcome)
 }
 
@@ -296,7 +296,7 @@ pub fn main(only: &str) -> bool {
         pairs.len(),
         // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
         || Rc::new(Store::open(&[], &[])),
-        |store, at| interleave(pairs[at], store, &NOTHING, Until::LastOrder),
+        |store, at| interleave(pairs[at], store, &NO_BUG, Until::LastOrder),
     );
     for (pair, totals) in pairs.into_iter().zip(results) {
         println!(

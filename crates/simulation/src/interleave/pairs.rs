@@ -11,8 +11,8 @@
 //! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
 
 use super::Pair;
+use crate::plan::{Fact, Profile, START_MS};
 use crate::provider_events::MailId;
-use crate::setting::{Fact, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage};
 
 /// The index of each pair's only fact.
@@ -58,7 +58,7 @@ fn overdue(stage: &Stage) {
 /// Runs the intake alone until its message is in the queue, because no consumer can start earlier.
 fn run_intake_until_published(stage: &Stage) {
     stage.submit(&[MAIL]);
-    while stage.sim.main.len() == 0 {
+    while stage.sim.send_queue.len() == 0 {
         stage.sim.kernel.step();
     }
 }
@@ -66,7 +66,7 @@ fn run_intake_until_published(stage: &Stage) {
 /// The defaults that each pair overrides: two consumers get the same invitation.
 const DEFAULTS: Pair = Pair {
     name: "",
-    profile: Profile::Usual,
+    profile: Profile::Resend,
     facts: one_invitation,
     prepare: |stage| stage.make_enqueued(&[MAIL]),
     start: two_consumers,
@@ -92,7 +92,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two consumers, a provider without keys",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         ..DEFAULTS
     },
     Pair {
@@ -223,7 +223,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         // The "window" is the time in which a mail in doubt can be retried safely. Without idempotency keys it is zero.
         name: "consumer and an event, the window is over",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         prepare: |stage| {
             stage.make_enqueued(&[MAIL]);
             stage.crash_after_acceptance(&[MAIL]);
@@ -268,7 +268,7 @@ pub const ALL: &[Pair] = &[
         start: |stage| {
             run_intake_until_published(stage);
             // Empties the main queue, because the next line delivers the message by hand.
-            stage.sim.main.take();
+            stage.sim.send_queue.take();
             stage.start_consumer(&[MAIL]);
         },
         orders_min: 20,
@@ -289,7 +289,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two clicks on send again",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         prepare: |stage| stage.make_unknown(&[MAIL]),
         start: |stage| {
             stage.submit_verdict(MAIL, SEND_AGAIN);
@@ -301,7 +301,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "send again and an event that proves the mail",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         prepare: |stage| stage.make_unknown(&[MAIL]),
         start: |stage| {
             stage.submit_verdict(MAIL, SEND_AGAIN);

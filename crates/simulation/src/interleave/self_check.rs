@@ -2,17 +2,13 @@
 //! all.
 //!
 //! Each bug below is planted on purpose by (old, new) replacements in the Worker's SQL, and shows only when two
-//! invocations overlap. Some order must violate the invariant in `breaks`:
-//!
-//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
-//! - A2: An SMTP mail counts as possibly sent from the handover on, which the claim's holder records just before the
-//!   final dot.
+//! invocations overlap. Some order must violate the invariant in `breaks`.
 
 use std::rc::Rc;
 
 use super::{Pair, Until, interleave, pairs};
-use crate::planted::{NOTHING, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
+use crate::planted::{NO_BUG, Planted};
 use crate::store::Store;
 
 /// A planted bug, and the name of the pair that must reveal it.
@@ -24,7 +20,7 @@ struct Expected {
 /// Claiming ignores another consumer's lease. The second replacement removes a guard that would hide the bug.
 static CLAIMS_WHAT_IS_CLAIMED: Planted = Planted {
     name: "claims what another holds",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[
         (
             "max(coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at",
@@ -35,24 +31,24 @@ static CLAIMS_WHAT_IS_CLAIMED: Planted = Planted {
             "o.suspect = 1 AS is_poison",
         ),
     ],
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// A consumer stores its outcome although another consumer has taken the mail over.
 static SETTLES_WITHOUT_ITS_CLAIM: Planted = Planted {
     name: "settles without its claim",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[(
         "outbox.id = change.id AND outbox.claim_token = :token",
         "outbox.id = change.id AND outbox.status = 'processing' AND :token IS NOT NULL",
     )],
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// The intake sets a published mail to `enqueued`, although a consumer has already claimed it.
 static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
     name: "marks what somebody has moved since",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[
         (
             "status = 'enqueued', cause = 'published',",
@@ -64,18 +60,18 @@ static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
         ),
         ("AND outbox.claim_count = r.value ->> 'claim_count'", ""),
     ],
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// A consumer completes its SMTP message although it has lost its claim.
 static HANDS_OVER_WITHOUT_ITS_CLAIM: Planted = Planted {
     name: "smtp: a lost claim hands its mail over",
-    breaks: Invariant::A2,
+    breaks: Invariant::DoubtBeginsAtHandover,
     sql: &[(
         "o.id = attempts.outbox_id AND o.claim_token = :token) RETURNING",
         "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token) RETURNING",
     )],
-    ..NOTHING
+    ..NO_BUG
 };
 
 static EXPECTED: [Expected; 4] = [

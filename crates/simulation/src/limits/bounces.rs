@@ -1,5 +1,5 @@
 //! A simulated scenario for `pause_on_bounces`, which pauses a family (mail type) when too many of its mails bounce or
-//! get complaints (invariant L5).
+//! get complaints.
 //!
 //! It first stays one mail or one event below the threshold, where the family must not be paused. Then it reaches the
 //! threshold, where it must be. After the pause is lifted, further events about the same mails must not pause it again.
@@ -8,11 +8,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::SUBJECT;
-use crate::report::Invariant::L5;
+use super::STREAM;
+use crate::invariant::Invariant::BouncesPauseOnce;
+use crate::plan::{Fact, PLAIN_FAMILY};
 use crate::run::run_until_finished;
 use crate::schedule::{self, TICK_MS};
-use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
 use crate::{callers, pausing, provider_events, recovery, scenes};
 
@@ -39,18 +39,18 @@ enum Shortfall {
 }
 
 pub fn play(sim: &Rc<Sim>) {
-    let (setting, choices) = (&sim.setting, &sim.choices);
-    let provider_sends_events = ["resend", "cloudflare"].contains(&setting.profile.provider());
-    let is_possible = setting.has_sending_limits() && provider_sends_events && !setting.has_slow_rate_limit();
-    if !is_possible || recovery::has_other_delays(sim) || !choices.chance(SUBJECT, RUNS_PERMILLE) {
+    let (plan, choices) = (&sim.plan, &sim.choices);
+    let provider_sends_events = ["resend", "cloudflare"].contains(&plan.profile.provider());
+    let is_possible = plan.has_sending_limits() && provider_sends_events && !plan.has_slow_rate_limit();
+    if !is_possible || recovery::has_other_delays(sim) || !choices.chance(STREAM, RUNS_PERMILLE) {
         return;
     }
     sim.note(|| "mails that bounce".to_owned());
     sim.webhooks.stop_random_events();
-    let (event_type, events_min) = choices.one(SUBJECT, &EVENTS_MIN);
+    let (event_type, events_min) = choices.one(STREAM, &EVENTS_MIN);
     let family_mails = submit(sim, MAILS_BELOW_THRESHOLD);
     let unrelated_mails = scenes::submit(sim, MAILS_OF_OTHER_FAMILY, PLAIN_FAMILY);
-    let shortfall = if choices.chance(SUBJECT, 500) {
+    let shortfall = if choices.chance(STREAM, 500) {
         Shortfall::OneMail
     } else {
         Shortfall::OneEvent
@@ -66,13 +66,13 @@ pub fn play(sim: &Rc<Sim>) {
     {
         return;
     }
-    let first_events = match shortfall {
+    let derived_events = match shortfall {
         Shortfall::OneMail => events_min,
         Shortfall::OneEvent => events_min - 1,
     };
     let mut without_event = family_mails.into_iter();
     let mut next_mails = |count| Vec::from_iter(without_event.by_ref().take(count));
-    stay_below_threshold(sim, &next_mails(first_events), &unrelated_mails, event_type);
+    stay_below_threshold(sim, &next_mails(derived_events), &unrelated_mails, event_type);
     reach_threshold(sim, &next_mails(1), event_type);
     lift_pause(sim, &next_mails(events_min), event_type);
 }
@@ -90,7 +90,7 @@ fn reach_threshold(sim: &Rc<Sim>, mails: &[Fact], event_type: &'static str) {
     run_until_finished(sim);
     send_events_and_tick(sim, mails, event_type);
     check_family(sim, Expected::Paused, event_type);
-    sim.oracle.report().event("bounces: a family was paused");
+    sim.oracle.report().count_situation("bounces: a family was paused");
     // Other invariants check that these mails wait during the pause and are sent eventually.
     submit(sim, MAILS_DURING_PAUSE);
     send_events_and_tick(sim, &[], event_type);
@@ -136,7 +136,7 @@ enum Expected {
 
 fn check_family(sim: &Sim, expected: Expected, event_type: &str) {
     let must_pause = expected == Expected::Paused;
-    sim.oracle.report().checked(L5);
+    sim.oracle.report().checked(BouncesPauseOnce);
     let pauses = sim.store.pauses();
     if pauses.get(FAMILY).is_some_and(|pause| pause.until > sim.now()) != must_pause {
         let what = if must_pause {
@@ -145,6 +145,6 @@ fn check_family(sim: &Sim, expected: Expected, event_type: &str) {
             "is paused without need"
         };
         sim.oracle
-            .report_violation(L5, format!("{FAMILY} {what} after mails {event_type}"));
+            .report_violation(BouncesPauseOnce, format!("{FAMILY} {what} after mails {event_type}"));
     }
 }

@@ -8,12 +8,12 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::{STAGE_MS, SUBJECT};
+use super::{STAGE_MS, STREAM};
 use crate::endpoints::{SimRequest, send_request};
+use crate::invariant::Invariant::{NoFalseRecipientLimit, NothingLost};
 use crate::oracle::Role;
 use crate::people;
-use crate::report::Invariant::{I1, L2};
-use crate::setting::{Fact, MARKER, Program};
+use crate::plan::{Fact, MARKER, WorkerVersion};
 use crate::sim::Sim;
 
 /// The number of the first fact.
@@ -37,12 +37,12 @@ const AGAIN_IN_NEXT_DEPLOYMENT: &[u32] = &[0, STAGE_MS];
 pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     // Chances in this file are out of 1,000.
     let choices = &sim.choices;
-    let burst_at_ms = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
-    let spread_ms = choices.one(SUBJECT, &[5, 20, 5_000]);
+    let burst_at_ms = stage * STAGE_MS + choices.below(STREAM, STAGE_MS);
+    let spread_ms = choices.one(STREAM, &[5, 20, 5_000]);
     for number in stage * REQUESTS..(stage + 1) * REQUESTS {
         let (request, facts) = draw_request(sim, number);
-        for delay_ms in choices.one(SUBJECT, &[ONCE, ONCE, TWICE_TOGETHER, AGAIN_IN_NEXT_DEPLOYMENT]) {
-            let at = burst_at_ms + delay_ms + choices.below(SUBJECT, spread_ms);
+        for delay_ms in choices.one(STREAM, &[ONCE, ONCE, TWICE_TOGETHER, AGAIN_IN_NEXT_DEPLOYMENT]) {
+            let at = burst_at_ms + delay_ms + choices.below(STREAM, spread_ms);
             let (world, request, facts) = (Rc::clone(sim), request.clone(), facts.clone());
             sim.kernel.spawn(async move {
                 world.kernel.sleep(at.into()).await;
@@ -55,12 +55,12 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
 
 /// Draws a request for `/v1/intents` or the Resend-compatible `/emails`, and registers its facts with the oracle.
 fn draw_request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
-    let (is_emails, is_metered) = (sim.choices.chance(SUBJECT, 250), sim.choices.chance(SUBJECT, 750));
-    let mails = 0..sim.choices.one(SUBJECT, &[1, 1, 1, 1, MAILS_MAX]);
+    let (is_emails, is_metered) = (sim.choices.chance(STREAM, 250), sim.choices.chance(STREAM, 750));
+    let mails = 0..sim.choices.one(STREAM, &[1, 1, 1, 1, MAILS_MAX]);
     let facts = Vec::from_iter(mails.map(|at| draw_fact(sim, number * MAILS_MAX + at, is_emails)));
     for fact in &facts {
         sim.oracle
-            .record_fact(&fact.name, fact.expected_mail(sim.config(Program::First)));
+            .record_fact(&fact.name, fact.expected_mail(sim.config(WorkerVersion::First)));
         sim.oracle.record_limited_fact(&fact.name, is_metered);
     }
     let list: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
@@ -101,7 +101,7 @@ fn address(person: u32, fact: u32) -> String {
 fn draw_fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     let choices = &sim.choices;
     let some_time = |from: i64| {
-        (!is_emails && choices.chance(SUBJECT, 150)).then(|| from + i64::from(choices.below(SUBJECT, 200_000)))
+        (!is_emails && choices.chance(STREAM, 150)).then(|| from + i64::from(choices.below(STREAM, 200_000)))
     };
     let not_before = some_time(sim.now());
     let not_after = some_time(sim.now() + 600_000);
@@ -110,12 +110,12 @@ fn draw_fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
         fact.intent = json!({ "from": "App <app@example.com>", "subject": fact.intent["content"]["subject"], "text": "Good news." });
         fact.family = "emails";
     }
-    let person = choices.one(SUBJECT, &[0, 0, 1, 2]);
+    let person = choices.one(STREAM, &[0, 0, 1, 2]);
     fact.to = address(person, number);
     fact.intent["to"] = json!([fact.to]);
-    if choices.chance(SUBJECT, 350) {
-        let other = address(person + 1 + choices.below(SUBJECT, PEOPLE - 1), number);
-        match choices.one(SUBJECT, &["to", "cc", "bcc"]) {
+    if choices.chance(STREAM, 350) {
+        let other = address(person + 1 + choices.below(STREAM, PEOPLE - 1), number);
+        match choices.one(STREAM, &["to", "cc", "bcc"]) {
             "to" => fact.intent["to"] = json!([fact.to, other]),
             field => fact.intent[field] = json!([other]),
         }
@@ -131,7 +131,7 @@ pub async fn call(sim: &Rc<Sim>, request: &SimRequest, facts: &[Fact]) {
             Some((200 | 202, response)) => return check_response(sim, facts, &response, asked_at),
             Some((status @ ..500, response)) => {
                 let what = format!("a right request was refused with {status} {}", response["code"]);
-                return sim.oracle.report_violation(I1, what);
+                return sim.oracle.report_violation(NothingLost, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
         }
@@ -151,19 +151,21 @@ fn check_response(sim: &Sim, facts: &[Fact], response: &Json, asked_at: i64) {
             .row_of(&fact.name)
             .is_some_and(|row| row.cause == "recipient_limit");
         if intent.is_some_and(|intent| (intent["cause"] == "recipient_limit") != is_stopped) {
-            sim.oracle
-                .report_violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
+            sim.oracle.report_violation(
+                NoFalseRecipientLimit,
+                format!("the answer is wrong about the limit of {}", fact.name),
+            );
         }
     }
 }
 
 /// Now and then a mail is canceled, or support sends it again.
 async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
-    sim.kernel.sleep(sim.choices.below(SUBJECT, 10_000).into()).await;
+    sim.kernel.sleep(sim.choices.below(STREAM, 10_000).into()).await;
     let Some(row) = sim.oracle.row_of(&fact.name) else {
         return;
     };
-    if !sim.choices.chance(SUBJECT, 200) {
+    if !sim.choices.chance(STREAM, 200) {
         return;
     }
     // `relay_at` is set while the mail is unfinished.

@@ -13,15 +13,15 @@ use std::sync::Mutex;
 use sealpost::config::Config;
 use sealpost::config::policy::{FamilyVersion, Policy};
 use sealpost::mail::family::RecipientLimit;
-use sealpost_testkit::{config_with, mix};
+use sealpost_testkit::{config_with, scramble};
 use sha2::{Digest, Sha256};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::oracle::DAY_MS;
-use super::setting::Setting;
+use super::plan::RunPlan;
 use super::sim::Sim;
 
-const SUBJECT: Subject = Subject::Limits;
+const STREAM: RandomStream = RandomStream::Limits;
 /// Salts the hash that selects one run in five. Any value would do, but this one selects none of the seeds that
 /// `planted/seen.txt` relies on to expose other deliberately planted bugs.
 const SALT: u64 = 2_315_015;
@@ -49,7 +49,7 @@ pub const CHANGES: [[&str; 4]; 2] = [
 
 /// The limits of one deployment.
 #[derive(Clone, Debug)]
-pub struct Stage {
+pub struct DeployedLimits {
     pub number: u32,
     /// `max_per_recipient`, as a number of mails and a period in seconds.
     pub per_recipient: Option<(u32, u32)>,
@@ -61,39 +61,43 @@ pub struct Stage {
     parsed: Rc<Config>,
 }
 
-impl Setting {
+impl RunPlan {
     /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
-        let has_other_feature = self.whole.is_on || self.crowd > 0 || self.deploys.is_on();
-        let is_selected = mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 == 4;
+        let has_other_feature = self.full_messages.is_on || self.held_backlog_size > 0 || self.deploys.is_on();
+        let is_selected = scramble(u64::from(choices.below(STREAM, 1_000_000)) * SALT) % 5 == 4;
         if !is_selected || has_other_feature {
             return self;
         }
-        self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
+        self.successive_limits = (0..STAGES)
+            .map(|number| DeployedLimits::draw(choices, number))
+            .collect();
         if self.start_ms % DAY_MS == 0 {
             // Start just before midnight, so that the daily count resets during the fault phase.
-            self.start_ms -= i64::from(choices.below(SUBJECT, STAGES * STAGE_MS));
+            self.start_ms -= i64::from(choices.below(STREAM, STAGES * STAGE_MS));
         }
         self
     }
 
     /// The stage that is active at `now`. An invocation keeps the one that it started with, and the last stage never
     /// ends.
-    pub fn stage_at(&self, now: i64) -> Option<&Stage> {
+    pub fn limits_at(&self, now: i64) -> Option<&DeployedLimits> {
         let number = (now - self.start_ms) / i64::from(STAGE_MS);
-        self.stages.get(number as usize).or(self.stages.last())
+        self.successive_limits
+            .get(number as usize)
+            .or(self.successive_limits.last())
     }
 }
 
-impl Stage {
+impl DeployedLimits {
     /// Draws a stage in which each of the two limits is set with a chance of 750 in 1,000.
     fn draw(choices: &Choices, number: u32) -> Self {
         // The last limit must be high enough for all mails to be sent within a few days.
         let lowest = if number + 1 == STAGES { 5 } else { 0 };
-        let per_day = choices.chance(SUBJECT, 750).then(|| lowest + choices.below(SUBJECT, 5));
+        let per_day = choices.chance(STREAM, 750).then(|| lowest + choices.below(STREAM, 5));
         let per_recipient = choices
-            .chance(SUBJECT, 750)
-            .then(|| (1 + choices.below(SUBJECT, 3), choices.one(SUBJECT, &[3_600, 60])));
+            .chance(STREAM, 750)
+            .then(|| (1 + choices.below(STREAM, 3), choices.one(STREAM, &[3_600, 60])));
         Self::new(number, per_recipient, per_day)
     }
 
@@ -170,7 +174,7 @@ fn change_name(old: Option<u32>, new: Option<u32>, names: [&'static str; 4]) -> 
 /// Records the stages in the trace and the coverage report, and schedules each stage's requests.
 pub fn start(sim: &Rc<Sim>) {
     let mut previous = None;
-    for stage in &sim.setting.stages {
+    for stage in &sim.plan.successive_limits {
         let from = stage.number * STAGE_MS;
         sim.note(|| {
             format!(
@@ -185,14 +189,14 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-fn count_changes(sim: &Sim, old: &Stage, new: &Stage) {
+fn count_changes(sim: &Sim, old: &DeployedLimits, new: &DeployedLimits) {
     let [per_recipient_names, per_day_names] = CHANGES;
-    let per_recipient = |stage: &Stage| stage.per_recipient.map(|(mails, _)| mails);
+    let per_recipient = |stage: &DeployedLimits| stage.per_recipient.map(|(mails, _)| mails);
     let changes = [
         change_name(per_recipient(old), per_recipient(new), per_recipient_names),
         change_name(old.per_day, new.per_day, per_day_names),
     ];
     for name in changes.into_iter().flatten() {
-        sim.oracle.report().event(name);
+        sim.oracle.report().count_situation(name);
     }
 }

@@ -1,14 +1,13 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks each mail that a provider accepts. A
 //! fact is a business event that should cause one mail, and a row is that mail in `outbox`.
 //!
-//! - I2: Providers accept at most one mail for each *obligation*: a fact, or an operator's request to send its mail
-//!   again.
-//! - I3: A mail that went out is never reported as not sent.
+//! - Providers accept at most one mail for each *obligation*: a fact, or an operator's request to send its mail again.
+//! - A mail that went out is never reported as not sent.
 
 use super::rows::NOTHING_WENT_OUT;
 use super::{CallId, Oracle, State};
-use crate::report::Invariant;
-use crate::setting::SHADOW_FAMILY;
+use crate::invariant::Invariant;
+use crate::plan::SHADOW_FAMILY;
 use crate::store::OutboxRow;
 
 impl Oracle {
@@ -23,9 +22,12 @@ impl Oracle {
             .iter()
             .find(|(_, expected_mail)| to.iter().any(|one| expected_mail.has_recipient_in(one)))
             .map(|(name, _)| name.clone());
-        state.report.checked(Invariant::I2);
+        state.report.checked(Invariant::OneMailPerFact);
         let Some(fact) = fact else {
-            state.add_violation(Invariant::I2, "a mail went out that nobody asked for".to_owned());
+            state.add_violation(
+                Invariant::OneMailPerFact,
+                "a mail went out that nobody asked for".to_owned(),
+            );
             return;
         };
         let row_id = state.row_of_fact_under_key(&key, &fact);
@@ -50,7 +52,7 @@ impl State {
         ids.push(message_id.to_owned());
         if ids.len() > mails_max {
             let what = format!("{obligation} was accepted {} times", ids.len());
-            self.add_violation(Invariant::I2, what);
+            self.add_violation(Invariant::OneMailPerFact, what);
         }
     }
 
@@ -58,7 +60,7 @@ impl State {
         // A family (kind of mail) in shadow mode records its mails, and must never send them.
         if self.facts[fact].family == SHADOW_FAMILY {
             self.add_violation(
-                Invariant::I2,
+                Invariant::OneMailPerFact,
                 format!("{fact} was sent, and its family only runs in shadow"),
             );
         }
@@ -66,7 +68,7 @@ impl State {
             && NOTHING_WENT_OUT.contains(&row.status.as_str())
         {
             let what = format!("{} is {} and went out all the same", row.id, row.status);
-            self.add_violation(Invariant::I3, what);
+            self.add_violation(Invariant::NoFalseFailure, what);
         }
     }
 }

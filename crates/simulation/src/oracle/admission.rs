@@ -1,5 +1,5 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks how bulk mails are *admitted*: put into
-//! the queue. Invariant P2 keeps a large mailing from delaying more urgent mail:
+//! the queue. Invariant `PrioritiesRespected` keeps a large mailing from delaying more urgent mail:
 //!
 //! - Bulk mails are admitted only by the relay, the job that runs every minute, or singly by an operator.
 //! - The relay admits no more than the rate limits of the provider and the family (kind of mail) can send within its
@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sealpost::mail::envelope::Envelope;
 
-use super::{Commit, Oracle, Role, State, Who};
-use crate::report::Invariant;
+use super::{Commit, Invocation, Oracle, Role, State};
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 #[derive(Default)]
@@ -22,17 +22,17 @@ pub(super) struct Tracker {
 
 impl Oracle {
     /// Checks that only the relay or an operator puts a bulk mail's message into the queue.
-    pub fn check_bulk_publisher(&self, who: Who, body: &str) {
+    pub fn check_bulk_publisher(&self, who: Invocation, body: &str) {
         let mut state = self.inner.borrow_mut();
         let row = Envelope::read(Some(body))
             .ok()
             .and_then(|envelope| state.rows.get(&envelope.outbox_id).cloned());
         let Some(row) = row.filter(|row| row.bulk) else { return };
-        state.report.checked(Invariant::P2);
+        state.report.checked(Invariant::PrioritiesRespected);
         // A single mail that an operator sends again is queued at once.
-        if ![Role::Relay, Role::People].contains(&who.role) {
+        if ![Role::Relay, Role::OperatorOrRecipient].contains(&who.role) {
             let what = format!("{:?} hands {} over, a bulk mail", who.role, row.id);
-            state.add_violation(Invariant::P2, what);
+            state.add_violation(Invariant::PrioritiesRespected, what);
         }
     }
 }
@@ -60,13 +60,13 @@ impl State {
             self.admission.known_backlog.insert(who.invocation, ids.collect());
             return self.count_waiting_bulk_mail(who.clock_at(now));
         }
-        self.report.event("bulk: a mail was admitted");
+        self.report.count_situation("bulk: a mail was admitted");
         backlog.retain(|row| before.get(&row.id).is_some_and(is_admitted));
         for (family, count) in &admitted {
             let family_backlog = backlog.iter().filter(|row| row.family == *family).count();
             self.check_capacity(family, *count, family_backlog, self.family_interval_ms(who, family));
         }
-        self.check_capacity("*", admitted.values().sum(), backlog.len(), self.intervals().provider);
+        self.check_capacity("*", admitted.values().sum(), backlog.len(), self.rate_limits().provider);
     }
 
     /// Checks that `count` more mails fit under a rate limit of one mail per `interval_ms`, where 0 means no limit.
@@ -74,20 +74,20 @@ impl State {
         if interval_ms == 0 {
             return;
         }
-        self.report.checked(Invariant::P2);
-        let two_runs_ms = self.intervals().drain;
+        self.report.checked(Invariant::PrioritiesRespected);
+        let two_runs_ms = self.rate_limits().admission_horizon_ms;
         let capacity = (two_runs_ms / interval_ms - i64::try_from(backlog).expect("few")).max(0);
         if count > capacity {
             let what =
                 format!("{count} bulk mails of {name} are admitted, and {capacity} drain before the next two ticks");
-            self.add_violation(Invariant::P2, what);
+            self.add_violation(Invariant::PrioritiesRespected, what);
         }
     }
 
     fn count_waiting_bulk_mail(&mut self, worker_now: i64) {
         let is_due = |row: &OutboxRow| row.relay_at.is_some_and(|at| at <= worker_now);
         if self.rows.values().any(|row| awaits_admission(row) && is_due(row)) {
-            self.report.event("bulk: a mail waited for its admission");
+            self.report.count_situation("bulk: a mail waited for its admission");
         }
     }
 }

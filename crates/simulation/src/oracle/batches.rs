@@ -1,12 +1,12 @@
 //! The part of the simulation's oracle (its checker of invariants) that tracks batches: provider calls that carry
 //! several mails under one idempotency key.
 //!
-//! A mail's key changes when it joins or leaves a batch. Invariant I5 allows that only if the provider certainly
-//! accepted nothing under the old key, because the mail could otherwise go out twice. A row is a mail in `outbox`, and
-//! a fact is the business event that caused it.
+//! A mail's key changes when it joins or leaves a batch. Invariant `SameBytesOnRetry` allows that only if the provider
+//! certainly accepted nothing under the old key, because the mail could otherwise go out twice. A row is a mail in
+//! `outbox`, and a fact is the business event that caused it.
 
 use super::{Oracle, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
@@ -52,15 +52,15 @@ impl State {
     /// Records that a row joined or left a batch. It may leave only if the provider certainly did not accept the batch.
     pub(super) fn check_batch_change(&mut self, old: &OutboxRow, row: &OutboxRow) {
         if let Some(key) = row.batch.clone().filter(|key| Some(key) != old.batch.as_ref()) {
-            self.report.event("batch: frozen");
+            self.report.count_situation("batch: frozen");
             self.batches.entry(key).or_default().insert(row.id.clone());
         }
         if let Some(key) = old.batch.clone().filter(|key| Some(key) != row.batch.as_ref()) {
-            self.report.event("batch: given up");
-            self.report.checked(Invariant::I5);
+            self.report.count_situation("batch: given up");
+            self.report.checked(Invariant::SameBytesOnRetry);
             if self.may_have_been_accepted(&key) {
                 let what = format!("{} has left its batch, which may have been accepted", row.id);
-                self.add_violation(Invariant::I5, what);
+                self.add_violation(Invariant::SameBytesOnRetry, what);
             }
         }
     }
@@ -86,7 +86,10 @@ impl State {
             is_retired && (is_certainly_unsent || self.is_abandoned_key(old_key))
         };
         if !keys.iter().filter(|other| *other != key).all(may_be_replaced) {
-            self.add_violation(Invariant::I5, format!("{fact} was requested under two keys"));
+            self.add_violation(
+                Invariant::SameBytesOnRetry,
+                format!("{fact} was requested under two keys"),
+            );
         }
     }
 }

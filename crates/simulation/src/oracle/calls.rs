@@ -3,17 +3,17 @@
 //! A fact is a business event that should cause one mail, a row is that mail in `outbox`, and `key` is the call's
 //! idempotency key. The invariants are:
 //!
-//! - I2: An operator's resend stops once its original is proved sent.
-//! - I5: Every call under one key sends the bytes that were frozen, that is, stored before the first call. Violation
+//! - An operator's resend stops once its original is proved sent.
+//! - Every call under one key sends the bytes that were frozen, that is, stored before the first call. Violation
 //!   messages call this stored request "the seal".
-//! - I6: A call needs a live claim (a lease on the mail), the right account and a permitted time.
-//! - I7: No call goes to an address that was suppressed before the claim.
+//! - A call needs a live claim (a lease on the mail), the right account and a permitted time.
+//! - No call goes to an address that was suppressed before the claim.
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Claim, Learned, Oracle, Role, State, Who};
+use super::{Claim, Invocation, KnownOutcome, Oracle, Role, State};
 use crate::full_messages::REQUESTED_FAMILY;
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 use crate::times::is_quiet;
 use sealpost::config::policy::Policy;
@@ -31,7 +31,7 @@ pub struct Call {
     pub provider: &'static str,
     pub at: i64,
     /// What the Worker could conclude. `None` while the call is running, or if the Worker crashed.
-    pub learned: Option<Learned>,
+    pub learned: Option<KnownOutcome>,
     /// Whether the provider accepted a mail in this call.
     pub accepted: bool,
     /// The ids of its rows.
@@ -42,14 +42,14 @@ pub struct Call {
 
 impl Call {
     pub fn is_unclear(&self) -> bool {
-        matches!(self.learned, None | Some(Learned::Doubt))
+        matches!(self.learned, None | Some(KnownOutcome::Doubt))
     }
 }
 
 /// A call that is starting.
 #[derive(Clone, Copy)]
 struct NewCall<'a> {
-    who: Who,
+    who: Invocation,
     now: i64,
     key: &'a str,
     body: &'a str,
@@ -62,7 +62,7 @@ impl Oracle {
     /// Checks and records a call that is starting. `scope` is the account at the provider.
     pub fn check_call_start(
         &self,
-        who: Who,
+        who: Invocation,
         now: i64,
         key: &str,
         body: &str,
@@ -91,7 +91,7 @@ impl Oracle {
         state.charge_daily_limit(who, now, key);
         // Count inline sends for the coverage report: the invocation that recorded the mail calls the provider itself.
         if who.role == Role::Intake {
-            state.report.event(match provider {
+            state.report.count_situation(match provider {
                 "cloudflare" => "at once: a call to Cloudflare",
                 "resend" => "at once: a call to Resend",
                 _ => "at once: a call to SES or a mail server",
@@ -123,7 +123,7 @@ impl Oracle {
             };
             if !may_send {
                 let what = format!("a call for {} by a version that does not send its family", row.id);
-                state.add_violation(Invariant::I6, what);
+                state.add_violation(Invariant::OnlyPermittedCalls, what);
             }
         }
     }
@@ -147,7 +147,7 @@ impl Oracle {
         call.has_ended = true;
         call.learned = Some(match call.provider {
             // The simulated SMTP server has already reported the outcome.
-            "smtp" => call.learned.unwrap_or(Learned::Doubt),
+            "smtp" => call.learned.unwrap_or(KnownOutcome::Doubt),
             _ => learned(response),
         });
     }
@@ -155,11 +155,14 @@ impl Oracle {
 
 impl State {
     fn check_same_bytes(&mut self, key: &str, body: &str, provider: &str) {
-        self.report.checked(Invariant::I5);
+        self.report.checked(Invariant::SameBytesOnRetry);
         let of_provider = format!("{provider} {key}");
         match self.bodies.get(&of_provider) {
             Some(first) if first != body => {
-                self.add_violation(Invariant::I5, "two requests under one key differ".to_owned());
+                self.add_violation(
+                    Invariant::SameBytesOnRetry,
+                    "two requests under one key differ".to_owned(),
+                );
             }
             Some(_) => {}
             None => {
@@ -169,16 +172,16 @@ impl State {
     }
 
     fn check_call_allowed(&mut self, call: NewCall<'_>) {
-        self.report.checked(Invariant::I6);
+        self.report.checked(Invariant::OnlyPermittedCalls);
         let rows = self.rows_for_key(call.key);
         if rows.is_empty() {
-            self.add_violation(Invariant::I6, "a call without a row".to_owned());
+            self.add_violation(Invariant::OnlyPermittedCalls, "a call without a row".to_owned());
         }
         for row in rows {
             // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
             // same ids.
             if row.batch.is_some() && row.status == "sent" && self.claim_ended_by_proof(call.who, &row).is_none() {
-                self.report.event("batch: repeated with a mail that is sent");
+                self.report.count_situation("batch: repeated with a mail that is sent");
                 continue;
             }
             self.check_call_allowed_for(call, &row);
@@ -187,39 +190,42 @@ impl State {
 
     /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
     fn check_call_allowed_for(&mut self, call: NewCall<'_>, row: &OutboxRow) {
-        let token = row.token.clone().or_else(|| self.claim_ended_by_proof(call.who, row));
+        let token = row
+            .claim_token
+            .clone()
+            .or_else(|| self.claim_ended_by_proof(call.who, row));
         let token = token.as_ref();
         self.check_frozen_bytes(call.body, row);
         self.check_resend_is_needed(call, row, token);
         for what in self.permission_violations(call, row, token) {
-            self.add_violation(Invariant::I6, format!("a call for {} {what}", row.id));
+            self.add_violation(Invariant::OnlyPermittedCalls, format!("a call for {} {what}", row.id));
         }
         self.check_not_suppressed(call, row, token);
     }
 
     /// Returns the claim with this token, if this invocation made it.
-    fn claim_made_by(&self, who: Who, token: Option<&String>) -> Option<Claim> {
+    fn claim_made_by(&self, who: Invocation, token: Option<&String>) -> Option<Claim> {
         let claim = *self.claims.get(token?)?;
         (claim.invocation == who.invocation).then_some(claim)
     }
 
     fn check_frozen_bytes(&mut self, body: &str, row: &OutboxRow) {
-        let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
+        let request_hash: String = hex::encode(Sha256::digest(body.as_bytes()));
         let assembled = row
-            .sha256
+            .request_hash
             .as_ref()
             .and_then(|request_hash| self.assembled.get(request_hash));
         // A frozen request with stored files has placeholders, so its hash differs from the body's. Compare such a body
         // with the request that the oracle assembled.
-        if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
+        if assembled.map_or(row.request_hash != Some(request_hash), |assembled| assembled != body) {
             self.add_violation(
-                Invariant::I5,
+                Invariant::SameBytesOnRetry,
                 format!("{} is called with bytes that were not sealed", row.id),
             );
         }
     }
 
-    /// Returns the ways in which a call violates I6 for this row, whose claim has `token`.
+    /// Returns the ways in which a call violates `OnlyPermittedCalls` for this row, whose claim has `token`.
     fn permission_violations(&self, call: NewCall<'_>, row: &OutboxRow, token: Option<&String>) -> Vec<&'static str> {
         let NewCall {
             who,
@@ -237,7 +243,7 @@ impl State {
         if end.is_some_and(|end| worker_now + self.settings.call_ms > end) {
             problems.push("that outlasts its claim");
         }
-        if row.scope.as_deref() != Some(scope) {
+        if row.provider_account.as_deref() != Some(scope) {
             problems.push("through another account than the seal's");
         }
         // Prefer the provider that the request had at the claim. The row's provider is overwritten if an
@@ -290,9 +296,9 @@ impl State {
                 .contains(&(token.clone(), row.id.clone(), call.key.to_owned()))
         };
         if self.original_was_proved_sent(&row.id, before_its_claim) && !token.is_some_and(in_doubt_at_claim) {
-            self.report.checked(Invariant::I2);
+            self.report.checked(Invariant::OneMailPerFact);
             let what = format!("a call for {}, whose first mail was proved before its claim", row.id);
-            self.add_violation(Invariant::I2, what);
+            self.add_violation(Invariant::OneMailPerFact, what);
         }
     }
 
@@ -300,16 +306,17 @@ impl State {
         let Some(suppressing_transaction) = self.suppressed_since(row, call.body) else {
             return self.count_requested_mail_coverage(row, call.body);
         };
-        self.report.checked(Invariant::I7);
+        self.report.checked(Invariant::SuppressionsRespected);
         let claim = self.claim_made_by(call.who, token);
         // The one exception is a batch of non-bulk mails that may have been accepted: only an identical retry reveals
         // the outcome of its other mails.
         let is_in_doubt = token.is_some_and(|token| self.was_claimed_in_doubt(token, row));
         if row.batch.is_some() && !row.bulk && is_in_doubt {
-            self.report.event("shared: repeated in spite of a suppression");
+            self.report
+                .count_situation("shared: repeated in spite of a suppression");
         } else if claim.is_some_and(|claim| suppressing_transaction < claim.transaction) {
             self.add_violation(
-                Invariant::I7,
+                Invariant::SuppressionsRespected,
                 format!("a call for {} whose recipient was suppressed", row.id),
             );
         }
@@ -324,7 +331,7 @@ impl State {
                 .first()
                 .is_some_and(|first| body.contains(&first.address))
         {
-            self.report.event("requested: sent in spite of a complaint");
+            self.report.count_situation("requested: sent in spite of a complaint");
         }
     }
 
@@ -353,20 +360,20 @@ impl State {
     /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
     /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
     /// claim that ended.
-    fn claim_ended_by_proof(&self, who: Who, row: &OutboxRow) -> Option<String> {
+    fn claim_ended_by_proof(&self, who: Invocation, row: &OutboxRow) -> Option<String> {
         let mut open = self
             .attempts
             .values()
             .filter(|attempt| row.status == "sent" && attempt.outbox_id == row.id && attempt.outcome.is_none())
-            .map(|attempt| &attempt.token);
+            .map(|attempt| &attempt.claim_token);
         open.find(|token| self.made_claim(who, token)).cloned()
     }
 }
 
 /// Classifies a response. This is deliberately simple, and independent of the Worker's own classification.
-fn learned(response: &CallResult) -> Learned {
+fn learned(response: &CallResult) -> KnownOutcome {
     match response {
-        CallResult::TimedOut | CallResult::Disconnected => Learned::Doubt,
+        CallResult::TimedOut | CallResult::Disconnected => KnownOutcome::Doubt,
         CallResult::Response { status, body, .. } => {
             let json = body
                 .as_ref()
@@ -383,11 +390,11 @@ fn learned(response: &CallResult) -> Learned {
             };
             let id = json.as_ref().is_some_and(|json| is_id(json) || is_list(json));
             match status {
-                200..=299 if id => Learned::Accepted,
-                200..=299 | 408 | 409 | 421 | 425 | 500..=599 => Learned::Doubt,
+                200..=299 if id => KnownOutcome::Accepted,
+                200..=299 | 408 | 409 | 421 | 425 | 500..=599 => KnownOutcome::Doubt,
                 // A 400 without JSON may come from a proxy, and so proves nothing.
-                400 if json.is_none() => Learned::Doubt,
-                _ => Learned::NotAccepted,
+                400 if json.is_none() => KnownOutcome::Doubt,
+                _ => KnownOutcome::NotAccepted,
             }
         }
     }

@@ -2,46 +2,47 @@
 //! lease on a mail (a row of `outbox`), identified by the random `token` that the row stores. An attempt is the stored
 //! record of one provider call for a row.
 //!
-//! Invariant I9 requires that only a claim's holder changes the row and its attempts, except to record proof that the
-//! mail was sent.
+//! Invariant `OnlyClaimHolderWrites` requires that only a claim's holder changes the row and its attempts, except to
+//! record proof that the mail was sent.
 
 use std::collections::BTreeMap;
 
-use super::{Claim, Role, State, Who};
-use crate::report::Invariant;
+use super::{Claim, Invocation, Role, State};
+use crate::invariant::Invariant;
 use crate::store::{AttemptRow, OutboxRow};
 
 impl State {
     /// Checks a row's new claim, if any, and that no invocation changed the row under another's live claim.
-    pub(super) fn check_claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
-        if let Some(token) = &row.token {
+    pub(super) fn check_claims(&mut self, who: Invocation, now: i64, old: &OutboxRow, row: &OutboxRow) {
+        if let Some(token) = &row.claim_token {
             self.provider_at_claim.insert(row.id.clone(), row.provider.clone());
-            if row.token != old.token {
+            if row.claim_token != old.claim_token {
                 self.check_new_claim(who, row, token);
             }
         }
-        let Some(token) = &old.token else {
+        let Some(token) = &old.claim_token else {
             self.check_unclaimed_change(who, old, row);
             return;
         };
-        self.report.checked(Invariant::I9);
+        self.report.checked(Invariant::OnlyClaimHolderWrites);
         let is_holder = self.made_claim(who, token);
         let is_claim_live = old.expires_at.is_some_and(|end| who.clock_at(now) < end);
         // `message_id_conflict` records an acceptance too, but with a message id that another row already has.
         let records_acceptance = row.status == "sent" || row.cause == "message_id_conflict";
-        let untouched =
-            old.status == row.status && old.token == row.token && old.next_attempt_at == row.next_attempt_at;
+        let untouched = old.status == row.status
+            && old.claim_token == row.claim_token
+            && old.next_attempt_at == row.next_attempt_at;
         if !is_holder && is_claim_live && !records_acceptance && !untouched {
             let what = format!(
                 "{:?} moved {} from {} to {} ({}) while another's claim was alive",
                 who.role, row.id, old.status, row.status, row.cause
             );
-            self.add_violation(Invariant::I9, what);
+            self.add_violation(Invariant::OnlyClaimHolderWrites, what);
         }
     }
 
     /// Records a new claim, and checks that no other invocation has used its token.
-    fn check_new_claim(&mut self, who: Who, row: &OutboxRow, token: &str) {
+    fn check_new_claim(&mut self, who: Invocation, row: &OutboxRow, token: &str) {
         // Later checks must know whether the claim found attempts that the provider may have accepted.
         if self.unclear_attempts(row) > 0 {
             self.claimed_in_doubt.insert((token.to_owned(), row.id.clone()));
@@ -62,37 +63,40 @@ impl State {
         if let Some(earlier) = self.claims.insert(token.to_owned(), claim)
             && earlier.invocation != who.invocation
         {
-            self.add_violation(Invariant::I9, format!("{} is claimed with another's token", row.id));
+            self.add_violation(
+                Invariant::OnlyClaimHolderWrites,
+                format!("{} is claimed with another's token", row.id),
+            );
         }
     }
 
     /// Checks a consumer's change to an unclaimed row. It may only claim the row, wake it after a pause, or record the
     /// provider's acceptance.
-    fn check_unclaimed_change(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+    fn check_unclaimed_change(&mut self, who: Invocation, old: &OutboxRow, row: &OutboxRow) {
         const CAUSES: [&str; 4] = ["claimed", "pause_lifted", "pause_ran_out", "message_id_conflict"];
         if who.role != Role::Consumer || row.status == "sent" {
             return;
         }
-        self.report.checked(Invariant::I9);
+        self.report.checked(Invariant::OnlyClaimHolderWrites);
         let has_changed = old.status != row.status || old.next_attempt_at != row.next_attempt_at;
         if has_changed && !CAUSES.contains(&row.cause.as_str()) {
             let what = format!(
                 "a consumer without a claim moved {} from {} to {} ({})",
                 row.id, old.status, row.status, row.cause
             );
-            self.add_violation(Invariant::I9, what);
+            self.add_violation(Invariant::OnlyClaimHolderWrites, what);
         }
     }
 
     /// Checks that attempts are opened and closed only by the invocation that made their claim.
-    pub(super) fn check_attempt_owners(&mut self, who: Who, before: &BTreeMap<String, AttemptRow>) {
-        if who.role == Role::Operator {
+    pub(super) fn check_attempt_owners(&mut self, who: Invocation, before: &BTreeMap<String, AttemptRow>) {
+        if who.role == Role::DirectSql {
             return;
         }
         let mut problems = Vec::new();
         for (id, attempt) in self.attempts.iter() {
             let changed = before.get(id).is_none_or(|old| old.outcome != attempt.outcome);
-            if changed && !self.made_claim(who, &attempt.token) {
+            if changed && !self.made_claim(who, &attempt.claim_token) {
                 problems.push(format!(
                     "{:?} closed another's attempt of {}",
                     who.role, attempt.outbox_id
@@ -100,12 +104,12 @@ impl State {
             }
         }
         for what in problems {
-            self.add_violation(Invariant::I9, what);
+            self.add_violation(Invariant::OnlyClaimHolderWrites, what);
         }
     }
 
     /// Whether this invocation made the claim that has this token.
-    pub(super) fn made_claim(&self, who: Who, token: &str) -> bool {
+    pub(super) fn made_claim(&self, who: Invocation, token: &str) -> bool {
         self.claims
             .get(token)
             .is_some_and(|claim| claim.invocation == who.invocation)
@@ -117,7 +121,7 @@ impl State {
     }
 
     /// Records the rows that have no live claim after a queue handler's write. It may acknowledge their messages.
-    pub(super) fn record_unclaimed_rows(&mut self, who: Who, now: i64) {
+    pub(super) fn record_unclaimed_rows(&mut self, who: Invocation, now: i64) {
         if matches!(who.role, Role::Consumer | Role::DeadLetters) {
             let unclaimed = self.rows.values().filter(|row| !is_claimed(row, who.clock_at(now)));
             let seen_unclaimed = self.unclaimed_after_writes.entry(who.invocation).or_default();

@@ -4,13 +4,13 @@
 
 use std::rc::Rc;
 
-use super::{Commit, Oracle, State, Who};
-use crate::report::Invariant;
+use super::{Commit, Invocation, Oracle, State};
+use crate::invariant::Invariant;
 use crate::store::Store;
 
 impl Oracle {
     /// Runs all checks that follow a committed write transaction.
-    pub fn check_commit(&self, who: Who, now: i64, store: &Store) {
+    pub fn check_commit(&self, who: Invocation, now: i64, store: &Store) {
         let after = store.outbox();
         let attempts = store.attempts();
         let mut state = self.inner.borrow_mut();
@@ -44,12 +44,12 @@ impl Oracle {
 }
 
 impl State {
-    /// Checks the transaction's entries in the event log (invariant I10), and notes which of them apps must receive.
+    /// Checks the transaction's entries in the event log, and notes which of them apps must receive.
     fn check_new_events(&mut self, commit: Commit<'_>, is_outbox_written: bool) {
         let Commit {
             who, now, after, store, ..
         } = commit;
-        self.report.checked(Invariant::I10);
+        self.report.checked(Invariant::EventLogReplays);
         let mut events = if is_outbox_written {
             self.new_derived_events(store)
         } else {

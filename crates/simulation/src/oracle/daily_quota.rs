@@ -1,20 +1,20 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks `per_day`, an app's daily quota of
 //! recipients.
 //!
-//! - L3: Providers accept no more from an app in a day than its quota allows.
-//! - L4: A mail is held only by its own app's quota, and is released when quota is free.
+//! - Providers accept no more from an app in a day than its quota allows.
+//! - A mail is held only by its own app's quota, and is released when quota is free.
 //!
 //! A row is a mail in `outbox`. It is "metered" if its app is the one with `per_day`, and "in doubt" if the provider
-//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill. A `Stage` holds the
-//! deployed limits.
+//! may have accepted it. Its "share" is the part of the quota that its kind of mail may fill. A `DeployedLimits` holds
+//! the deployed limits.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use super::limits::{InvocationLimits, day};
-use super::{Commit, DAY_MS, Oracle, Recipient, State, Who};
-use crate::limits::Stage;
-use crate::report::Invariant::{L3, L4};
+use super::{Commit, DAY_MS, Invocation, Oracle, Recipient, State};
+use crate::invariant::Invariant::{DailyLimitKept, NoFalseDailyLimit};
+use crate::limits::DeployedLimits;
 use crate::store::OutboxRow;
 
 #[derive(Default)]
@@ -44,9 +44,9 @@ pub(super) struct Charge {
 }
 
 impl Oracle {
-    /// Checks L4 after a run of the relay, the periodic job that releases held mails. The next mail in line may keep
-    /// waiting only if its share of the quota is used up.
-    pub fn check_daily_release(&self, who: Who, now: i64) {
+    /// Checks `NoFalseDailyLimit` after a run of the relay, the periodic job that releases held mails. The next mail in
+    /// line may keep waiting only if its share of the quota is used up.
+    pub fn check_daily_release(&self, who: Invocation, now: i64) {
         let state = &mut *self.inner.borrow_mut();
         let held = state.rows.values().filter(|row| row.is_over_limit());
         let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
@@ -63,13 +63,13 @@ impl Oracle {
         };
         let quota_users = state.rows.values().filter(uses_quota);
         let used: usize = quota_users.map(|row| state.recipients_of(row).len()).sum();
-        state.report.checked(L4);
+        state.report.checked(NoFalseDailyLimit);
         if stage
             .per_day
             .is_none_or(|mails| used < state.share_of(held, mails as usize, day(who, now)))
         {
             let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
-            state.add_violation(L4, what);
+            state.add_violation(NoFalseDailyLimit, what);
         }
     }
 }
@@ -79,7 +79,7 @@ impl State {
     /// the last tenth is reserved for urgent mail that became due on this day.
     fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
         let became_due_today = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
-        let settings = self.intervals();
+        let settings = self.rate_limits();
         if row.bulk {
             per_day - per_day / 5
         } else if settings.urgent_families.is_empty() || (settings.is_urgent(row) && became_due_today) {
@@ -95,34 +95,40 @@ impl State {
                 self.daily_quota.counted_attempts.push(CountedAttempt {
                     row: attempt.outbox_id.clone(),
                     days: first_day..=day(commit.who, commit.now),
-                    claim_transaction: self.claims.get(&attempt.token).map_or(0, |claim| claim.transaction),
+                    claim_transaction: self
+                        .claims
+                        .get(&attempt.claim_token)
+                        .map_or(0, |claim| claim.transaction),
                 });
             }
         }
     }
 
-    /// Checks that `per_day` applies to each mail that a transaction began to hold (L4).
-    pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+    /// Checks that `per_day` applies to each mail that a transaction began to hold.
+    pub(super) fn check_held_mails(&mut self, commit: Commit<'_>, stage: &DeployedLimits) {
         let Commit { now, before, after, .. } = commit;
         for row in after.values().filter(|row| row.is_over_limit()) {
             let event = match before.get(&row.id) {
                 Some(old) if old.is_over_limit() => continue,
                 None => "per_day: held by the intake",
                 Some(_) if row.is_sent_again() => "per_day: a copy was held",
-                Some(old) if old.sha256.is_some() => "per_day: a frozen mail was held",
+                Some(old) if old.request_hash.is_some() => "per_day: a frozen mail was held",
                 Some(_) => "per_day: held by a consumer",
             };
-            self.report.event(event);
+            self.report.count_situation(event);
             self.daily_quota.held_at.entry(row.id.clone()).or_insert(now);
             // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
             if stage.per_day.is_none() || !self.is_metered(&row.id) || row.doubts > 0 {
-                self.add_violation(L4, format!("{} is held by a limit that does not apply to it", row.id));
+                self.add_violation(
+                    NoFalseDailyLimit,
+                    format!("{} is held by a limit that does not apply to it", row.id),
+                );
             }
         }
     }
 
     /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
-    pub(super) fn charge_daily_limit(&mut self, who: Who, now: i64, key: &str) {
+    pub(super) fn charge_daily_limit(&mut self, who: Invocation, now: i64, key: &str) {
         let Some(invocation) = self.limits.invocations.get(&who.invocation) else {
             return;
         };
@@ -130,7 +136,7 @@ impl State {
         let rows = self.rows_for_key(key);
         // A member without a claim means that this call repeats an earlier batch.
         let is_in_doubt = rows.iter().any(|row| {
-            row.token
+            row.claim_token
                 .as_ref()
                 .is_none_or(|token| self.was_claimed_in_doubt(token, row))
         });
@@ -139,7 +145,7 @@ impl State {
                 continue;
             }
             match per_day {
-                Some(_) if is_in_doubt => self.report.event("per_day: repeated in doubt"),
+                Some(_) if is_in_doubt => self.report.count_situation("per_day: repeated in doubt"),
                 Some(per_day) => {
                     let charge = Charge {
                         day: day(who, now),
@@ -156,14 +162,14 @@ impl State {
         }
     }
 
-    /// Checks L3 for a mail that the provider has just accepted.
+    /// Checks `DailyLimitKept` for a mail that the provider has just accepted.
     pub(super) fn check_per_day(&mut self, row: &OutboxRow) {
         let Some(charge) = self.daily_quota.charges.get_mut(&row.id) else {
             return;
         };
         charge.is_accepted = true;
         let (day, per_day) = (charge.day, charge.per_day);
-        self.report.checked(L3);
+        self.report.checked(DailyLimitKept);
         let mails = self.accepted_on(day).count();
         let sent_before_claim = self.recipients_before_claim(row, day);
         let was_share_full = sent_before_claim >= self.share_of(row, per_day, day);
@@ -177,7 +183,7 @@ impl State {
                 "{} is mail {mails} of its day, after {sent_before_claim} recipients, with per_day={per_day}",
                 row.id
             );
-            self.add_violation(L3, what);
+            self.add_violation(DailyLimitKept, what);
         }
     }
 

@@ -1,5 +1,5 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks deduplication in special cases. A fact
-//! is a business event that must cause one mail, so it must be neither lost (invariant I1) nor recorded twice (I2).
+//! is a business event that must cause one mail, so it must be neither lost nor recorded twice.
 //!
 //! - A backfill records that another system has sent a fact's mail, so that Sealpost never sends it.
 //! - An app can submit a fact by writing a row into the letterbox table, which Sealpost then adopts as a mail.
@@ -7,7 +7,7 @@
 //!   waiting mail's id and no mail of its own.
 
 use super::{Oracle, ReturnedId, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
@@ -15,12 +15,12 @@ impl Oracle {
     /// `external` (sent by another system).
     pub fn check_backfill(&self, fact: &str, id: &str, was_created: bool) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I2);
+        state.report.checked(Invariant::OneMailPerFact);
         let row = state.rows.get(id).cloned();
         let is_valid = row.is_some_and(|row| !was_created || row.status == "external");
         if !is_valid || state.row_by_fact.get(fact).is_some_and(|known| known != id) {
             state.add_violation(
-                Invariant::I2,
+                Invariant::OneMailPerFact,
                 format!("{fact} was backfilled as {id}, which is not its row"),
             );
         }
@@ -30,17 +30,17 @@ impl Oracle {
     /// this fact, or to one with the same send name.
     pub fn check_letterbox_mail(&self, fact: &str, id: &str) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I2);
+        state.report.checked(Invariant::OneMailPerFact);
         if !state.rows.contains_key(id) {
             let what = format!("a letter of {fact} was adopted as {id}, and there is no such row");
-            state.add_violation(Invariant::I1, what);
+            state.add_violation(Invariant::NothingLost, what);
         }
         if let Some(owner) = state.fact_of.get(id)
             && owner != fact
             && !state.share_send_name(fact, owner)
         {
             let what = format!("a letter of {fact} was adopted as the row of {owner}");
-            state.add_violation(Invariant::I2, what);
+            state.add_violation(Invariant::OneMailPerFact, what);
         }
     }
 }
@@ -66,16 +66,19 @@ impl State {
         let Some(owner) = self.fact_of.get(id).cloned().filter(|owner| owner != fact) else {
             return false;
         };
-        self.report.checked(Invariant::I2);
+        self.report.checked(Invariant::OneMailPerFact);
         if !self.share_send_name(fact, &owner) {
-            self.add_violation(Invariant::I2, format!("{fact} was answered with the row of {owner}"));
+            self.add_violation(
+                Invariant::OneMailPerFact,
+                format!("{fact} was answered with the row of {owner}"),
+            );
         } else if let Some(ReturnedId { id: own_id, at }) = self.returned_ids.get(fact)
             && *at <= asked_at
         {
             let what = format!("{fact} is known as {own_id}, and was answered with the row of {owner}");
-            self.add_violation(Invariant::I2, what);
+            self.add_violation(Invariant::OneMailPerFact, what);
         }
-        self.report.event("a send's name kept another one back");
+        self.report.count_situation("a send's name kept another one back");
         true
     }
 

@@ -1,15 +1,15 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks a mail's delivery status, such as
 //! `delivered` or `bounced`. It follows from provider events, which can arrive late, twice or out of order.
 //!
-//! - I1: No event that the Worker acknowledged is lost. The one of the highest `Weight` is the *deciding event*.
-//! - I7: Each such event that calls for a suppression has caused one.
-//! - I10: In Sealpost's own event log, a delivery never undoes a complaint or a real bounce.
+//! - No event that the Worker acknowledged is lost. The one of the highest `Weight` is the *deciding event*.
+//! - Each such event that calls for a suppression has caused one.
+//! - In Sealpost's own event log, a delivery never undoes a complaint or a real bounce.
 //!
 //! A *row* is a mail's database record. A mail that went out through two providers has two *copies*, each with its
 //! provider's message id. Reports call provider events "news".
 
 use super::{ReportedEvent, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::EventRow;
 
 /// How long the Worker keeps provider events: the default of `RETENTION_MS`.
@@ -47,14 +47,17 @@ impl State {
                 .clone()
                 .filter_map(|reported| reported.suppresses.clone());
             if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
-                problems.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
+                problems.push((
+                    Invariant::SuppressionsRespected,
+                    format!("the news of {} suppressed nobody", row.id),
+                ));
             }
             let has_arrived = retained_events.clone().any(is_delivery);
             let relevant_events = retained_events.filter(|reported| !is_ignored_reply(reported, has_arrived));
             let Some(deciding_event) = relevant_events.max_by_key(|reported| weight(reported)) else {
                 continue;
             };
-            self.report.checked(Invariant::I1);
+            self.report.checked(Invariant::NothingLost);
             let mut allowed = self.statuses_from_same_copy(deciding_event, has_arrived);
             allowed.extend(self.statuses_from_other_copy(deciding_event, &row.id));
             if !row.delivery.as_deref().is_some_and(|status| allowed.contains(&status)) {
@@ -62,7 +65,7 @@ impl State {
                     "{} is {:?} at its recipient, and the provider said {}",
                     row.id, row.delivery, deciding_event.event_type
                 );
-                problems.push((Invariant::I1, what));
+                problems.push((Invariant::NothingLost, what));
             }
         }
         for (invariant, what) in problems {
@@ -132,11 +135,11 @@ impl State {
 
     /// Replays and checks an entry of the event log that sets a mail's delivery status.
     pub(super) fn check_delivery_entry(&mut self, event: &EventRow, delivery: &str) {
-        self.report.checked(Invariant::I10);
+        self.report.checked(Invariant::EventLogReplays);
         // The entry must repeat the state that the earlier entries led to (`replayed`).
         if self.replayed.get(&event.outbox_id) != Some(&event.to) {
             let what = format!("news of {} was written beside another state", event.outbox_id);
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
         let id = event.outbox_id.clone();
         let before = self.delivery_of.insert(id, delivery.to_owned());
@@ -148,7 +151,7 @@ impl State {
         };
         if (undone("bounced") && !self.occurred_events.iter().any(allows_delivered)) || undone("complained") {
             let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
     }
 }

@@ -1,15 +1,15 @@
 //! The part of the simulation's oracle (its checker of invariants) that replays the event log, in which the database
 //! records each change of a mail's state.
 //!
-//! Invariant I10 requires that every change is legal, and that the replay ends at the state of the mail's row in
-//! `outbox`. A mail's first events, starting with its creation as `pending`, are *derived* from that row. The later
-//! ones are stored in the table `events`.
+//! Invariant `EventLogReplays` requires that every change is legal, and that the replay ends at the state of the mail's
+//! row in `outbox`. A mail's first events, starting with its creation as `pending`, are *derived* from that row. The
+//! later ones are stored in the table `events`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Oracle, State, arrows};
-use crate::report::Invariant;
+use super::{Oracle, State, transitions};
+use crate::invariant::Invariant;
 use crate::store::{EventRow, OutboxRow, Store};
 
 impl Oracle {
@@ -17,7 +17,7 @@ impl Oracle {
     pub fn check_last_events(&self, store: &Store) {
         let mut last = BTreeMap::new();
         let mails = store.outbox();
-        let derived = mails.keys().flat_map(|id| store.first_events(id));
+        let derived = mails.keys().flat_map(|id| store.derived_events(id));
         // `duplicate_seen` only notes that the provider reported a second message id, and is no change of state.
         for event in derived
             .chain(store.events(0))
@@ -28,14 +28,14 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let rows = Rc::clone(&state.rows);
         for (id, row) in rows.iter() {
-            state.report.checked(Invariant::I10);
+            state.report.checked(Invariant::EventLogReplays);
             if last.get(id) != Some(&row.status) {
                 let what = format!(
                     "{id} is {}, and the log that is kept ends at {:?}",
                     row.status,
                     last.get(id)
                 );
-                state.add_violation(Invariant::I10, what);
+                state.add_violation(Invariant::EventLogReplays, what);
             }
         }
     }
@@ -47,9 +47,9 @@ impl State {
         let mut events = Vec::new();
         for id in self.rows.keys() {
             match self.replayed.get(id).map(String::as_str) {
-                None => events.extend(store.first_events(id)),
+                None => events.extend(store.derived_events(id)),
                 // The mail's creation has already been replayed.
-                Some("pending") => events.extend(store.first_events(id).into_iter().skip(1)),
+                Some("pending") => events.extend(store.derived_events(id).into_iter().skip(1)),
                 Some(_) => {}
             }
         }
@@ -63,8 +63,8 @@ impl State {
             self.last_event_seq = self.last_event_seq.max(event.seq);
             match event.cause.as_str() {
                 // These two only add a note to the mail's history.
-                "request_given_up" => self.report.event("event: request_given_up"),
-                "duplicate_seen" => self.report.event("event: duplicate_seen"),
+                "request_given_up" => self.report.count_situation("event: request_given_up"),
+                "duplicate_seen" => self.report.count_situation("event: duplicate_seen"),
                 cause => match cause.strip_prefix("delivery_") {
                     Some(delivery) => self.check_delivery_entry(&event, delivery),
                     None => self.check_transition(&event),
@@ -79,20 +79,20 @@ impl State {
             self.check_accepted_cause(&event.outbox_id);
         }
         let from = event.from.as_deref().unwrap_or_default();
-        self.report.arrow(arrows::name(from, &event.to));
+        self.report.arrow(transitions::name(from, &event.to));
         if event.cause == "readable_again" {
             self.check_retry_interval(&event.outbox_id, event.at);
         }
         if event.to == "suppressed" {
-            // For coverage: a suppression has prevented a call, so invariant I7 was exercised.
-            self.report.checked(Invariant::I7);
+            // For coverage: a suppression has prevented a call, so invariant `SuppressionsRespected` was exercised.
+            self.report.checked(Invariant::SuppressionsRespected);
         }
-        if !arrows::is_legal(from, &event.to, &event.cause) {
+        if !transitions::is_legal(from, &event.to, &event.cause) {
             let what = format!(
                 "{} went from {from:?} to {} ({})",
                 event.outbox_id, event.to, event.cause
             );
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
         let previous_state = self.replayed.insert(event.outbox_id.clone(), event.to.clone());
         if previous_state != event.from {
@@ -100,7 +100,7 @@ impl State {
                 "an event of {} begins at {:?} and not at {previous_state:?}",
                 event.outbox_id, event.from
             );
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
     }
 
@@ -116,11 +116,11 @@ impl State {
         if outcomes.contains(&Some("accepted")) {
             return;
         }
-        self.report.event("news: before the answer");
+        self.report.count_situation("news: before the answer");
         // No response reported acceptance, so exactly one attempt must remain, and it must have no outcome yet.
         if outcomes != [None] {
             let what = format!("{id} was in doubt ({outcomes:?}), and its cause does not say so");
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
     }
 
@@ -128,11 +128,14 @@ impl State {
     /// pass it back and forth every minute.
     fn check_retry_interval(&mut self, id: &str, at: i64) {
         const INTERVAL_MIN_MS: i64 = 5 * 60_000;
-        self.report.checked(Invariant::I12);
+        self.report.checked(Invariant::NoMailOverdue);
         if let Some(before) = self.retried_at.insert(id.to_owned(), at)
             && at - before < INTERVAL_MIN_MS
         {
-            self.add_violation(Invariant::I12, format!("{id} runs in circles between two versions"));
+            self.add_violation(
+                Invariant::NoMailOverdue,
+                format!("{id} runs in circles between two versions"),
+            );
         }
     }
 
@@ -152,7 +155,7 @@ impl State {
             }
         }
         for what in problems {
-            self.add_violation(Invariant::I10, what);
+            self.add_violation(Invariant::EventLogReplays, what);
         }
     }
 }

@@ -4,9 +4,9 @@
 //! A failing provider is paused until a probe succeeds. The probe is normally a health check, and sometimes a real
 //! mail. The invariants are:
 //!
-//! - F1: A refusal by the fallback does not fail the mail.
-//! - F2: The fallback gets a mail only if the mail's own provider is paused or has already been tried. While one
-//!   provider works, a mail probes the other only if health checks cannot be relied on.
+//! - A refusal by the fallback does not fail the mail.
+//! - The fallback gets a mail only if the mail's own provider is paused or has already been tried. While one provider
+//!   works, a mail probes the other only if health checks cannot be relied on.
 //!
 //! A Worker reads the pauses when it claims (leases) a mail, and they may change before its call. So a call is a
 //! violation only if it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider
@@ -16,9 +16,9 @@ use std::collections::BTreeSet;
 
 use sealpost::mail::providers::pause_scope;
 
-use super::{Call, Oracle, State, Who};
+use super::{Call, Invocation, Oracle, State};
 use crate::deploys::has_two_reply_addresses;
-use crate::report::Invariant::{F1, F2};
+use crate::invariant::Invariant::{FallbackFailsNoMail, NoNeedlessSwitch};
 use crate::store::{OutboxRow, PauseRow};
 
 /// The shortest time for which only health checks probe a pause, counted from the last failure of a real mail.
@@ -46,15 +46,15 @@ fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
 
 impl Oracle {
     /// Records that an invocation runs with `FALLBACK_PROVIDER`.
-    pub fn record_fallback(&self, who: Who) {
+    pub fn record_fallback(&self, who: Invocation) {
         self.inner.borrow_mut().fallback.workers.insert(who.invocation);
     }
 
-    /// Checks that a Worker with a fallback is right to call `provider` (F2). `primary` is the mails' own provider, and
+    /// Checks that a Worker with a fallback is right to call `provider`. `primary` is the mails' own provider, and
     /// `key` is the call's idempotency key.
     pub fn check_provider_choice(
         &self,
-        who: Who,
+        who: Invocation,
         now: i64,
         key: &str,
         body: &str,
@@ -64,7 +64,7 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_for_key(key);
         // `calls.rs` reports a call without a claim.
-        let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
+        let Some(token) = rows.iter().find_map(|row| row.claim_token.clone()) else {
             return;
         };
         let is_fallback = provider != primary;
@@ -74,21 +74,21 @@ impl Oracle {
         }
         if rows
             .iter()
-            .any(|row| row.token.is_none() || state.was_claimed_in_doubt(&token, row))
+            .any(|row| row.claim_token.is_none() || state.was_claimed_in_doubt(&token, row))
         {
-            return state.report.event("fallback: a mail in doubt stayed");
+            return state.report.count_situation("fallback: a mail in doubt stayed");
         }
         if is_fallback {
-            state.report.event(coverage_name(provider));
+            state.report.count_situation(coverage_name(provider));
         }
-        state.report.checked(F2);
+        state.report.checked(NoNeedlessSwitch);
         let other = if is_fallback { primary } else { fallback };
         if !state.could_use_provider(other, &rows, &token, body) {
             return;
         }
         if is_fallback {
             state.add_violation(
-                F2,
+                NoNeedlessSwitch,
                 format!("{} goes to {provider} although its own provider works", rows[0].id),
             );
         }
@@ -132,10 +132,11 @@ impl State {
             .flatten()
             .any(|pause| pause.strikes == 0 || mail_probe_allowed_at(pause) <= worker_now);
         let was_tried = self.calls_with(rows).next().is_some();
-        self.report.event("fallback: a mail probed in a check's place");
+        self.report
+            .count_situation("fallback: a mail probed in a check's place");
         if was_tried || !allows_mail_probe {
             self.add_violation(
-                F2,
+                NoNeedlessSwitch,
                 format!(
                     "{} goes to {provider} as a probe, although its other provider works",
                     rows[0].id
@@ -150,23 +151,23 @@ impl State {
             .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)))
     }
 
-    /// Checks a changed row (F1). The claim that sent it to the fallback must not fail it, unless the recipient does
-    /// not exist.
+    /// Checks a changed row. The claim that sent it to the fallback must not fail it, unless the recipient does not
+    /// exist.
     pub(super) fn check_fallback_outcome(&mut self, old: &OutboxRow, row: &OutboxRow) {
         let tracker = &self.fallback;
-        let claim = old.token.clone().map(|token| (token, row.id.clone()));
+        let claim = old.claim_token.clone().map(|token| (token, row.id.clone()));
         if !claim.is_some_and(|claim| tracker.sent_to_fallback.contains(&claim)) {
             return;
         }
-        self.report.checked(F1);
+        self.report.checked(FallbackFailsNoMail);
         if row.cause == "fallback_refused" {
-            self.report.event("fallback: it refused a mail");
+            self.report.count_situation("fallback: it refused a mail");
         }
         let is_nonexistent =
             row.cause == "recipient_unknown" && self.responses.unknown_users.contains(&row.recipient_hash);
         if ["failed", "dead_letter"].contains(&row.status.as_str()) && !is_nonexistent {
             let what = format!("{} is {} ({}) by the fallback's answer", row.id, row.status, row.cause);
-            self.add_violation(F1, what);
+            self.add_violation(FallbackFailsNoMail, what);
         }
     }
 }

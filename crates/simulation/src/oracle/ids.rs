@@ -3,8 +3,8 @@
 //!
 //! When an operator sends a mail again, several rows of `outbox` can share the id that the app was given. The oracle
 //! computes their combined state: for example, a mail that is `unknown` (possibly sent) stays so if its resend fails.
-//! Invariant E6 requires that polling and the app's last event both show that state, and that neither reports "not
-//! sent" for a mail that may have gone out.
+//! Invariant `OneStatePerId` requires that polling and the app's last event both show that state, and that neither
+//! reports "not sent" for a mail that may have gone out.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ use sealpost::db::statement_text;
 
 use super::State;
 use super::rows::NOTHING_WENT_OUT;
-use crate::report::Invariant::E6;
+use crate::invariant::Invariant::OneStatePerId;
 use crate::store::{EventRow, Store};
 
 /// States for which the app gets no event.
@@ -140,7 +140,7 @@ impl State {
         let Some(polled) = store.one_text(&POLLED_STATE_SQL, app_visible_id) else {
             return;
         };
-        self.report.checked(E6);
+        self.report.checked(OneStatePerId);
         let mut rows = group.rows.iter().filter_map(|(id, _)| self.rows.get(id));
         // For an id with a single row, `rows.rs` makes this check.
         let falsely_unsent = group.rows.len() > 1
@@ -154,7 +154,7 @@ impl State {
                 "{app_visible_id} polls {polled}, was last told as {:?}, and has the rows {:?}",
                 group.last_event_state, group.rows
             );
-            self.add_violation(E6, what);
+            self.add_violation(OneStatePerId, what);
         }
     }
 

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{CallId, Commit, DAY_MS, Oracle, State, Who};
-use crate::limits::Stage;
+use super::{CallId, Commit, DAY_MS, Invocation, Oracle, State};
+use crate::limits::DeployedLimits;
 use crate::store::OutboxRow;
 
 #[derive(Default)]
@@ -22,11 +22,11 @@ pub(super) struct Tracker {
 #[derive(Clone)]
 pub(super) struct InvocationLimits {
     /// The limits that were deployed when it began.
-    pub(super) stage: Stage,
+    pub(super) stage: DeployedLimits,
     pub(super) first_day: i64,
 }
 
-pub(super) const fn day(who: Who, now: i64) -> i64 {
+pub(super) const fn day(who: Invocation, now: i64) -> i64 {
     who.clock_at(now) / DAY_MS
 }
 
@@ -42,7 +42,7 @@ impl OutboxRow {
 }
 
 impl Oracle {
-    pub fn record_limits(&self, who: Who, now: i64, stage: &Stage) {
+    pub fn record_limits(&self, who: Invocation, now: i64, stage: &DeployedLimits) {
         let invocations = &mut self.inner.borrow_mut().limits.invocations;
         invocations.insert(
             who.invocation,
@@ -125,7 +125,7 @@ impl State {
             ),
         ];
         for (_, event) in events.into_iter().filter(|(occurred, _)| *occurred) {
-            self.report.event(event);
+            self.report.count_situation(event);
         }
     }
 }

@@ -5,8 +5,8 @@
 //! judges by these observations, and never by what the code under test believes. This file holds its state, and each
 //! submodule checks one topic.
 //!
-//! Methods named `record_*` only store an observation, and those named `check_*` can report a violation. `report.rs`
-//! defines the invariants' ids, such as I1 (no accepted mail is lost) and I2 (one fact, one mail). The terms are:
+//! Methods named `record_*` only store an observation, and those named `check_*` can report a violation. `invariant.rs`
+//! defines the invariants, such as `NothingLost` and `OneMailPerFact`. The terms are:
 //!
 //! - A *fact* is a business event, such as one invitation, that should cause one mail however often an app submits it.
 //! - A *row* is a mail's row in `outbox`, and its *family* is its kind, such as `invitation`.
@@ -15,7 +15,6 @@
 
 mod acceptances;
 mod admission;
-pub mod arrows;
 mod batches;
 mod calls;
 mod claims;
@@ -41,6 +40,7 @@ mod responses;
 mod rows;
 mod secret_links;
 mod suppressions;
+pub mod transitions;
 mod verdicts;
 mod waking;
 
@@ -53,7 +53,8 @@ pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
 pub use provider_events::ReportedEvent;
 pub use request_content::Recipient;
 
-use super::report::{Invariant, Report};
+use super::invariant::Invariant;
+use super::report::Report;
 use super::store::{AttemptRow, OutboxRow, Store};
 use super::times::Times;
 
@@ -74,7 +75,7 @@ pub struct Violation {
 }
 
 /// The kind of invocation that performs a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Role {
     /// An app's request that submits mails.
     Intake,
@@ -83,15 +84,32 @@ pub enum Role {
     Relay,
     DeadLetters,
     /// The handler of provider events.
-    Receipts,
+    ProviderEvents,
     /// A request by an operator or a recipient.
-    People,
+    OperatorOrRecipient,
     /// A direct change to the database by the simulation, as an operator might make by hand.
-    Operator,
+    DirectSql,
     /// A run that posts events to the apps.
     Webhook,
     /// An app's request for a page of the event feed.
     Feed,
+}
+
+/// The role's name in traces.
+impl std::fmt::Debug for Role {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        out.write_str(match self {
+            Self::Intake => "Intake",
+            Self::Consumer => "Consumer",
+            Self::Relay => "Relay",
+            Self::DeadLetters => "DeadLetters",
+            Self::ProviderEvents => "Receipts",
+            Self::OperatorOrRecipient => "People",
+            Self::DirectSql => "Operator",
+            Self::Webhook => "Webhook",
+            Self::Feed => "Feed",
+        })
+    }
 }
 
 impl Role {
@@ -109,7 +127,7 @@ impl Role {
 
 /// The invocation that performed a step.
 #[derive(Clone, Copy, Debug)]
-pub struct Who {
+pub struct Invocation {
     pub role: Role,
     /// Identifies one run of one handler.
     pub invocation: u64,
@@ -117,7 +135,7 @@ pub struct Who {
     pub skew: i64,
 }
 
-impl Who {
+impl Invocation {
     /// Returns what the invocation's own clock shows at the true time `now`.
     const fn clock_at(self, now: i64) -> i64 {
         now + self.skew
@@ -141,7 +159,7 @@ pub struct ExpectedMail {
 
 /// What a provider's response proves about a call, as the oracle interprets it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Learned {
+pub enum KnownOutcome {
     Accepted,
     NotAccepted,
     /// The provider may or may not have accepted the mail.
@@ -165,7 +183,7 @@ struct ReturnedId {
 /// A committed write transaction, as the checks see it.
 #[derive(Clone, Copy)]
 struct Commit<'a> {
-    who: Who,
+    who: Invocation,
     now: i64,
     /// The rows before and after the transaction, by id.
     before: &'a BTreeMap<String, OutboxRow>,
@@ -360,18 +378,18 @@ impl Oracle {
     }
 
     /// Whether this run of a handler has an attempt open.
-    pub fn has_open_attempt(&self, who: Who) -> bool {
+    pub fn has_open_attempt(&self, who: Invocation) -> bool {
         let state = self.inner.borrow();
         let mut open = state.attempts.values().filter(|attempt| attempt.outcome.is_none());
-        open.any(|attempt| state.made_claim(who, &attempt.token))
+        open.any(|attempt| state.made_claim(who, &attempt.claim_token))
     }
 
-    /// Checks that a text written to `place` has no personal data (I8), which the simulation recognises by a marker.
+    /// Checks that a text written to `place` has no personal data, which the simulation recognises by a marker.
     pub fn check_no_personal_data(&self, place: &str, text: &str) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I8);
-        if text.to_ascii_lowercase().contains(super::setting::MARKER) {
-            state.add_violation(Invariant::I8, format!("{place} holds personal data"));
+        state.report.checked(Invariant::NoPersonalDataLeak);
+        if text.to_ascii_lowercase().contains(super::plan::MARKER) {
+            state.add_violation(Invariant::NoPersonalDataLeak, format!("{place} holds personal data"));
         }
     }
 }
@@ -397,7 +415,8 @@ impl State {
 
     /// Whether a call under this key was accepted, or could have been as far as the Worker can determine.
     fn may_have_been_accepted(&self, key: &str) -> bool {
-        let may_be_accepted = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
+        let may_be_accepted =
+            |call: &Call| matches!(call.learned, None | Some(KnownOutcome::Doubt | KnownOutcome::Accepted));
         // A body that the provider refuses as malformed cannot have been accepted in an earlier call either.
         let mut calls = self.calls.iter().filter(|call| call.key == key);
         calls.any(|call| call.accepted || (may_be_accepted(call) && !self.malformed.contains(key)))

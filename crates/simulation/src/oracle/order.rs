@@ -1,14 +1,15 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the order of sending.
 //!
-//! Invariant P2 requires that the provider calls which a Worker prepared in one transaction are made in order of
-//! priority. This is not checked if a family (kind of mail) or domain has a rate limit, which may change the order.
+//! Invariant `PrioritiesRespected` requires that the provider calls which a Worker prepared in one transaction are made
+//! in order of priority. This is not checked if a family (kind of mail) or domain has a rate limit, which may change
+//! the order.
 
 use std::collections::BTreeMap;
 
 use sealpost::mail::family::find;
 
-use super::{State, Who};
-use crate::report::Invariant;
+use super::{Invocation, State};
+use crate::invariant::Invariant;
 
 /// The oracle's state for these checks.
 #[derive(Default)]
@@ -34,12 +35,12 @@ struct OrderedCall {
 impl State {
     /// Checks that a single-mail call does not follow a less urgent one from the same transaction. A lower priority
     /// number is more urgent.
-    pub(super) fn check_priority_order(&mut self, who: Who, key: &str, provider: &'static str) {
+    pub(super) fn check_priority_order(&mut self, who: Invocation, key: &str, provider: &'static str) {
         let row = self.row_by_key.get(key).and_then(|id| self.rows.get(id));
         let Some(row) = row.filter(|row| row.batch.is_none()) else {
             return;
         };
-        let intervals = self.intervals();
+        let intervals = self.rate_limits();
         if intervals.domain > 0 || !intervals.families.is_empty() {
             return;
         }
@@ -65,16 +66,16 @@ impl State {
         if last.requested_at != requested_at {
             return;
         }
-        self.report.checked(Invariant::P2);
+        self.report.checked(Invariant::PrioritiesRespected);
         if last.priority < priority {
-            self.report.event("priority: the urgent one went first");
+            self.report.count_situation("priority: the urgent one went first");
         }
         if last.priority > priority {
             let what = format!(
                 "{id} of priority {priority} goes out after one of priority {}",
                 last.priority
             );
-            self.add_violation(Invariant::P2, what);
+            self.add_violation(Invariant::PrioritiesRespected, what);
         }
     }
 }

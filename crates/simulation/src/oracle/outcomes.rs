@@ -2,21 +2,21 @@
 //! in the response, and the mail's final state.
 //!
 //! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. The main invariants are
-//! I1 (no accepted mail is lost) and I2 (one fact, one mail).
+//! `NothingLost` and `OneMailPerFact`.
 
 use super::{Oracle, ReturnedId};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
-    /// Records that a request made at `asked_at` got the mail id `id` for this fact. The row must exist (I1), and the
-    /// fact must always get the same id (I2).
+    /// Records that a request made at `asked_at` got the mail id `id` for this fact. The row must exist, and the fact
+    /// must always get the same id.
     pub fn check_returned_id(&self, fact: &str, id: &str, asked_at: i64, now: i64) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I1);
+        state.report.checked(Invariant::NothingLost);
         if !state.rows.contains_key(id) {
             state.add_violation(
-                Invariant::I1,
+                Invariant::NothingLost,
                 format!("{fact} was accepted as {id}, and there is no such row"),
             );
         }
@@ -24,10 +24,13 @@ impl Oracle {
         if state.check_if_absorbed(fact, id, asked_at) {
             return;
         }
-        state.report.checked(Invariant::I2);
+        state.report.checked(Invariant::OneMailPerFact);
         match state.returned_ids.get(fact).cloned() {
             Some(ReturnedId { id: first, .. }) if first != id => {
-                state.add_violation(Invariant::I2, format!("{fact} was accepted as {first} and as {id}"));
+                state.add_violation(
+                    Invariant::OneMailPerFact,
+                    format!("{fact} was accepted as {first} and as {id}"),
+                );
             }
             Some(_) => {}
             None => {
@@ -74,32 +77,32 @@ impl Oracle {
         }
     }
 
-    /// Checks that a mail of a batch call ended in one of `states`, whatever happened to the others (P6). Other checks
+    /// Checks that a mail of a batch call ended in one of `states`, whatever happened to the others. Other checks
     /// compare the state with what the provider accepted.
     pub fn check_final_state(&self, fact: &str, states: &[&str]) {
-        self.report().checked(Invariant::P6);
+        self.report().checked(Invariant::BatchSurvivesOneMail);
         let state_and_cause = self.row_of(fact).map(|row| (row.status, row.cause));
         let (status, cause) = state_and_cause.unwrap_or_default();
         if !states.contains(&status.as_str()) {
             let what = format!("{fact} is {status} ({cause}), and not {}", states.join(" or "));
-            self.report_violation(Invariant::P6, what);
+            self.report_violation(Invariant::BatchSurvivesOneMail, what);
         }
     }
 
     /// Runs the final checks, long after the last fault. Every accepted mail must still exist, and be finished unless
-    /// `is_stuck` excuses it (I1).
+    /// `is_stuck` excuses it.
     pub fn check_end_of_run(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
         let mut state = self.inner.borrow_mut();
         let rows: Vec<OutboxRow> = state.rows.values().cloned().collect();
         for row in rows {
-            state.report.checked(Invariant::I1);
+            state.report.checked(Invariant::NothingLost);
             let is_unfinished = ["pending", "enqueued", "processing", "retry"].contains(&row.status.as_str());
             if is_unfinished && !is_stuck(&row) {
                 let what = format!(
                     "{} is still {} ({}) when all has been quiet for days",
                     row.id, row.status, row.cause
                 );
-                state.add_violation(Invariant::I1, what);
+                state.add_violation(Invariant::NothingLost, what);
             }
         }
         let lost: Vec<String> = state
@@ -109,7 +112,7 @@ impl Oracle {
             .map(|(fact, ReturnedId { id, .. })| format!("{fact} was accepted as {id}, and the row is gone"))
             .collect();
         for what in lost {
-            state.add_violation(Invariant::I1, what);
+            state.add_violation(Invariant::NothingLost, what);
         }
         state.check_final_deliveries();
     }

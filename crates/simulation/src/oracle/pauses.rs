@@ -2,7 +2,7 @@
 //!
 //! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
 //! is up, a single *probe* tests whether it can end, while other mails keep waiting. A consumer claims (leases) a mail
-//! under a token, and *opens* an attempt by storing it before the provider call. Invariant P3 requires:
+//! under a token, and *opens* an attempt by storing it before the provider call. Invariant `PausesRespected` requires:
 //!
 //! - No attempt is opened in a scope that is paused according to the Worker's own clock.
 //! - An operator's pause lasts until the confirmed time, unless somebody lifts it.
@@ -16,7 +16,7 @@ use std::rc::Rc;
 use sealpost::mail::providers::pause_scope;
 
 use super::{Commit, Oracle, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, PauseRow, Store};
 
 /// The oracle's state for these checks.
@@ -98,7 +98,7 @@ impl State {
             if !commit.attempts_before.contains_key(id) {
                 self.check_attempt_against_pauses(
                     &commit.after[&attempt.outbox_id],
-                    &attempt.token,
+                    &attempt.claim_token,
                     pauses,
                     commit.store,
                 );
@@ -121,10 +121,10 @@ impl State {
         for (id, row) in commit.after {
             let old = commit.before.get(id);
             if row.cause == "paused" && old.is_none_or(|old| old.cause != "paused") {
-                self.report.event("pause: a mail was put aside");
+                self.report.count_situation("pause: a mail was put aside");
             }
             if row.cause == "paced" && old.is_none_or(|old| old.cause != "paced") {
-                self.report.event("pace: a mail was put aside");
+                self.report.count_situation("pace: a mail was put aside");
             }
         }
     }
@@ -150,18 +150,21 @@ impl State {
             if pauses.before.get(scope).is_some_and(PauseRow::is_partial) {
                 self.check_attempt_in_partial_pause(row, token, scope, pauses.worker_now, store);
             } else if let Some(pause) = blocking_pause {
-                self.report.checked(Invariant::P3);
+                self.report.checked(Invariant::PausesRespected);
                 if pause.until > pauses.worker_now {
-                    self.add_violation(Invariant::P3, format!("{} is opened while {scope} is paused", row.id));
+                    self.add_violation(
+                        Invariant::PausesRespected,
+                        format!("{} is opened while {scope} is paused", row.id),
+                    );
                 } else if !is_probe(scope) {
                     let what = format!("{} is opened past the probe of {scope}", row.id);
-                    self.add_violation(Invariant::P3, what);
+                    self.add_violation(Invariant::PausesRespected, what);
                 }
             }
             if confirmed_until > pauses.worker_now {
-                self.report.checked(Invariant::P3);
+                self.report.checked(Invariant::PausesRespected);
                 let what = format!("{} is opened while an operator has {scope} paused", row.id);
-                self.add_violation(Invariant::P3, what);
+                self.add_violation(Invariant::PausesRespected, what);
             }
         }
     }
@@ -179,11 +182,11 @@ impl State {
         // Counts whether the mail's current provider has refused it before. Temporary deferrals do not count.
         const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
           AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
-        if !row.bulk && (self.intervals().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
+        if !row.bulk && (self.rate_limits().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
             self.probes.exempt(token, scope, row);
-            return self.report.event("pause: a mail passed a partial one");
+            return self.report.count_situation("pause: a mail passed a partial one");
         }
-        self.report.checked(Invariant::P3);
+        self.report.checked(Invariant::PausesRespected);
         let snapshots = self.pause_since_claim(token, scope);
         if snapshots.iter().any(Option::is_none) {
             return;
@@ -193,7 +196,7 @@ impl State {
         self.probes.start(token, scope);
         if is_in_force {
             self.add_violation(
-                Invariant::P3,
+                Invariant::PausesRespected,
                 format!("{} is opened while {scope} is paused for it", row.id),
             );
         }

@@ -3,7 +3,7 @@
 //! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
 //! is up, a single *probe* tests whether it can end, while other mails keep waiting. The probe is a health check, or a
 //! real send by one claim (a consumer's lease on mails). The pause then stores the prober's token in `probe`, and the
-//! probe's timeout in `until`. Invariant P3 requires:
+//! probe's timeout in `until`. Invariant `PausesRespected` requires:
 //!
 //! - No probe starts before the pause or the previous probe has expired.
 //! - A probe makes one call. If its mail is released without a call, the probe is released too.
@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use sealpost::mail::providers::pause_scope;
 
 use super::pauses::{PauseChange, scopes_of};
-use super::{Commit, Oracle, State, Who};
-use crate::report::Invariant;
+use super::{Commit, Invocation, Oracle, State};
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 #[derive(Default)]
@@ -53,12 +53,12 @@ impl Tracker {
 
 impl Oracle {
     /// Checks that an invocation holds the provider's probe when it starts a health check.
-    pub fn check_health_probe(&self, who: Who, provider: &str) {
+    pub fn check_health_probe(&self, who: Invocation, provider: &str) {
         let mut state = self.inner.borrow_mut();
-        state.report.event("fallback: a health check");
+        state.report.count_situation("fallback: a health check");
         if !state.probes.probers.contains(&(who.invocation, pause_scope(provider))) {
             state.add_violation(
-                Invariant::P3,
+                Invariant::PausesRespected,
                 format!("{provider} gets a health check that is not its probe"),
             );
         }
@@ -67,13 +67,13 @@ impl Oracle {
 
 impl State {
     /// Checks that the probes which a transaction started were due.
-    pub(super) fn check_new_probes(&mut self, who: Who, pauses: PauseChange<'_>) {
+    pub(super) fn check_new_probes(&mut self, who: Invocation, pauses: PauseChange<'_>) {
         for (scope, pause) in pauses.after.iter().filter(|(_, pause)| pause.probe.is_some()) {
             if let Some(old) = pauses.before.get(scope).filter(|old| old.probe != pause.probe) {
                 self.probes.probers.insert((who.invocation, scope.clone()));
                 if old.until > pauses.worker_now {
                     self.add_violation(
-                        Invariant::P3,
+                        Invariant::PausesRespected,
                         format!("{scope} is probed before its pause or its last probe is over"),
                     );
                 }
@@ -83,7 +83,7 @@ impl State {
 
     /// Checks that each probe of this invocation still has a claimed mail or has made its call. Otherwise it blocks the
     /// scope for nothing.
-    pub(super) fn check_probes_in_use(&mut self, who: Who, pauses: PauseChange<'_>) {
+    pub(super) fn check_probes_in_use(&mut self, who: Invocation, pauses: PauseChange<'_>) {
         for (scope, pause) in pauses.after {
             let Some(token) = &pause.probe else {
                 continue;
@@ -91,16 +91,16 @@ impl State {
             if pause.until <= pauses.worker_now || !who.role.sends() || !self.made_claim(who, token) {
                 continue;
             }
-            self.report.checked(Invariant::P3);
+            self.report.checked(Invariant::PausesRespected);
             let of_scope = |row: &OutboxRow| scopes_of(row).contains(scope);
             let claimed = self
                 .rows
                 .values()
-                .any(|row| row.token.as_ref() == Some(token) && of_scope(row));
+                .any(|row| row.claim_token.as_ref() == Some(token) && of_scope(row));
             let probe = self.probes.by_token_and_scope.get(&(token.clone(), scope.clone()));
             if !claimed && probe.is_none_or(|probe| probe.call_keys.is_empty()) {
                 self.add_violation(
-                    Invariant::P3,
+                    Invariant::PausesRespected,
                     format!("the probe of {scope} has no mail and made no call"),
                 );
             }
@@ -108,9 +108,9 @@ impl State {
     }
 
     /// Checks that a claim makes only one call in each scope that it probes. `key` is the new call's idempotency key.
-    pub(super) fn check_single_probe_call(&mut self, who: Who, key: &str) {
+    pub(super) fn check_single_probe_call(&mut self, who: Invocation, key: &str) {
         let rows = self.rows_for_key(key);
-        let tokens = rows.iter().filter_map(|row| row.token.as_ref());
+        let tokens = rows.iter().filter_map(|row| row.claim_token.as_ref());
         let own_tokens: BTreeSet<_> = tokens.filter(|token| self.made_claim(who, token)).collect();
         let scopes: BTreeSet<String> = rows.iter().flat_map(scopes_of).collect();
         for token in own_tokens {
@@ -119,13 +119,13 @@ impl State {
                 if !probe.has_started || rows.iter().all(|row| probe.exempt_rows.contains(&row.id)) {
                     continue;
                 }
-                self.report.checked(Invariant::P3);
-                self.report.event("pause: a probe called");
+                self.report.checked(Invariant::PausesRespected);
+                self.report.count_situation("pause: a probe called");
                 probe.call_keys.insert(key.to_owned());
                 let calls = probe.call_keys.len();
                 if calls > 1 {
                     self.add_violation(
-                        Invariant::P3,
+                        Invariant::PausesRespected,
                         format!("the probe of {scope} lets {calls} calls through"),
                     );
                 }
@@ -137,7 +137,7 @@ impl State {
     /// call, and the pause lasts until the probe expires.
     pub(super) fn record_proofs_as_probe_calls(&mut self, commit: Commit<'_>) {
         for row in commit.after.values().filter(|row| row.cause == "proved_by_receipt") {
-            let Some(token) = commit.before.get(&row.id).and_then(|old| old.token.as_ref()) else {
+            let Some(token) = commit.before.get(&row.id).and_then(|old| old.claim_token.as_ref()) else {
                 continue;
             };
             for scope in scopes_of(row) {

@@ -1,13 +1,13 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks how the Worker applies provider events,
 //! such as `delivered` or `bounced`. Events can arrive late, twice or out of order.
 //!
-//! - I3: An acknowledged event with Sealpost's id proves that the mail went out, so its row must be `sent`.
-//! - I7: A hard bounce or a complaint suppresses the recipient.
+//! - An acknowledged event with Sealpost's id proves that the mail went out, so its row must be `sent`.
+//! - A hard bounce or a complaint suppresses the recipient.
 //!
 //! A *row* is a mail's database record. A *message id* is the provider's id for an accepted mail.
 
 use super::{Oracle, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, Store};
 
 /// An event that the simulated provider reports about a mail.
@@ -63,7 +63,7 @@ impl Oracle {
 
 impl State {
     fn check_proof_is_recorded(&mut self, reported: &ReportedEvent, row: &OutboxRow) {
-        self.report.checked(Invariant::I3);
+        self.report.checked(Invariant::NoFalseFailure);
         // The row cannot become `sent` if another row already has this message id.
         let is_id_taken = self
             .rows
@@ -75,7 +75,7 @@ impl State {
                 "{} was proved by an event and is {} ({})",
                 row.id, row.status, row.cause
             );
-            self.add_violation(Invariant::I3, what);
+            self.add_violation(Invariant::NoFalseFailure, what);
         }
     }
 }

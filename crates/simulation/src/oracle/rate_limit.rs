@@ -2,7 +2,7 @@
 //!
 //! Each provider, family (kind of mail) and recipient domain has a bucket of slots, which are points in time one
 //! interval apart. A call needs one slot of the provider, and each of its mails needs one of its family and domain.
-//! Invariant P1 requires that no slot is used twice, and that no call is made before its slot.
+//! Invariant `RateLimitsRespected` requires that no slot is used twice, and that no call is made before its slot.
 //!
 //! A stalled Worker may call long after its slot, so counting calls per second would report false violations. Nor does
 //! the oracle trust the slots in the database. It relies only on this: a slot lies between the Worker's last database
@@ -19,9 +19,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sealpost::config::policy::Policy;
 
-use super::{Oracle, State, Who};
-use crate::rate_limited::Intervals;
-use crate::report::Invariant;
+use super::{Invocation, Oracle, State};
+use crate::invariant::Invariant;
+use crate::rate_limited::RateLimits;
 use crate::store::OutboxRow;
 
 /// A call that waited longer than this counts as delayed by the rate limit. An ordinary database response is faster.
@@ -31,7 +31,7 @@ const WAITED_MS: i64 = 400;
 #[derive(Default)]
 pub(super) struct Tracker {
     /// The ms between two slots of each bucket, or 0 for no limit.
-    intervals: Intervals,
+    intervals: RateLimits,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
     missing_families: BTreeSet<(u64, String)>,
     /// Each invocation's last database request.
@@ -97,7 +97,7 @@ impl Bucket<'_> {
 
 impl Oracle {
     /// Records which rate-limited families are missing from this invocation's `policy`.
-    pub fn record_missing_families(&self, who: Who, policy: &Policy) {
+    pub fn record_missing_families(&self, who: Invocation, policy: &Policy) {
         let rate_limit = &mut self.inner.borrow_mut().rate_limit;
         let lacking = rate_limit
             .intervals
@@ -110,12 +110,12 @@ impl Oracle {
     }
 
     /// Sets the rate limits to check against.
-    pub fn record_rate_limits(&self, intervals: Intervals) {
+    pub fn record_rate_limits(&self, intervals: RateLimits) {
         self.inner.borrow_mut().rate_limit.intervals = intervals;
     }
 
     /// Records the time of a database request. The retry of a failed request keeps the first one's time.
-    pub fn record_database_request(&self, who: Who, now: i64) {
+    pub fn record_database_request(&self, who: Invocation, now: i64) {
         let mut state = self.inner.borrow_mut();
         let requests = &mut state.rate_limit.last_requests;
         let is_retry = requests.get(&who.invocation).is_some_and(|last| !last.has_succeeded);
@@ -128,7 +128,7 @@ impl Oracle {
         }
     }
 
-    pub fn record_database_response(&self, who: Who, succeeded: bool) {
+    pub fn record_database_response(&self, who: Invocation, succeeded: bool) {
         let mut state = self.inner.borrow_mut();
         if let Some(request) = state.rate_limit.last_requests.get_mut(&who.invocation) {
             request.has_succeeded |= succeeded;
@@ -141,7 +141,7 @@ impl Oracle {
     }
 
     /// Checks a lookup at the provider, which counts against the same rate limit as sending.
-    pub fn check_lookup_rate(&self, who: Who, now: i64, provider: &str) {
+    pub fn check_lookup_rate(&self, who: Invocation, now: i64, provider: &str) {
         let mut state = self.inner.borrow_mut();
         let interval_ms = state.rate_limit.intervals.provider;
         state.check_bucket(who, now, Bucket::Provider(provider), interval_ms, 1);
@@ -151,19 +151,19 @@ impl Oracle {
 
 impl State {
     /// Returns when this invocation last requested slots, on its own clock.
-    pub(super) fn slots_requested_at(&self, who: Who) -> i64 {
+    pub(super) fn slots_requested_at(&self, who: Invocation) -> i64 {
         self.rate_limit
             .last_requests
             .get(&who.invocation)
             .map_or(0, |request| request.at)
     }
 
-    pub(super) fn intervals(&self) -> &Intervals {
+    pub(super) fn rate_limits(&self) -> &RateLimits {
         &self.rate_limit.intervals
     }
 
     /// Returns the ms between two mails of a family, or 0 if it has no limit that this invocation's version knows.
-    pub(super) fn family_interval_ms(&self, who: Who, family: &str) -> i64 {
+    pub(super) fn family_interval_ms(&self, who: Invocation, family: &str) -> i64 {
         if self
             .rate_limit
             .missing_families
@@ -171,7 +171,7 @@ impl State {
         {
             return 0;
         }
-        self.intervals().families.get(family).copied().unwrap_or(0)
+        self.rate_limits().families.get(family).copied().unwrap_or(0)
     }
 
     /// Returns the domains of the recipients that the app submitted for this mail.
@@ -182,7 +182,7 @@ impl State {
     }
 
     /// Checks a call against the buckets of its provider, families and domains.
-    pub(super) fn check_rate_limits(&mut self, who: Who, now: i64, key: &str, provider: &'static str) {
+    pub(super) fn check_rate_limits(&mut self, who: Invocation, now: i64, key: &str, provider: &'static str) {
         let rows: Vec<OutboxRow> = self
             .rows_for_key(key)
             .into_iter()
@@ -216,28 +216,28 @@ impl State {
     }
 
     /// Adds a call that needs `mails` slots to a bucket, and checks that it fits. An `interval_ms` of 0 means no limit.
-    fn check_bucket(&mut self, who: Who, now: i64, bucket: Bucket<'_>, interval_ms: i64, mails: i64) {
+    fn check_bucket(&mut self, who: Invocation, now: i64, bucket: Bucket<'_>, interval_ms: i64, mails: i64) {
         if interval_ms == 0 {
             return;
         }
-        self.report.checked(Invariant::P1);
+        self.report.checked(Invariant::RateLimitsRespected);
         let slot_use = self.slot_use(who, now, mails);
         let name = bucket.name();
         let slots = self.rate_limit.buckets.entry(name.clone()).or_default();
         if slot_use.has_waited_for(slots, interval_ms) {
-            self.report.event(bucket.delay_event());
+            self.report.count_situation(bucket.delay_event());
         }
         slots.push(slot_use);
         if mails > 1 {
-            self.report.event("pace: a batch took its slots");
+            self.report.count_situation("pace: a batch took its slots");
         }
         if let Some(Period { mails, ms }) = find_overfull_period(slots, slot_use, |ms| ms / interval_ms) {
             let what = format!("{name}: {mails} within {ms} ms, and there is a slot every {interval_ms} ms");
-            self.add_violation(Invariant::P1, what);
+            self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
 
-    fn slot_use(&self, who: Who, now: i64, mails: i64) -> SlotUse {
+    fn slot_use(&self, who: Invocation, now: i64, mails: i64) -> SlotUse {
         let called_at = who.clock_at(now);
         SlotUse {
             requested_at: self.slots_requested_at(who).min(called_at),
@@ -247,12 +247,12 @@ impl State {
     }
 
     /// Checks that ordinary and urgent calls together fit into the provider's two lanes, if it has an urgent one.
-    fn check_both_lanes(&mut self, who: Who, now: i64, provider: &str) {
+    fn check_both_lanes(&mut self, who: Invocation, now: i64, provider: &str) {
         let (ordinary, urgent) = (self.rate_limit.intervals.provider, self.rate_limit.intervals.urgent);
         if urgent == 0 {
             return;
         }
-        self.report.checked(Invariant::P1);
+        self.report.checked(Invariant::RateLimitsRespected);
         let slot_use = self.slot_use(who, now, 1);
         let slots = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
         slots.push(slot_use);
@@ -261,12 +261,12 @@ impl State {
             find_overfull_period(slots, slot_use, |ms| ms / ordinary + ms / urgent + 1)
         {
             let what = format!("{provider}: {calls} within {ms} ms, with slots every {ordinary} and {urgent} ms");
-            self.add_violation(Invariant::P1, what);
+            self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
 
     /// Checks that calls whose slots one Worker requested together are at least the provider's interval apart.
-    fn check_call_spacing(&mut self, who: Who, now: i64, provider: &'static str) {
+    fn check_call_spacing(&mut self, who: Invocation, now: i64, provider: &'static str) {
         let requested_at = self.slots_requested_at(who);
         let before = self
             .rate_limit
@@ -281,7 +281,7 @@ impl State {
                 "two calls of one worker are {} ms apart, and not {interval_ms} ms",
                 now - last_called_at
             );
-            self.add_violation(Invariant::P1, what);
+            self.add_violation(Invariant::RateLimitsRespected, what);
         }
     }
 }

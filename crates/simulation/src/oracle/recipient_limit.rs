@@ -1,17 +1,17 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks `max_per_recipient`, which limits the
 //! mails of one family (kind of mail) to one person within a time window.
 //!
-//! - L1: Providers accept no more mails for a person than the limit allows.
-//! - L2: A mail is withheld ("stopped") only from a person who has reached the limit.
+//! - Providers accept no more mails for a person than the limit allows.
+//! - A mail is withheld ("stopped") only from a person who has reached the limit.
 //!
-//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A `Stage` holds the
-//! deployed limits.
+//! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A `DeployedLimits` holds
+//! the deployed limits.
 
 use std::collections::BTreeSet;
 
 use super::{Commit, State};
-use crate::limits::Stage;
-use crate::report::Invariant::{L1, L2};
+use crate::invariant::Invariant::{NoFalseRecipientLimit, RecipientLimitKept};
+use crate::limits::DeployedLimits;
 use crate::store::{OutboxRow, Store};
 
 /// How much earlier than its row's timestamp a request may have read the clock, because it waited to share a
@@ -59,7 +59,7 @@ impl CountedMail {
 
 impl State {
     /// Checks a transaction's new mails against `max_per_recipient`, in recording order.
-    pub(super) fn check_new_mails(&mut self, commit: Commit<'_>, stage: &Stage) {
+    pub(super) fn check_new_mails(&mut self, commit: Commit<'_>, stage: &DeployedLimits) {
         let Commit { before, after, .. } = commit;
         let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
         new.sort_by_key(|row| row.seq);
@@ -67,14 +67,14 @@ impl State {
             self.check_recipient_limit(row, stage, commit.store);
             // A simulated request has one mail or three, so any other number means a group commit.
             if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
-                self.report.event("max_per_recipient: stopped in a group");
+                self.report.count_situation("max_per_recipient: stopped in a group");
             }
         }
     }
 
-    /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit (L2). Other
-    /// invariants ensure that the rest get it.
-    fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
+    /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit. Other invariants
+    /// ensure that the rest get it.
+    fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &DeployedLimits, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts
           WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
@@ -83,7 +83,7 @@ impl State {
         let (Some((mails, window_s)), Some(expected_mail)) = (limit, self.expected_mail_of(row).cloned()) else {
             if !stopped.is_empty() {
                 self.add_violation(
-                    L2,
+                    NoFalseRecipientLimit,
                     format!("{} is stopped by a limit that does not apply to it", row.id),
                 );
             }
@@ -93,7 +93,10 @@ impl State {
             let is_stopped = stopped.contains(&recipient.hash);
             if recipient.field != "to" {
                 if is_stopped {
-                    self.add_violation(L2, format!("{} is kept from somebody in {}", row.id, recipient.field));
+                    self.add_violation(
+                        NoFalseRecipientLimit,
+                        format!("{} is kept from somebody in {}", row.id, recipient.field),
+                    );
                 }
                 continue;
             }
@@ -118,25 +121,29 @@ impl State {
         }
     }
 
-    /// Checks that the recipient of a withheld mail had reached their limit (L2).
+    /// Checks that the recipient of a withheld mail had reached their limit.
     fn check_limit_was_reached(&mut self, mail: &CountedMail) {
-        self.report.checked(L2);
+        self.report.checked(NoFalseRecipientLimit);
         let counts = |other: &&CountedMail| {
             !self.recipient_limit.stopped.contains(&other.address)
                 && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
         };
-        // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
+        // The slack widens the window here and narrows it for `RecipientLimitKept`, so that a borderline case passes
+        // both.
         if !mail.exceeds_limit(self.recipient_limit.counted_mails.iter().filter(counts), SLACK_MS) {
-            self.add_violation(L2, format!("{} is kept from somebody who has room for it", mail.row));
+            self.add_violation(
+                NoFalseRecipientLimit,
+                format!("{} is kept from somebody who has room for it", mail.row),
+            );
         }
     }
 
-    /// Checks L1. Each accepted mail is counted with those recorded before it, against the limit that applied when it
-    /// was recorded.
+    /// Checks `RecipientLimitKept`. Each accepted mail is counted with those recorded before it, against the limit that
+    /// applied when it was recorded.
     pub(super) fn check_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
         let Tracker { counted_mails, stopped } = &mut self.recipient_limit;
         for mail in counted_mails.iter_mut().filter(|mail| mail.row == row.id) {
-            self.report.checked(L1);
+            self.report.checked(RecipientLimitKept);
             mail.is_accepted |= to.iter().any(|recipient| recipient.contains(&mail.address));
         }
         let accepted = Vec::from_iter(counted_mails.iter().filter(|mail| mail.is_accepted));
@@ -149,7 +156,7 @@ impl State {
         };
         if let Some(at) = (0..accepted.len()).find(is_over) {
             let what = format!("{} went to somebody beyond their limit", accepted[at].row);
-            self.add_violation(L1, what);
+            self.add_violation(RecipientLimitKept, what);
         }
     }
 

@@ -1,16 +1,15 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the recipients and attachments in each
 //! request to a provider. A fact is a business event that should cause one mail, which its `ExpectedMail` describes.
 //!
-//! - I1: The request has every attachment, and every recipient in the right field, unless there is a reason to omit
-//!   them.
-//! - I7: With an allow list, the request names only allowed addresses.
-//! - I8: No `bcc` address is visible to the other recipients.
+//! - The request has every attachment, and every recipient in the right field, unless there is a reason to omit them.
+//! - With an allow list, the request names only allowed addresses.
+//! - No `bcc` address is visible to the other recipients.
 
 use serde_json::Value as Json;
 
 use super::{ExpectedMail, Oracle, State};
 use crate::full_messages::ALLOWED;
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, Store};
 
 /// Starts the placeholder for a large file in a frozen request (the body that is stored before the first call). The
@@ -41,10 +40,13 @@ impl Oracle {
     /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
     pub fn check_allowed_recipients(&self, body: &str) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I7);
+        state.report.checked(Invariant::SuppressionsRespected);
         let mut all = state.facts.values().flat_map(|expected_mail| &expected_mail.recipients);
         if all.any(|recipient| !recipient.address.ends_with(ALLOWED) && body.contains(&recipient.address)) {
-            state.add_violation(Invariant::I7, "a call names somebody who is not allowed".to_owned());
+            state.add_violation(
+                Invariant::SuppressionsRespected,
+                "a call names somebody who is not allowed".to_owned(),
+            );
         }
     }
 }
@@ -76,7 +78,7 @@ impl State {
         let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
         let belongs_to_fact = |mail: &Json| expected_mail.has_recipient_in(&mail["to"].to_string());
         let mut mail = mails.into_iter().find(belongs_to_fact).unwrap_or_default();
-        self.report.checked(Invariant::I1);
+        self.report.checked(Invariant::NothingLost);
         // Files are in `attachments`, or in `parts` if the request describes a MIME message.
         let files = mail["attachments"].take();
         let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
@@ -85,19 +87,25 @@ impl State {
             .chain(parts.filter_map(|part| part.get("file")))
             .eq(&expected_mail.files)
         {
-            self.add_violation(Invariant::I1, format!("{fact} goes out without its own attachments"));
+            self.add_violation(
+                Invariant::NothingLost,
+                format!("{fact} goes out without its own attachments"),
+            );
         }
         for recipient in &expected_mail.recipients {
             let is_named = mail[recipient.field].to_string().contains(&recipient.address);
             // The address may occur once, in the `bcc` field itself, and nowhere else in the body.
             if recipient.field == "bcc" && body.matches(&recipient.address).count() > usize::from(is_named) {
-                self.add_violation(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
+                self.add_violation(
+                    Invariant::NoPersonalDataLeak,
+                    format!("{fact} shows a bcc recipient to the others"),
+                );
             }
             if !is_named && self.may_be_left_out(recipient, expected_mail.family) {
-                self.report.event("recipients: one was left out");
+                self.report.count_situation("recipients: one was left out");
             } else if !is_named {
                 self.add_violation(
-                    Invariant::I1,
+                    Invariant::NothingLost,
                     format!("{fact} goes out without somebody in {}", recipient.field),
                 );
             }
@@ -108,7 +116,7 @@ impl State {
     pub(super) fn record_frozen_request(&mut self, row: &OutboxRow, store: &Store) {
         const BODY: &str =
             "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";
-        let (Some(expected_mail), Some(request_hash)) = (self.expected_mail_of(row).cloned(), &row.sha256) else {
+        let (Some(expected_mail), Some(request_hash)) = (self.expected_mail_of(row).cloned(), &row.request_hash) else {
             return;
         };
         let large = expected_mail.files.iter().filter(|file| file.len() > SMALL_BYTES_MAX);

@@ -4,18 +4,20 @@
 //! A fact is a business event that should cause one mail, and a row is that mail in `outbox`. A mail is "in doubt" if
 //! the provider may have accepted it. The main invariants are:
 //!
-//! - A1: A mail fails only if the provider refused that very mail.
-//! - A2: An SMTP mail is in doubt from the handover on, and not before. The handover is the moment when only the final
-//!   dot of the message remains to be written.
-//! - I2: No mail goes out twice, except that a family with `at_least_once` may abandon one request in doubt (the "first
+//! - A mail fails only if the provider refused that very mail.
+//! - An SMTP mail is in doubt from the handover on, and not before. The handover is the moment when only the final dot
+//!   of the message remains to be written.
+//! - No mail goes out twice, except that a family with `at_least_once` may abandon one request in doubt (the "first
 //!   copy") and use the other provider.
-//! - I3: No mail counts as unsent while it may have been accepted.
-//! - I6: No mail is sent after its consumer's claim (its lease on the mail) has expired.
+//! - No mail counts as unsent while it may have been accepted.
+//! - No mail is sent after its consumer's claim (its lease on the mail) has expired.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Call, CallId, Learned, Oracle, State, Who};
-use crate::report::Invariant::{A1, A2, I2, I3, I6};
+use super::{Call, CallId, Invocation, KnownOutcome, Oracle, State};
+use crate::invariant::Invariant::{
+    DoubtBeginsAtHandover, NoFalseFailure, OneMailPerFact, OnlyOwnRefusalFails, OnlyPermittedCalls,
+};
 use crate::store::{AttemptRow, OutboxRow};
 
 #[derive(Default)]
@@ -41,7 +43,7 @@ impl Oracle {
     /// it has no other recipient.
     pub fn record_address_refusal(&self, call: CallId, address: &str, is_nonexistent: bool) {
         let state = &mut *self.inner.borrow_mut();
-        state.report.event("bystander: a junk address was refused");
+        state.report.count_situation("bystander: a junk address was refused");
         for id in &state.calls[call].rows {
             let recipients = &state.facts[&state.fact_of[id]].recipients;
             if let Some(recipient) = recipients.iter().find(|recipient| recipient.address == address) {
@@ -63,23 +65,26 @@ impl Oracle {
 
     /// Checks, as the final dot is written, that the database already shows the mail in doubt and that the claim has
     /// not expired.
-    pub fn check_final_dot(&self, who: Who, now: i64, call: CallId) {
+    pub fn check_final_dot(&self, who: Invocation, now: i64, call: CallId) {
         self.record_handover(call);
         let state = &mut *self.inner.borrow_mut();
-        state.report.checked(A2);
+        state.report.checked(DoubtBeginsAtHandover);
         for id in state.calls[call].rows.clone() {
             let Some(attempt) = state.handed_over_attempt(who, &id) else {
-                state.add_violation(A2, format!("{id} gets its final dot, and no attempt says so"));
+                state.add_violation(
+                    DoubtBeginsAtHandover,
+                    format!("{id} gets its final dot, and no attempt says so"),
+                );
                 continue;
             };
-            if state.claim_ends[&attempt.token] < who.clock_at(now) {
-                state.add_violation(I6, format!("{id} gets its final dot after its claim"));
+            if state.claim_ends[&attempt.claim_token] < who.clock_at(now) {
+                state.add_violation(OnlyPermittedCalls, format!("{id} gets its final dot after its claim"));
             }
         }
     }
 
     /// Updates what the Worker can conclude from its SMTP session so far.
-    pub fn record_call_outcome(&self, call: CallId, learned: Option<Learned>) {
+    pub fn record_call_outcome(&self, call: CallId, learned: Option<KnownOutcome>) {
         self.inner.borrow_mut().calls[call].learned = learned;
     }
 
@@ -102,7 +107,7 @@ impl Oracle {
 
 impl State {
     /// Checks that a changed row's failure or doubt is justified by the provider's responses.
-    pub(super) fn check_against_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+    pub(super) fn check_against_responses(&mut self, who: Invocation, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
             self.check_was_refused(row);
         }
@@ -117,10 +122,10 @@ impl State {
     }
 
     fn check_was_refused(&mut self, row: &OutboxRow) {
-        self.report.checked(A1);
+        self.report.checked(OnlyOwnRefusalFails);
         if !self.responses.refused_rows.contains(&row.id) {
             self.add_violation(
-                A1,
+                OnlyOwnRefusalFails,
                 format!("{} has failed ({}), and no refusal was about it", row.id, row.cause),
             );
         }
@@ -130,43 +135,52 @@ impl State {
         let abandoned_key = self.responses.abandoned_keys.get(&row.id);
         if abandoned_key.is_some_and(|key| self.may_have_been_accepted(key)) {
             self.add_violation(
-                I3,
+                NoFalseFailure,
                 format!("{} has forgotten that its first copy may have gone out", row.id),
             );
         }
     }
 
-    fn check_was_handed_over(&mut self, who: Who, row: &OutboxRow) {
-        self.report.checked(A2);
-        let holds_claim = row.token.as_ref().is_some_and(|token| self.made_claim(who, token));
+    fn check_was_handed_over(&mut self, who: Invocation, row: &OutboxRow) {
+        self.report.checked(DoubtBeginsAtHandover);
+        let holds_claim = row
+            .claim_token
+            .as_ref()
+            .is_some_and(|token| self.made_claim(who, token));
         if !self.responses.reached_handover.contains(&row.id) {
-            self.add_violation(A2, format!("{} is in doubt before its handover", row.id));
+            self.add_violation(
+                DoubtBeginsAtHandover,
+                format!("{} is in doubt before its handover", row.id),
+            );
         } else if !holds_claim {
-            self.add_violation(A2, format!("{} is handed over without a claim", row.id));
+            self.add_violation(
+                DoubtBeginsAtHandover,
+                format!("{} is handed over without a claim", row.id),
+            );
         }
     }
 
     /// Returns this invocation's open SMTP attempt for a row, if the database shows its handover. Until then, an
     /// attempt is stored as ruled out (certainly not accepted).
-    fn handed_over_attempt(&self, who: Who, row_id: &str) -> Option<&AttemptRow> {
+    fn handed_over_attempt(&self, who: Invocation, row_id: &str) -> Option<&AttemptRow> {
         self.attempts
             .values()
             .filter(|attempt| attempt.outbox_id == row_id && attempt.outcome.is_none())
-            .find(|attempt| !attempt.is_ruled_out && self.made_claim(who, &attempt.token))
+            .find(|attempt| !attempt.is_ruled_out && self.made_claim(who, &attempt.claim_token))
     }
 
     /// Whether a row may abandon a request in doubt, which needs `at_least_once` and a fallback provider.
-    pub(super) fn may_abandon_request(&self, who: Who, row: &OutboxRow) -> bool {
+    pub(super) fn may_abandon_request(&self, who: Invocation, row: &OutboxRow) -> bool {
         self.settings.at_least_once_families.contains(&row.family.as_str())
             && self.fallback.workers.contains(&who.invocation)
     }
 
     /// Records that a row abandons its request in doubt, and checks that it has not done so before.
     pub(super) fn check_abandons_only_once(&mut self, row: &OutboxRow) {
-        self.report.event("fallback: a second copy");
+        self.report.count_situation("fallback: a second copy");
         let earlier_key = self.responses.abandoned_keys.insert(row.id.clone(), row.key.clone());
         if earlier_key.is_some() {
-            self.add_violation(I2, format!("{} gives up a second request in doubt", row.id));
+            self.add_violation(OneMailPerFact, format!("{} gives up a second request in doubt", row.id));
         }
     }
 

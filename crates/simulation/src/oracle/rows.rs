@@ -2,19 +2,19 @@
 //! each transaction.
 //!
 //! A fact is a business event that should cause one mail. A row's request is *frozen* once its bytes are stored for all
-//! provider calls, and `sha256` is then their hash. The invariants are:
+//! provider calls, and `request_hash` is then their hash. The invariants are:
 //!
-//! - I1, I2: No row disappears, and a fact has only one, apart from an operator's resends and copies.
-//! - I3: No state means "not sent" for a mail that may have gone out.
-//! - I4: A `sent` row has its own message id, and stays `sent`.
-//! - I5: A request's bytes and idempotency key do not change while the provider may have accepted it.
-//! - I12: Mails that cannot be sent do not hold back others.
+//! - No row disappears, and a fact has only one, apart from an operator's resends and copies.
+//! - No state means "not sent" for a mail that may have gone out.
+//! - A `sent` row has its own message id, and stays `sent`.
+//! - A request's bytes and idempotency key do not change while the provider may have accepted it.
+//! - Mails that cannot be sent do not hold back others.
 
 use std::collections::BTreeMap;
 
-use super::{Commit, State, Who};
-use crate::report::Invariant;
-use crate::setting::{HELD_FAMILY, SWITCHED_FAMILY};
+use super::{Commit, Invocation, State};
+use crate::invariant::Invariant;
+use crate::plan::{HELD_FAMILY, SWITCHED_FAMILY};
 use crate::store::{OutboxRow, Store};
 
 /// States that assert that Sealpost did not send the mail.
@@ -45,7 +45,7 @@ impl State {
                     self.check_changed_row(who, now, old, row);
                     self.check_not_queued_early(old, row);
                     self.check_deferral(old, row, store);
-                    if old.sha256 != row.sha256 {
+                    if old.request_hash != row.request_hash {
                         self.record_frozen_request(row, store);
                     }
                     if row.status == "suppressed" && old.status != row.status {
@@ -58,7 +58,7 @@ impl State {
         }
         self.check_links(before, after, store);
         for id in before.keys().filter(|id| !after.contains_key(*id)) {
-            self.add_violation(Invariant::I1, format!("the row {id} is gone"));
+            self.add_violation(Invariant::NothingLost, format!("the row {id} is gone"));
         }
     }
 
@@ -72,10 +72,10 @@ impl State {
             .into_iter()
             .next()
             .or_else(|| self.fact_without_content(row));
-        self.report.checked(Invariant::I2);
+        self.report.checked(Invariant::OneMailPerFact);
         let Some(fact) = fact else {
             self.add_violation(
-                Invariant::I1,
+                Invariant::NothingLost,
                 format!("the row {} has a letter that nobody wrote", row.id),
             );
             return;
@@ -85,13 +85,16 @@ impl State {
         } else if let Some(original) = row.copy_of.as_ref().and_then(|id| before.get(id)) {
             self.record_copy(row, original);
         } else if let Some(first) = self.row_by_fact.insert(fact.clone(), row.id.clone()) {
-            self.add_violation(Invariant::I2, format!("{fact} has two rows, {first} and {}", row.id));
+            self.add_violation(
+                Invariant::OneMailPerFact,
+                format!("{fact} has two rows, {first} and {}", row.id),
+            );
         }
         self.fact_of.insert(row.id.clone(), fact);
         self.row_by_key.insert(row.key.clone(), row.id.clone());
     }
 
-    fn check_changed_row(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
+    fn check_changed_row(&mut self, who: Invocation, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.check_claims(who, now, old, row);
         self.check_fallback_outcome(old, row);
         self.check_against_responses(who, old, row);
@@ -102,14 +105,14 @@ impl State {
         self.check_batch_change(old, row);
         // A frozen request may change only by being discarded, which shows as a new key or as leaving a batch.
         let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
-        if old.sha256.is_some() && old.sha256 != row.sha256 && !given_up {
-            self.add_violation(Invariant::I5, format!("{} was frozen again", row.id));
+        if old.request_hash.is_some() && old.request_hash != row.request_hash && !given_up {
+            self.add_violation(Invariant::SameBytesOnRetry, format!("{} was frozen again", row.id));
         }
     }
 
     /// Checks that a changed row claims neither a false "sent" nor a false "not sent".
     fn check_status_is_true(&mut self, old: &OutboxRow, row: &OutboxRow) {
-        self.report.checked(Invariant::I4);
+        self.report.checked(Invariant::SentHasItsMessageId);
         if row.status == "sent" && old.status != "sent" {
             self.sent_in_transaction.insert(row.id.clone(), self.transactions);
             self.check_message_id(row);
@@ -117,26 +120,29 @@ impl State {
         // `sent` may be revoked only if it rested on an operator's verdict that was then disproved.
         let disproved = old.cause == "verdict_sent" && row.cause == "verdict_disproved";
         if old.status == "sent" && row.status != "sent" && !disproved {
-            self.add_violation(Invariant::I4, format!("{} was sent and is {} now", row.id, row.status));
+            self.add_violation(
+                Invariant::SentHasItsMessageId,
+                format!("{} was sent and is {} now", row.id, row.status),
+            );
         }
         if NOTHING_WENT_OUT.contains(&row.status.as_str()) {
-            self.report.checked(Invariant::I3);
+            self.report.checked(Invariant::NoFalseFailure);
             if self.keys(row).iter().any(|key| self.may_have_been_accepted(key)) {
                 let what = format!("{} is {} ({}), and it may have gone out", row.id, row.status, row.cause);
-                self.add_violation(Invariant::I3, what);
+                self.add_violation(Invariant::NoFalseFailure, what);
             }
         }
     }
 
     /// Checks a change of idempotency key. The frozen request must be discarded with it, and must certainly not have
     /// been accepted, unless `at_least_once` applies.
-    fn check_key_change(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
-        self.report.event("request: of one mail given up");
-        let is_discarded = old.sha256.is_some() && row.sha256.is_none();
+    fn check_key_change(&mut self, who: Invocation, old: &OutboxRow, row: &OutboxRow) {
+        self.report.count_situation("request: of one mail given up");
+        let is_discarded = old.request_hash.is_some() && row.request_hash.is_none();
         let is_in_doubt = self.may_have_been_accepted(&old.key);
         let is_allowed = is_discarded && (!is_in_doubt || self.may_abandon_request(who, old));
         if !is_allowed {
-            self.add_violation(Invariant::I5, format!("{} has another key now", row.id));
+            self.add_violation(Invariant::SameBytesOnRetry, format!("{} has another key now", row.id));
         } else if is_in_doubt {
             self.check_abandons_only_once(old);
         }
@@ -154,7 +160,7 @@ impl State {
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
         if is_early && row.publish_count > old.publish_count && ["held", "paused"].contains(&row.cause.as_str()) {
             self.add_violation(
-                Invariant::I12,
+                Invariant::NoMailOverdue,
                 format!("{} is {}, and the relay takes it", row.id, row.cause),
             );
         }
@@ -173,17 +179,23 @@ impl State {
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
             _ => return,
         };
-        self.report.checked(Invariant::I12);
+        self.report.checked(Invariant::NoMailOverdue);
         if !is_justified {
             // "For others": the row waits because of a pause or hold that does not cover its family.
-            self.add_violation(Invariant::I12, format!("{} is {} for others", row.id, row.cause));
+            self.add_violation(
+                Invariant::NoMailOverdue,
+                format!("{} is {} for others", row.id, row.cause),
+            );
         }
     }
 
     /// Checks that a newly `sent` row has a message id that the provider gave to this mail.
     fn check_message_id(&mut self, row: &OutboxRow) {
         let Some(id) = &row.message_id else {
-            self.add_violation(Invariant::I4, format!("{} is sent without a message id", row.id));
+            self.add_violation(
+                Invariant::SentHasItsMessageId,
+                format!("{} is sent without a message id", row.id),
+            );
             return;
         };
         let obligation_name = self.obligation(row);
@@ -193,7 +205,7 @@ impl State {
                 "{} is sent with {id}, and the provider gave that id to no such mail",
                 row.id
             );
-            self.add_violation(Invariant::I4, what);
+            self.add_violation(Invariant::SentHasItsMessageId, what);
         }
     }
 }

@@ -2,13 +2,13 @@
 //! accepts an invitation. A fact is a business event that should cause one mail, and a row is that mail in `outbox`.
 //!
 //! A revision is a deliberate further mail for a fact, such as a repeated invitation. It must reuse the link that the
-//! recipient may already have, for as long as the earlier content is stored (invariant I5).
+//! recipient may already have, for as long as the earlier content is stored.
 
 use std::collections::BTreeMap;
 
 use super::{Oracle, State};
-use crate::ledger::{LINK, SECRET_FAMILY};
-use crate::report::Invariant;
+use crate::deduplication::{LINK, SECRET_FAMILY};
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, Store};
 
 /// States of mails that did not go out and never will. `rows.rs` checks that they are truthful.
@@ -59,20 +59,23 @@ impl State {
         if self.stored_link(&row.id).is_some_and(|stored| stored.link == link) {
             return;
         }
-        self.report.checked(Invariant::I5);
+        self.report.checked(Invariant::SameBytesOnRetry);
         match self.link_to_reuse(row, store) {
             Some(earlier) => {
-                self.report.event("a later revision had a link to reuse");
+                self.report.count_situation("a later revision had a link to reuse");
                 if earlier.link != link {
                     self.add_violation(
-                        Invariant::I5,
+                        Invariant::SameBytesOnRetry,
                         format!("{} has another link than {}", row.id, earlier.row_id),
                     );
                 }
             }
             // Simulated apps end each link with the number of its revision.
             None if !link.ends_with(&format!(".{}.", row.revision)) => {
-                self.add_violation(Invariant::I5, format!("{} has a link that is not its own", row.id));
+                self.add_violation(
+                    Invariant::SameBytesOnRetry,
+                    format!("{} has a link that is not its own", row.id),
+                );
             }
             None => {}
         }
@@ -127,7 +130,7 @@ impl State {
         // Undo the quoted-printable encoding of a MIME body.
         if !body.replace(r"=\r\n", "").replace("=3D", "=").contains(link.as_str()) {
             let what = format!("the mail of {id} says another link than its letter");
-            self.add_violation(Invariant::I5, what);
+            self.add_violation(Invariant::SameBytesOnRetry, what);
         }
     }
 }

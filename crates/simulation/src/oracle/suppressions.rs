@@ -1,15 +1,15 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks suppressions, which stop mail to one
 //! recipient for one family (kind of mail) or for all (`*`). A recipient is identified by the hash of their address.
 //!
-//! Invariant I7 requires that a hard bounce or a complaint suppresses the recipient, and that no mail is withheld
-//! without a reason.
+//! Invariant `SuppressionsRespected` requires that a hard bounce or a complaint suppresses the recipient, and that no
+//! mail is withheld without a reason.
 //!
 //! The "requested family" is mail that its recipient asked for, such as a password reset. A spam complaint about
 //! another family does not stop it, but a bounce does.
 
 use super::{Oracle, Recipient, ReportedEvent, State};
 use crate::full_messages::{ALLOWED, REQUESTED_FAMILY};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, Store};
 
 /// Selects when a recipient's suppression was last lifted, or 0. It reads the history, because a later event clears
@@ -52,7 +52,7 @@ impl State {
             let by_event = by_event > 0 && !self.responses.unknown_users.contains(hash);
             if by_event && !self.has_new_suppressing_event(hash, store) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
-                self.add_violation(Invariant::I7, what);
+                self.add_violation(Invariant::SuppressionsRespected, what);
             }
             if by_event && family == REQUESTED_FAMILY {
                 self.check_requested_suppression(hash);
@@ -90,7 +90,7 @@ impl State {
             && !suppressing_events.any(|event| self.suppresses_requested_mail(event))
         {
             let what = "requested mail is stopped, and nobody said anything against it".to_owned();
-            self.add_violation(Invariant::I7, what);
+            self.add_violation(Invariant::SuppressionsRespected, what);
         }
     }
 
@@ -111,13 +111,13 @@ impl State {
         row: &OutboxRow,
         store: &Store,
     ) {
-        self.report.checked(Invariant::I7);
+        self.report.checked(Invariant::SuppressionsRespected);
         let is_suppressed = self.is_suppressed(hash, "*")
             && (self.is_suppressed(hash, REQUESTED_FAMILY) || !self.suppresses_requested_mail(event));
         let may_be_lifted_since = store.one_number(LIFTED_AT, hash) + self.settings.skew_ms >= event.at;
         if !is_suppressed && !may_be_lifted_since {
             let what = format!("{} said {}, and may be written to", row.id, event.event_type);
-            self.add_violation(Invariant::I7, what);
+            self.add_violation(Invariant::SuppressionsRespected, what);
         }
     }
 
@@ -130,7 +130,7 @@ impl State {
         let mut recipients = self.recipients_of(row).iter();
         if recipients.any(|recipient| recipient.field == "to" && !self.may_be_left_out(recipient, &row.family)) {
             let what = format!("{} is suppressed, and somebody in to may get it", row.id);
-            self.add_violation(Invariant::I7, what);
+            self.add_violation(Invariant::SuppressionsRespected, what);
         }
     }
 

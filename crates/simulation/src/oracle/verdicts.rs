@@ -1,14 +1,14 @@
 //! The part of the simulation's oracle (its checker of invariants) that tracks operators' decisions about mails.
 //!
-//! Invariant I2 allows one mail for each fact (a business event, such as one invitation). An operator can deliberately
-//! add another: a *resend* of an `unknown` mail (one that may or may not have gone out), or a *copy* of a finished one.
-//! So the oracle counts accepted mails by *obligation*, which is either a fact or one such request. This file also lets
-//! simulated operators look up what really happened at the provider.
+//! Invariant `OneMailPerFact` allows one mail for each fact (a business event, such as one invitation). An operator can
+//! deliberately add another: a *resend* of an `unknown` mail (one that may or may not have gone out), or a *copy* of a
+//! finished one. So the oracle counts accepted mails by *obligation*, which is either a fact or one such request. This
+//! file also lets simulated operators look up what really happened at the provider.
 //!
 //! A *row* is a mail's database record.
 
-use super::{Learned, Oracle, State};
-use crate::report::Invariant;
+use super::{KnownOutcome, Oracle, State};
+use crate::invariant::Invariant;
 use crate::store::OutboxRow;
 
 impl Oracle {
@@ -34,7 +34,7 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let calls = state.calls.iter_mut();
         for call in calls.filter(|call| keys.contains(&call.key) && !call.accepted) {
-            call.learned = Some(Learned::NotAccepted);
+            call.learned = Some(KnownOutcome::NotAccepted);
         }
     }
 
@@ -42,16 +42,16 @@ impl Oracle {
     /// the same id.
     pub fn check_resend_response(&self, original_id: &str, resend_id: &str) {
         let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::I2);
+        state.report.checked(Invariant::OneMailPerFact);
         let is_its_own = state.rows.get(resend_id).and_then(|resend| resend.resend_of.as_deref()) == Some(original_id);
         if !is_its_own {
             let what = format!("{original_id} is said to be sent again as {resend_id}, which is no row of it");
-            state.add_violation(Invariant::I2, what);
+            state.add_violation(Invariant::OneMailPerFact, what);
         }
         match state.resend_ids.get(original_id).cloned() {
             Some(first) if first != resend_id => {
                 let what = format!("{original_id} is sent again as {first} and as {resend_id}");
-                state.add_violation(Invariant::I2, what);
+                state.add_violation(Invariant::OneMailPerFact, what);
             }
             Some(_) => {}
             None => {
@@ -80,7 +80,7 @@ impl State {
     /// holds for a dead letter that an earlier copy has replaced (`replaced_by_copy`).
     pub(super) fn record_copy(&mut self, row: &OutboxRow, original: &OutboxRow) {
         let obligation_name = if original.status == "dead_letter" || original.cause == "replaced_by_copy" {
-            self.report.event("operator: a dead letter got a copy");
+            self.report.count_situation("operator: a dead letter got a copy");
             self.obligation(original)
         } else {
             format!("{}, copied as {}", self.obligation(original), row.id)
@@ -91,21 +91,21 @@ impl State {
     /// Checks a new resend of the row `original_id`: it has the same recipient and family, has a new idempotency
     /// key, and is the only one.
     pub(super) fn check_resend(&mut self, row: &OutboxRow, original_id: &str) {
-        self.report.checked(Invariant::I2);
+        self.report.checked(Invariant::OneMailPerFact);
         let original = self.rows.get(original_id).cloned();
         let is_valid = original.is_some_and(|original| {
             original.key != row.key && original.recipient_hash == row.recipient_hash && original.family == row.family
         });
         if !is_valid {
             let what = format!("{} is no repetition of {original_id}", row.id);
-            self.add_violation(Invariant::I2, what);
+            self.add_violation(Invariant::OneMailPerFact, what);
         }
         let others = self
             .rows
             .values()
             .filter(|other| other.resend_of.as_deref() == Some(original_id));
         if others.count() > 1 {
-            self.add_violation(Invariant::I2, format!("{original_id} is sent again twice"));
+            self.add_violation(Invariant::OneMailPerFact, format!("{original_id} is sent again twice"));
         }
     }
 }

@@ -4,20 +4,20 @@
 //! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
 //! is up, a single *probe* tests whether it can end, while other mails keep waiting.
 //!
-//! Invariant P3 requires that the transaction that ends a pause or releases its probe also wakes the waiting mails,
-//! unless another pause holds them. The pauses of providers are not checked for this.
+//! Invariant `PausesRespected` requires that the transaction that ends a pause or releases its probe also wakes the
+//! waiting mails, unless another pause holds them. The pauses of providers are not checked for this.
 
 use sealpost::mail::providers::PAUSE_PREFIX;
 
 use super::pauses::PauseChange;
 use super::{Commit, Role, State};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::{OutboxRow, PauseRow};
 
 impl State {
     /// Checks each pause that was deleted, was shortened by an operator, or had its probe released.
     pub(super) fn check_waking(&mut self, commit: Commit<'_>, pauses: PauseChange<'_>) {
-        let is_operator = commit.who.role == Role::People;
+        let is_operator = commit.who.role == Role::OperatorOrRecipient;
         for (scope, before) in pauses
             .before
             .iter()
@@ -45,29 +45,30 @@ impl State {
             && before.until > worker_now
             && (after.strikes, &after.reason) == (before.strikes, &before.reason);
         if is_released {
-            self.report.event("pause: a probe without a call was given back");
+            self.report
+                .count_situation("pause: a probe without a call was given back");
         }
         is_released
     }
 
     fn check_mails_woken(&mut self, scope: &str, commit: Commit<'_>, pauses: PauseChange<'_>) {
-        self.report.checked(Invariant::P3);
+        self.report.checked(Invariant::PausesRespected);
         let is_by_probe = commit.who.role.sends();
         let pause = pauses.after.get(scope);
         if is_by_probe && pause.is_none() {
-            self.report.event("pause: its probe ended it");
+            self.report.count_situation("pause: its probe ended it");
         }
         let may_keep_waiting = pause.is_some_and(|pause| woke_mail_for_quota_probe(pause, commit));
         for row in commit.after.values().filter(|row| covers(scope, row)) {
             if !may_keep_waiting && waits_only_for(scope, row, pauses) {
                 self.add_violation(
-                    Invariant::P3,
+                    Invariant::PausesRespected,
                     format!("{} sleeps on when the pause of {scope} is over", row.id),
                 );
             }
             let was_paused = commit.before.get(&row.id).is_some_and(|old| old.cause == "paused");
             if was_paused && row.cause == "pause_lifted" {
-                self.report.event(if is_by_probe {
+                self.report.count_situation(if is_by_probe {
                     "pause: what its probe woke"
                 } else {
                     "pause: what a lift woke"

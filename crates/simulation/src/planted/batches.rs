@@ -1,18 +1,12 @@
 //! Planted bugs in batches: provider calls that carry several mails (a "list") under one idempotency key.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I3: A mail that may have gone out is never reported as not sent.
-//! - I4: A `sent` mail has its own message id, and stays `sent`.
-//! - I5: Every retry sends the same bytes under the same idempotency key.
-//! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - P6: Refusing or stopping one mail of a batch does not stop the others.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use sealpost::ports::CallResult;
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 6] = [
@@ -36,7 +30,7 @@ fn without_the_first(key: &str, body: &str, invocation: u64) -> (String, String)
 /// A retry omits one mail, as if its recipient had been suppressed, and so sends different bytes under the same key.
 static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
     name: "the repetition of a batch leaves a mail out",
-    breaks: Invariant::I5,
+    breaks: Invariant::SameBytesOnRetry,
     request: without_the_first,
     ..BASE
 };
@@ -69,7 +63,7 @@ pub const DISCARD_WITHOUT_TRIGGER: Rewrite = (
 /// The Worker treats every attempt of a batch as refused, and discards a request that may have been accepted.
 static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
-    breaks: Invariant::I5,
+    breaks: Invariant::SameBytesOnRetry,
     sql: &[BATCH_HAS_NO_DOUBTS, IGNORE_SENT_MEMBERS, DISCARD_WITHOUT_GUARD],
     schema: &[DISCARD_WITHOUT_TRIGGER],
     ..BASE
@@ -100,7 +94,7 @@ fn with_reversed_ids(response: CallResult) -> CallResult {
 /// The message ids of a batch call are assigned to its mails in the wrong order.
 static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     name: "the ids of a batch are given in another order",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     response: with_reversed_ids,
     ..BASE
 };
@@ -108,7 +102,7 @@ static IDS_IN_ANOTHER_ORDER: Planted = Planted {
 /// Only single mails, whose request id is their own idempotency key, are checked against the suppressions.
 static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
     name: "a list is repeated for the suppressed",
-    breaks: Invariant::I7,
+    breaks: Invariant::SuppressionsRespected,
     sql: &[(
         "= coalesce(r.recipient_hash, o.recipient_hash) ",
         "= coalesce(r.recipient_hash, o.recipient_hash) AND coalesce(o.request_id = o.idempotency_key, 1) ",
@@ -131,7 +125,7 @@ fn as_a_bad_address(response: CallResult) -> CallResult {
 /// every 422 looks like that, so a mail that went out is reported as failed.
 static ANY_REFUSAL_CLEARS_DOUBT: Planted = Planted {
     name: "refusals: each rules out the earlier calls",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     response: as_a_bad_address,
     ..BASE
 };
@@ -142,7 +136,7 @@ static ANY_REFUSAL_CLEARS_DOUBT: Planted = Planted {
 /// `unknown` (possibly sent), and the valid ones are never sent.
 static NO_REFUSAL_CLEARS_DOUBT: Planted = Planted {
     name: "refusals: none rules out an earlier call",
-    breaks: Invariant::P6,
+    breaks: Invariant::BatchSurvivesOneMail,
     sql: &[(" AS shows_acceptance", " OR true AS shows_acceptance")],
     ..BASE
 };

@@ -2,20 +2,15 @@
 //! bystander: a good mail that has nothing to do with the problem.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - I6: The provider is called only when the time, the claim and the settings allow it.
-//! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - P3: A pause stops calls, allows one trial call, and wakes its mails when it ends.
-//! - L2: A mail is withheld only from a person who has reached `max_per_recipient`.
-//! - L3: No app exceeds `per_day`, or the share of it that a kind of mail may use.
-//! - B1: A good urgent mail, such as a sign-in code, goes out within seconds if a provider would accept it.
-//! - B2: An account at its limit loses no good mail, raises an alarm and gets few calls.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use sealpost::ports::CallResult;
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
+use crate::invariant::Invariant::{
+    DailyLimitKept, NoFalseRecipientLimit, OnlyPermittedCalls, PausesRespected, QuotaLosesNothing,
+    SuppressionsRespected, UrgentBystanderPrompt,
+};
 use crate::store::Rewrite;
 
 /// The fifth of an app's daily limit that bulk mail must leave for other mail.
@@ -33,13 +28,13 @@ pub static ALL: [Planted; 11] = [
     // A partial pause should hold only bulk and refused mail.
     in_sql(
         "bystander: a partial pause holds every mail",
-        B1,
+        UrgentBystanderPrompt,
         &[OBEY_PARTIAL_PAUSES],
     ),
     // Cloudflare's error about one recipient is turned into a lost connection.
     Planted {
         name: "bystander: a failed delivery counts as an outage",
-        breaks: B1,
+        breaks: UrgentBystanderPrompt,
         response: |response| {
             let has_failed = matches!(&response, CallResult::Response { body: Some(body), .. }
                 if String::from_utf8_lossy(body).contains("E_DELIVERY_FAILED"));
@@ -50,31 +45,31 @@ pub static ALL: [Planted; 11] = [
     // Bulk mail may use up the app's whole daily limit.
     in_sql(
         "bystander: a mailing takes the whole day",
-        B1,
+        UrgentBystanderPrompt,
         &[(RESERVED_FROM_BULK, "0")],
     ),
     // Removes the tenth of the daily limit that is reserved for urgent mail.
     in_sql(
         "bystander: a backlog takes the whole day",
-        B1,
+        UrgentBystanderPrompt,
         &[("(rule.value ->> 'per_day') / 10", "0")],
     ),
     // Bulk mail leaves only the urgent tenth, and nothing for ordinary mail.
     in_sql(
         "bystander: a mailing leaves room only for codes",
-        L3,
+        DailyLimitKept,
         &[(RESERVED_FROM_BULK, "(rule.value ->> 'per_day') / 10")],
     ),
     // The limit also counts `cc` and `bcc`, such as an archive address that gets a copy of every mail.
     in_sql(
         "bystander: an archive has a limit",
-        L2,
+        NoFalseRecipientLimit,
         &[("r.outbox_id = o.id AND r.is_to))", "r.outbox_id = o.id))")],
     ),
     // Monitoring overlooks the pauses that follow refusals which Sealpost cannot classify.
     in_sql(
         "bystander: a limit in unknown words raises no alarm",
-        B2,
+        QuotaLosesNothing,
         &[(
             "AND iif(scope LIKE 'provider:%', created_at <= :down_since",
             "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND iif(scope LIKE 'provider:%', created_at <= :down_since",
@@ -83,13 +78,13 @@ pub static ALL: [Planted; 11] = [
     // Consumers overlook such a pause, and keep calling the provider.
     in_sql(
         "bystander: a mailing hammers a full account",
-        B2,
+        QuotaLosesNothing,
         &[(PAUSES, "AS probing FROM pauses WHERE reason <> 'refusal_unexplained'")],
     ),
     // The statement that resumes waiting mails matches none if the pause covered only one family (kind of mail).
     in_sql(
         "bystander: the end of a partial pause wakes nothing",
-        P3,
+        PausesRespected,
         &[(
             "AND (:family IS NULL OR family = :family) LIMIT :rows_max) RETURNING",
             "AND :family IS NULL LIMIT :rows_max) RETURNING",
@@ -98,7 +93,7 @@ pub static ALL: [Planted; 11] = [
     // Drops a deadline of exactly ten minutes, which is the one that `expires_after` sets in this scenario.
     in_sql(
         "bystander: expires_after sets no deadline",
-        I6,
+        OnlyPermittedCalls,
         &[(
             "j.value ->> 'not_after', j.value ->> 'letter_bytes'",
             "nullif(j.value ->> 'not_after', :now + 600000), j.value ->> 'letter_bytes'",
@@ -107,7 +102,7 @@ pub static ALL: [Planted; 11] = [
     // Only an address that was refused as nonexistent (`is_unknown`) should be suppressed.
     in_sql(
         "bystander: every refused recipient is suppressed",
-        I7,
+        SuppressionsRespected,
         &[("IS NULL AND bounce.value ->> 'is_unknown'", "IS NULL")],
     ),
 ];

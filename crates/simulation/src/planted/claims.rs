@@ -2,12 +2,7 @@
 //! that keeps other consumers away until the holder settles the mail (stores the outcome).
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
-//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I1: No accepted mail is lost or stuck.
-//! - I6: The provider is called only when the time, the claim and the settings allow it.
-//! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use core::time::Duration;
 use std::sync::OnceLock;
@@ -16,7 +11,7 @@ use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 14] = [
     &LIVE_CLAIM_IGNORED,
@@ -45,7 +40,7 @@ const NO_CRASH_SUSPECT_GUARD: (&str, &str) = (
 /// A mail can be claimed while another consumer's claim is still live.
 static LIVE_CLAIM_IGNORED: Planted = Planted {
     name: "a live claim is not looked at",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[
         (
             "max(coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at",
@@ -59,7 +54,7 @@ static LIVE_CLAIM_IGNORED: Planted = Planted {
 /// Every family (kind of mail) is set to send, including those that Sealpost should hold or leave to another system.
 static NOT_LIVE: Planted = Planted {
     name: "a family that is not live is sent all the same",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     config: |config| {
         static LIVE: OnceLock<Policy> = OnceLock::new();
         config.policy = LIVE.get_or_init(|| {
@@ -76,7 +71,7 @@ static NOT_LIVE: Planted = Planted {
 /// Only waiting mails are claimed, so the mail of a crashed Worker is never processed again.
 static ENDED_CLAIM_KEPT: Planted = Planted {
     name: "a claim that ended is never taken over",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[("<= :now AS is_due", "<= :now AND o.status <> 'processing' AS is_due")],
     ..BASE
 };
@@ -84,7 +79,7 @@ static ENDED_CLAIM_KEPT: Planted = Planted {
 /// Crashes are not counted, so a mail that always crashes its Worker is retried for ever.
 static CRASHES_UNCOUNTED: Planted = Planted {
     name: "tries count when they are settled only",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(
         "lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1)",
         "lone_deaths = lone_deaths",
@@ -96,7 +91,7 @@ static CRASHES_UNCOUNTED: Planted = Planted {
 /// counted, because it cannot be attributed to one mail.
 static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     name: "a row that kills its worker does not run alone",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     // Always true. The parameter must stay in the statement, because the Worker still binds it.
     sql: &[("max(is_poison) = :alone", ":alone = :alone")],
     ..BASE
@@ -106,7 +101,7 @@ static SUSPECTS_AMONG_OTHERS: Planted = Planted {
 /// second alone would hide the bug in most runs.
 static SETTLED_WITHOUT_TOKEN: Planted = Planted {
     name: "settled by the row alone, without claim and state",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[(
         "outbox.id = change.id AND outbox.claim_token = :token",
         "outbox.id = change.id AND outbox.settled_at IS NULL AND :token = :token",
@@ -117,7 +112,7 @@ static SETTLED_WITHOUT_TOKEN: Planted = Planted {
 /// Settling closes any open attempt of the mail, even another consumer's.
 static CLOSED_BY_ROW: Planted = Planted {
     name: "attempts are closed by their row",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[(
         "attempts.id = c.value ->> 'attempt'",
         "attempts.outbox_id = c.value ->> 'id'",
@@ -128,7 +123,7 @@ static CLOSED_BY_ROW: Planted = Planted {
 /// The dead-letter queue takes a mail away from the Worker that holds it.
 static RETURNED_FROM_A_CLAIM: Planted = Planted {
     name: "a dead letter takes a row from its claim",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[
         (
             "status = 'retry', cause = 'queue_exhausted',",
@@ -145,7 +140,7 @@ static RETURNED_FROM_A_CLAIM: Planted = Planted {
 /// Every invocation's random generator gets the same seed, so claim tokens collide.
 static SAME_RANDOMNESS: Planted = Planted {
     name: "all workers have the same randomness",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     randomness: Some(7),
     ..BASE
 };
@@ -154,7 +149,7 @@ static SAME_RANDOMNESS: Planted = Planted {
 /// that, because it assumes that calls take no time.
 static LEASE_UNCHECKED: Planted = Planted {
     name: "the lease is short and not looked at before a call",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     config: |config| {
         config.timing.claim_time = Duration::from_secs(6);
         config.timing.provider_timeout = Duration::ZERO;
@@ -166,7 +161,7 @@ static LEASE_UNCHECKED: Planted = Planted {
 /// The queue message has no delay, and the claim does not check the mail's window.
 static TOO_EARLY: Planted = Planted {
     name: "notBefore is left to the queue's delay, which is lost",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     publish: |_, mut messages| {
         for message in &mut messages {
             message.delay_seconds = 0;
@@ -189,7 +184,7 @@ static TOO_EARLY: Planted = Planted {
 /// The consumer ignores a mail's deadline.
 static TOO_LATE: Planted = Planted {
     name: "notAfter is not looked at",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     sql: &[(
         "o.not_before, o.not_after, o.called_off_at",
         "o.not_before, NULL AS not_after, o.called_off_at",
@@ -200,7 +195,7 @@ static TOO_LATE: Planted = Planted {
 /// A request that was stored for one provider account goes out through another.
 static OTHER_ACCOUNT: Planted = Planted {
     name: "the provider's account is not looked at",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     sql: &[(
         "o.provider, o.provider_scope,",
         "o.provider, iif(o.provider_scope = 'other', 'main', 'other') AS provider_scope,",
@@ -211,7 +206,7 @@ static OTHER_ACCOUNT: Planted = Planted {
 /// A recipient who was suppressed after the intake still gets the mail.
 static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
     name: "suppressions are not looked at by the claim",
-    breaks: Invariant::I7,
+    breaks: Invariant::SuppressionsRespected,
     sql: &[(
         "= coalesce(r.recipient_hash, o.recipient_hash) ",
         "= coalesce(r.recipient_hash, o.recipient_hash) AND false ",

@@ -6,15 +6,12 @@
 //! an app's keys from those of other apps.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - I2: One business event causes at most one mail.
-//! - I5: A deliberate repeat (revision) of a mail reuses the secret link that the recipient may already have.
-//! - D1: A repeated request gets its first response, whatever was deployed since.
-//! - D2: A waiting mail that the app has replaced by a correction does not go out, whatever was deployed since.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use super::{Planted, in_sql};
-use crate::report::Invariant::{D1, D2, I2, I5};
+use crate::invariant::Invariant::{
+    CorrectionReplacesNotice, OneMailPerFact, RepeatGetsFirstResponse, SameBytesOnRetry,
+};
 use crate::store::Rewrite;
 
 /// The join condition that matches a submitted mail's key with a stored one. A request is looked up under several
@@ -93,58 +90,58 @@ pub static ALL: [Planted; 11] = [
     // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
-        I2,
+        OneMailPerFact,
         &[ALLOW_CHANGED_CONTENT, ALLOW_PARTLY_KNOWN_BATCH],
     ),
     in_sql(
         "deploys: /emails refuses before it looks for the key",
-        D1,
+        RepeatGetsFirstResponse,
         &[FIND_NO_EARLIER_EMAIL],
     ),
     in_sql(
         "deploys: the intake refuses before it looks for the key",
-        D1,
+        RepeatGetsFirstResponse,
         &[FIND_NO_EARLIER_INTENT],
     ),
     in_sql(
         "deploys: a form's mails have the keys of their sender",
-        I2,
+        OneMailPerFact,
         &[NO_KEYS_OF_OTHER_SUBMITTERS],
     ),
     in_sql(
         "deploys: a correction misses a notice from before the rule",
-        D2,
+        CorrectionReplacesNotice,
         &[SKIP_SHARED_KEYS],
     ),
     in_sql(
         "deploys: a revision misses a secret from before the rule",
-        I5,
+        SameBytesOnRetry,
         &[NO_FORMER_KEY_HASHES],
     ),
     // Of the names under which the app may have recorded mails, only the first is recognised.
     in_sql(
         "deploys: a token with a name disowns its earlier mails",
-        I2,
+        OneMailPerFact,
         &[ONLY_FIRST_OWN_NAME, OWN_ONLY_MAILS_WITHOUT_APP],
     ),
     in_sql(
         "deploys: a token with a name forgets its earlier keys",
-        I2,
+        OneMailPerFact,
         &[SKIP_KEYS_WITHOUT_FINGERPRINT],
     ),
     in_sql(
         "deploys: an app that loses mails=own loses its keys",
-        I2,
+        OneMailPerFact,
         &[SKIP_LOOKUP_ONLY_KEYS],
     ),
     in_sql(
         "deploys: a colleague is invited again under a new id",
-        I2,
+        OneMailPerFact,
         &[FIND_NO_EARLIER_INVITATION],
     ),
     in_sql(
         "deploys: an app takes another's mail for its own",
-        I2,
+        OneMailPerFact,
         &[NO_NAMES_OF_OTHER_APPS, IGNORE_TOKENS_OF_MAIL],
     ),
 ];

@@ -4,9 +4,7 @@
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
 //! the Worker's SQL, and `intake` replaces the function that records an app's mails. `breaks` is the invariant that the
-//! bug must violate:
-//!
-//! - I1: No accepted mail is lost or stuck.
+//! bug must violate.
 
 use std::pin::Pin;
 
@@ -21,8 +19,8 @@ use sealpost::ports::QueueMessage;
 use sealpost::ports::database::Transaction;
 
 use super::{BASE, Planted};
+use crate::invariant::Invariant;
 use crate::ports::Worker;
-use crate::report::Invariant;
 use crate::store::Rewrites;
 
 pub const ALL: [&Planted; 2] = [&SAVE_THEN_PUBLISH, &PUBLISH_THEN_SAVE];
@@ -38,7 +36,7 @@ const NO_RELAY_OF_NEW_ROWS: Rewrites = &[(
 /// accepted mail is never sent.
 static SAVE_THEN_PUBLISH: Planted = Planted {
     name: "dual write: save, then publish",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: NO_RELAY_OF_NEW_ROWS,
     intake: Some(save_then_publish),
     ..BASE
@@ -48,7 +46,7 @@ static SAVE_THEN_PUBLISH: Planted = Planted {
 /// has no message left.
 static PUBLISH_THEN_SAVE: Planted = Planted {
     name: "dual write: publish, then save",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: NO_RELAY_OF_NEW_ROWS,
     publishes_first: true,
     intake: Some(publish_then_save),

@@ -2,10 +2,7 @@
 //! outcome. Such a mail may be retried only within the window in which the provider remembers its idempotency key.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I3: A mail that may have gone out is never reported as not sent.
-//! - I6: No mail in doubt is retried after that window.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use core::time::Duration;
 
@@ -13,7 +10,7 @@ use sealpost::ports::database::Transaction;
 
 use super::close_attempts_index;
 use super::{BASE, Parts, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 6] = [
     &DOUBT_ENDS_WITH_THE_ATTEMPT,
@@ -30,7 +27,7 @@ const DOUBTS: &str = "(a.outcome IS NULL OR a.outcome IN ('ambiguous', 'in_progr
 /// A closed attempt never counts as ambiguous, whatever its outcome.
 static DOUBT_ENDS_WITH_THE_ATTEMPT: Planted = Planted {
     name: "an ambiguous answer leaves no doubt",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     schema: &[(DOUBTS, "a.outcome IS NULL")],
     ..BASE
 };
@@ -38,7 +35,7 @@ static DOUBT_ENDS_WITH_THE_ATTEMPT: Planted = Planted {
 /// An attempt whose Worker crashed does not count as ambiguous.
 static OPEN_IS_NO_DOUBT: Planted = Planted {
     name: "an attempt that was never closed leaves no doubt",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     schema: &[(DOUBTS, "a.outcome IN ('ambiguous', 'in_progress', 'payload_conflict')")],
     ..BASE
 };
@@ -47,7 +44,7 @@ static OPEN_IS_NO_DOUBT: Planted = Planted {
 /// CHECK, which would refuse each such end, is removed too.
 static DOUBT_DECIDES_NOTHING: Planted = Planted {
     name: "a mail that may have been accepted ends like any other",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     sql: &[
         ("iif(doubts > 0, 'unknown'", "iif(false, 'unknown'"),
         ("iif(doubts = 0,", "iif(true,"),
@@ -65,7 +62,7 @@ static DOUBT_DECIDES_NOTHING: Planted = Planted {
 /// accepted mail with no ambiguous attempt, so it may end as if nothing had gone out.
 static CLOSED_APART: Planted = Planted {
     name: "attempts are closed before their rows are moved",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     parts: closed_apart,
     ..BASE
 };
@@ -80,7 +77,7 @@ fn closed_apart(transaction: &Transaction) -> Option<Parts> {
 /// The Worker assumes a window of ten years, so it retries however late it finds a mail in doubt.
 static WINDOW_NEVER_CLOSES: Planted = Planted {
     name: "a doubtful mail is repeated after the window",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     config: |config| {
         for account in &mut config.providers.accounts {
             account.key_lifetime.length = Duration::from_secs(10 * 365 * 86_400);
@@ -92,7 +89,7 @@ static WINDOW_NEVER_CLOSES: Planted = Planted {
 /// The window restarts with each attempt, instead of counting from the first.
 static WINDOW_FROM_THE_LAST: Planted = Planted {
     name: "the window counts from the last attempt",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     schema: &[("min(a.opened_at)", "max(a.opened_at)")],
     ..BASE
 };

@@ -4,18 +4,13 @@
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. `schema` lists such replacements in
-//! triggers and views. The invariants are:
-//!
-//! - I8: An event's personal details are deleted with the mail's content.
-//! - E1: Each event reaches its endpoint, or is retried for a day.
-//! - E2: An event really happened, has one id, and goes to no other app.
-//! - E3: The feed has each event once, or reports that the cursor is too old.
-//! - E4: An event is posted promptly, even while others fail.
-//! - E5: No rows are written for a webhook or feed that is not used.
-//! - E6: Polling and events agree on one truthful state for a mail id.
+//! triggers and views.
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
+use crate::invariant::Invariant::{
+    EventsAuthentic, EventsPostedInTime, EventsReachApp, FeedComplete, NoPersonalDataLeak, NoUnusedEventRows,
+    OneStatePerId,
+};
 use crate::store::Rewrite;
 
 /// The condition in `app_events/lease.sql` that selects an endpoint's due deliveries.
@@ -33,7 +28,7 @@ pub static ALL: [Planted; 13] = [
     // skips every delivery that has a lease, so those of a crashed run are never retried.
     in_sql(
         "apps: the lease of a dead run never ends",
-        E1,
+        EventsReachApp,
         &[(
             DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND lease_token IS NULL",
@@ -43,7 +38,7 @@ pub static ALL: [Planted; 13] = [
     // backdates that time by six hours, so the retries end too early.
     in_sql(
         "apps: an event is given up after 20 hours",
-        E1,
+        EventsReachApp,
         &[(
             "SELECT seq, endpoint, :now, 0",
             "SELECT seq, endpoint, :now - 21600000, 0",
@@ -53,7 +48,7 @@ pub static ALL: [Planted; 13] = [
     // The bug makes that exception always false, so an isolated app's events reach the other apps.
     in_sql(
         "apps: the common endpoint hears of an app kept apart",
-        E2,
+        EventsAuthentic,
         &[(
             "OR o.app IN (SELECT value FROM json_each(:isolated_apps))",
             "OR :isolated_apps IS NULL",
@@ -63,14 +58,14 @@ pub static ALL: [Planted; 13] = [
     // the app has. The bug reports the resend's id.
     in_sql(
         "apps: a mail that is sent again has an id of its own",
-        E2,
+        EventsAuthentic,
         &[("coalesce(o.first_id, o.id) AS email_id", "o.id AS email_id")],
     ),
     // A mail and its resends report one state: the one that the view `outbox_weights` ranks highest. The bug ranks
     // `unknown` (possibly sent) lowest, so a failed resend hides that the original may have gone out.
     Planted {
         name: "apps: the end of a resend outweighs an unknown mail",
-        breaks: E6,
+        breaks: OneStatePerId,
         schema: &[("WHEN status = 'unknown' THEN 4", "WHEN status = 'unknown' THEN 0")],
         ..BASE
     },
@@ -78,7 +73,7 @@ pub static ALL: [Planted; 13] = [
     // their combined state changes too. The bug writes NULL, as for a lone mail, so every change is reported.
     Planted {
         name: "apps: each resend tells its own state",
-        breaks: E6,
+        breaks: OneStatePerId,
         schema: &[(HIDDEN_IF_RESENT, "NULL")],
         ..BASE
     },
@@ -86,26 +81,26 @@ pub static ALL: [Planted; 13] = [
     // arrival of a sent mail becomes a second `email.sent`.
     in_sql(
         "apps: news of a sent mail says sent once more",
-        E2,
+        EventsAuthentic,
         &[("(e.from_status IS NOT e.to_status", "(true")],
     ),
     // When the feed has just been created (`changes() > 0`), `add_earlier.sql` copies the stored provider events, such
     // as bounces, into it. The bug never copies them.
     in_sql(
         "apps: a new feed leaves out the provider's events",
-        E3,
+        FeedComplete,
         &[("FROM outbox_feed WHERE changes() > 0", "FROM outbox_feed WHERE false")],
     ),
     // The feed promises all events after the position `kept_after`. Here an app misses some without an error.
     in_sql(
         "apps: retention leaves a gap, and the feed is silent",
-        E3,
+        FeedComplete,
         &[NEVER_ADVANCE_KEPT_AFTER, DELETE_PROMISED_EVENTS],
     ),
     // Deliveries must not depend on each other. With the bug, an event that got HTTP 400 blocks all later events.
     in_sql(
         "apps: events wait behind one that is refused",
-        E4,
+        EventsPostedInTime,
         &[(
             DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND event_seq <= coalesce(
@@ -116,7 +111,7 @@ pub static ALL: [Planted; 13] = [
     // running for a second, that is, while its lease ends at least 1000 ms before a new one would (`:until`).
     in_sql(
         "apps: events wait behind another endpoint that hangs",
-        E4,
+        EventsPostedInTime,
         &[(
             DELIVERY_IS_DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
@@ -128,7 +123,7 @@ pub static ALL: [Planted; 13] = [
     // its row. The bug removes that condition.
     Planted {
         name: "apps: rows are written although nobody listens",
-        breaks: E5,
+        breaks: NoUnusedEventRows,
         schema: &[("  AND EXISTS (SELECT 1 FROM outbox_feed)\nBEGIN", "BEGIN")],
         ..BASE
     },
@@ -136,7 +131,7 @@ pub static ALL: [Planted; 13] = [
     // the address. The bug makes that UPDATE match no row.
     Planted {
         name: "apps: an event's details outlive the letter",
-        breaks: I8,
+        breaks: NoPersonalDataLeak,
         schema: &[("AND details IS NOT NULL;", "AND false;")],
         ..BASE
     },

@@ -4,20 +4,14 @@
 //! "blind" if it cannot show the failure. A "second copy" is the one duplicate that `at_least_once` allows.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - I2: One business event causes at most one mail.
-//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
-//! - F1: A refusal by the fallback does not fail a mail.
-//! - F2: No mail goes to the fallback, or probes a paused provider, without need.
-//! - F3: Mails return to their own provider when it works again.
-//! - A1: A mail fails only if the provider refused that very mail.
-//! - A2: An SMTP mail counts as possibly sent from the handover (just before the final dot), and no earlier.
-//! - A3: A mail that was certainly not accepted goes out soon if any provider would accept it.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use super::batches::DISCARD_WITHOUT_TRIGGER;
 use super::{Planted, in_sql};
-use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
+use crate::invariant::Invariant::{
+    DoubtBeginsAtHandover, FallbackFailsNoMail, NoNeedlessSwitch, OneMailPerFact, OnlyOwnRefusalFails, PausesRespected,
+    ReturnsToPrimary, SentWhileProviderWorks,
+};
 use crate::store::Rewrite;
 
 /// Multiplies the count of a mail's possibly accepted attempts by 0 while any provider is paused.
@@ -42,14 +36,14 @@ pub static ALL: [Planted; 16] = [
         schema: &[DISCARD_WITHOUT_TRIGGER],
         ..in_sql(
             "fallback: a mail that may have been accepted moves",
-            I2,
+            OneMailPerFact,
             &[NO_DOUBTS_DURING_PAUSE, (MUST_KEEP_REQUEST, "false")],
         )
     },
     // Where a consumer stores its results, a retry after the fallback's refusal is rewritten as a final failure.
     in_sql(
         "fallback: its refusal fails the mail",
-        F1,
+        FallbackFailsNoMail,
         &[(
             RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'fallback_refused',
@@ -60,7 +54,7 @@ pub static ALL: [Planted; 16] = [
     // The last check before a call covers pauses of all mail and of the mail's kind, but not of its provider.
     in_sql(
         "fallback: attempts are opened in a provider's pause",
-        P3,
+        PausesRespected,
         &[(
             "p.scope IN ('*', o.family, 'provider:' || o.provider)",
             "p.scope IN ('*', o.family)",
@@ -69,7 +63,7 @@ pub static ALL: [Planted; 16] = [
     // The statement that deletes a pause after a successful probe skips the pauses of providers.
     in_sql(
         "fallback: a good answer does not end the pause",
-        F3,
+        ReturnsToPrimary,
         &[(
             "DELETE FROM pauses WHERE (probe_token",
             "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND (probe_token",
@@ -78,7 +72,7 @@ pub static ALL: [Planted; 16] = [
     // An expired pause is deleted without a probe, even if it has counted failures (`strikes`).
     in_sql(
         "fallback: a pause is forgotten by time",
-        F2,
+        NoNeedlessSwitch,
         &[(
             "(strikes = 0 AND until <= :now) OR scope NOT IN",
             "until <= :now OR scope NOT IN",
@@ -87,49 +81,53 @@ pub static ALL: [Planted; 16] = [
     // The paused fallback (`:standby`) waits for a real mail to probe it, although no mail goes there.
     in_sql(
         "fallback: its own pause waits for a mail",
-        F3,
+        ReturnsToPrimary,
         &[("OR scope = :standby", "OR false AND scope = :standby")],
     ),
-    in_sql("fallback: any new mail probes", F2, &[(MAIL_MAY_PROBE_FROM, "0")]),
+    in_sql(
+        "fallback: any new mail probes",
+        NoNeedlessSwitch,
+        &[(MAIL_MAY_PROBE_FROM, "0")],
+    ),
     in_sql(
         "fallback: no mail probes for a blind health check",
-        F3,
+        ReturnsToPrimary,
         &[(MAIL_MAY_PROBE_FROM, "NULL")],
     ),
     // `can_end_pause` is whether a passing health check may end the pause. The bug makes it always true.
     in_sql(
         "fallback: a blind health check ends the pause",
-        F2,
+        NoNeedlessSwitch,
         &[(" AS can_end_pause", " OR true AS can_end_pause")],
     ),
     // A health check takes the probe even if the pause or another probe has not expired.
     in_sql(
         "fallback: a health check does not wait for its turn",
-        P3,
+        PausesRespected,
         &[("(probe_token = :token OR (until", "(true OR (until")],
     ),
     // The list of providers that have refused a mail is never updated, although it decides where the mail goes next.
     in_sql(
         "fallback: a mail forgets who has refused it",
-        A3,
+        SentWhileProviderWorks,
         &[("coalesce(change.refusals, outbox.refusals)", "outbox.refusals")],
     ),
     // A request with an unknown outcome is kept even with `at_least_once`, so the mail cannot change its provider.
     in_sql(
         "second copy: the first request is never given up",
-        A3,
+        SentWhileProviderWorks,
         &[(MUST_KEEP_REQUEST, "true")],
     ),
     // An SMTP attempt starts with `ruled_out_at` set, meaning "certainly not sent", and the handover clears it. This
     // bug never sets it, and the next one never clears it.
     in_sql(
         "smtp: an attempt counts before its handover",
-        A2,
+        DoubtBeginsAtHandover,
         &[("iif(m.value ->> 'uses_smtp', :now, NULL)", "NULL")],
     ),
     in_sql(
         "smtp: the handover stores nothing",
-        A2,
+        DoubtBeginsAtHandover,
         &[("SET ruled_out_at = NULL", "SET ruled_out_at = ruled_out_at")],
     ),
     // The consumer forgets that the mail already has a second copy. The guards in the statement and in the schema are
@@ -138,7 +136,7 @@ pub static ALL: [Planted; 16] = [
         schema: &[DISCARD_WITHOUT_TRIGGER],
         ..in_sql(
             "second copy: a third one follows",
-            I2,
+            OneMailPerFact,
             &[
                 (
                     "o.first_copy_provider, o.refusals",
@@ -154,7 +152,7 @@ pub static ALL: [Planted; 16] = [
     // A refusal that Sealpost cannot classify ends the mail as `failed`, although it may concern the whole account.
     in_sql(
         "refusals: one in unknown words fails the mail",
-        A1,
+        OnlyOwnRefusalFails,
         &[(
             RESULTS_TO_STORE,
             "(SELECT iif(value ->> 'cause' = 'refusal_unexplained',

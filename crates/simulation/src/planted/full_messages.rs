@@ -5,15 +5,10 @@
 //! which a spam complaint about another family (kind of mail) must not stop. In the SQL, `report` is a provider event.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - I1: No accepted mail or attachment is lost.
-//! - I2: One business event causes at most one mail.
-//! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - I8: Personal data is neither exposed nor kept after it should be deleted.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{I1, I2, I7, I8};
+use crate::invariant::Invariant::{NoPersonalDataLeak, NothingLost, OneMailPerFact, SuppressionsRespected};
 use crate::store::Rewrite;
 
 /// The sweep's condition that no attachment refers to a stored file.
@@ -30,14 +25,18 @@ pub static ALL: [Planted; 13] = [
     // With this bug every stored file looks unreferenced, and with the next none does.
     in_sql(
         "the sweep deletes files that rows name",
-        I1,
+        NothingLost,
         &[(IS_UNREFERENCED, "true")],
     ),
-    in_sql("the sweep deletes no file", I8, &[(IS_UNREFERENCED, "false")]),
+    in_sql(
+        "the sweep deletes no file",
+        NoPersonalDataLeak,
+        &[(IS_UNREFERENCED, "false")],
+    ),
     // Attachments survive the deletion of their mail's content.
     in_sql(
         "retention leaves the files",
-        I8,
+        NoPersonalDataLeak,
         &[(
             "DELETE FROM attachments WHERE outbox_id IN (",
             "DELETE FROM attachments WHERE false AND outbox_id IN (",
@@ -46,34 +45,34 @@ pub static ALL: [Planted; 13] = [
     // `forget` erases a person's data. It misses the mails in which that person is a further recipient.
     in_sql(
         "forget finds only the first recipient",
-        I8,
+        NoPersonalDataLeak,
         &[("AND position > 0", "AND false")],
     ),
     // Suppressions are looked up for the mail's first address (`o`), instead of for each recipient (`r`).
     in_sql(
         "only the first recipient's suppression counts",
-        I7,
+        SuppressionsRespected,
         &[("= coalesce(r.recipient_hash, o.recipient_hash)", "= o.recipient_hash")],
     ),
     in_sql(
         "an event about one of several suppresses the first",
-        I7,
+        SuppressionsRespected,
         &[EVERY_EVENT_IS_EXACT],
     ),
     in_sql(
         "an event that names its recipient suppresses nobody",
-        I7,
+        SuppressionsRespected,
         &[NO_EVENT_IS_EXACT],
     ),
     in_sql(
         "every complaint stops requested mail",
-        I7,
+        SuppressionsRespected,
         &[(REQUESTED_EXEMPT_FROM, "NULL")],
     ),
     // A bounce must block all mail. The bug gives it the exemption too, with an empty list of blocked families.
     in_sql(
         "a bounce spares requested mail",
-        I7,
+        SuppressionsRespected,
         &[
             (REQUESTED_EXEMPT_FROM, "0"),
             (
@@ -85,25 +84,25 @@ pub static ALL: [Planted; 13] = [
     // Empties the list of families that the recipient complained about, which stay blocked even if requested.
     in_sql(
         "a complaint spares its own family",
-        I7,
+        SuppressionsRespected,
         &[("group_concat(DISTINCT report.family)", "''")],
     ),
     // Every idempotency key counts as expired, because the timestamp alone is always true.
     in_sql(
         "a key of Resend's API is forgotten at once",
-        I2,
+        OneMailPerFact,
         &[("o.created_at <= :recorded_until", ":recorded_until")],
     ),
     Planted {
         name: "bcc goes out as cc",
-        breaks: I8,
+        breaks: NoPersonalDataLeak,
         request: |key, body, _| (key.to_owned(), body.replace("\"bcc\":", "\"cc\":")),
         ..BASE
     },
     // The Worker ignores the setting that restricts the addresses to which it may send.
     Planted {
         name: "the allow list is not read",
-        breaks: I7,
+        breaks: SuppressionsRespected,
         config: |config| config.allowed_recipients = None,
         ..BASE
     },

@@ -2,29 +2,24 @@
 //! provider events in one transaction.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - I1: No acknowledged provider event is lost.
-//! - I2: One business event causes at most one mail.
-//! - I7: A hard bounce or a complaint suppresses its recipient.
-//! - G1: Each caller gets its own response soon, even if another member conflicts or crashes.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use sealpost::ports::database::DatabaseError;
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{G1, I1, I2, I7};
+use crate::invariant::Invariant::{GroupMembersIndependent, NothingLost, OneMailPerFact, SuppressionsRespected};
 
 pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: two requests with one key share a list",
-        breaks: I2,
+        breaks: OneMailPerFact,
         // `touches` lists a call's idempotency keys. Two calls that share one must not join the same group ("list").
         call: |call| call.touches.clear(),
         ..BASE
     },
     Planted {
         name: "groups: one caller's conflict fails them all",
-        breaks: G1,
+        breaks: GroupMembersIndependent,
         // `other_meaning` reports a key that was reused with different content. Disguised as a busy database, it fails
         // the whole group, whose members should instead have retried separately.
         database: |result, _| match result {
@@ -37,7 +32,7 @@ pub static ALL: [Planted; 6] = [
     },
     Planted {
         name: "groups: members wait for a dead leader",
-        breaks: G1,
+        breaks: GroupMembersIndependent,
         // Members assume after 1 s that their leader has crashed. This makes them wait a minute.
         intake_sleep: |ms| if ms == 1_000 { 60_000 } else { ms },
         ..BASE
@@ -45,7 +40,7 @@ pub static ALL: [Planted; 6] = [
     // Shifts the result rows by one position.
     in_sql(
         "groups: a caller gets its neighbour's answer",
-        G1,
+        GroupMembersIndependent,
         &[(
             "SELECT j.key AS position, o.id, o.seq,",
             "SELECT (j.key + 1) % json_array_length(:intents) AS position, o.id, o.seq,",
@@ -54,13 +49,13 @@ pub static ALL: [Planted; 6] = [
     // Of the provider events that a group names in `:event_ids`, only the first has its mail's delivery status updated.
     in_sql(
         "groups: only the first event changes a delivery",
-        I1,
+        NothingLost,
         &[("(SELECT value FROM json_each(:event_ids))", "(:event_ids ->> 0)")],
     ),
     // Only the group's first provider event is stored, but all are acknowledged.
     in_sql(
         "groups: all events get the result of the first",
-        I7,
+        SuppressionsRespected,
         &[
             ("FROM json_each(:listed))", "FROM json_each(:listed) LIMIT 1)"),
             ("ON r.event_id = j.value LEFT", "ON r.event_id = :event_ids ->> 0 LEFT"),

@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::{NOTHING, Planted, all};
+use super::{NO_BUG, Planted, all};
 use crate::choices::Choices;
+use crate::invariant::Invariant;
 use crate::oracle::Violation;
-use crate::report::Invariant;
 use crate::run;
 use crate::runner::parallel_map;
 use crate::store::Store;
@@ -69,7 +69,7 @@ pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
     let passes = parallel_map(
         seeds.len(),
         || Rc::new(Store::open(&[], &[])),
-        |store, at| violations(seeds[at], store, &NOTHING).is_empty(),
+        |store, at| violations(seeds[at], store, &NO_BUG).is_empty(),
     );
     for result in results.iter_mut().filter(|result| result.caught) {
         if !seeds

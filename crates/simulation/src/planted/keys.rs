@@ -2,16 +2,12 @@
 //! key that the provider gets, and the bytes that are sent under it.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I1: No accepted mail or attachment is lost.
-//! - I2: One business event causes at most one mail.
-//! - I5: Every retry sends the same bytes under the same idempotency key.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use sealpost::ports::database::Transaction;
 
 use super::{BASE, Parts, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 5] = [
@@ -26,7 +22,7 @@ pub const ALL: [&Planted; 5] = [
 /// key is changed likewise, because its uniqueness would reject that mail.
 static KEY_OF_THE_ROW: Planted = Planted {
     name: "the key is made of a random id",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     sql: &[
         ("k.value ->> 'key'", "((j.value ->> 'id') || (k.value ->> 'key'))"),
         (
@@ -75,7 +71,7 @@ const RESPOND_WITHOUT_MAIL: Rewrite = (
 /// crash in between, the app's retry is confirmed although no mail exists.
 static KEY_BEFORE_ROW: Planted = Planted {
     name: "the key is written before its row",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     parts: key_before_row,
     sql: &[
         IGNORE_OWN_KEY,
@@ -101,7 +97,7 @@ fn key_before_row(transaction: &Transaction) -> Option<Parts> {
 /// Each attempt has a new idempotency key, so the provider cannot recognise a retry.
 static FRESH_KEY: Planted = Planted {
     name: "a fresh key for each attempt",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     request: |key, body, invocation| (format!("{key}-{invocation}"), body.to_owned()),
     ..BASE
 };
@@ -113,7 +109,7 @@ static FRESH_KEY: Planted = Planted {
 /// trigger protects the request's hash.
 static RENDERED_AGAIN: Planted = Planted {
     name: "rendered again on each retry",
-    breaks: Invariant::I5,
+    breaks: Invariant::SameBytesOnRetry,
     sql: &[
         (
             "o.request_id, o.request_position, o.request_sha256, o.provider",
@@ -140,7 +136,7 @@ static RENDERED_AGAIN: Planted = Planted {
 /// not notice.
 static WITHOUT_A_FILE: Planted = Planted {
     name: "a mail goes out without its second attachment",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[
         (
             "CROSS JOIN attachments a ON a.outbox_id = o.id WHERE o.claim_token",

@@ -2,19 +2,17 @@
 //! them.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I1: No request is lost: it becomes a mail, or is quarantined for an operator.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 2] = [&NEVER_POLLED, &REFUSAL_NOT_QUARANTINED];
 
 /// The relay (the periodic job) never checks the letterbox, so rows are adopted only if the app wakes the Worker.
 static NEVER_POLLED: Planted = Planted {
     name: "nobody looks into the letterbox",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(
         "WHERE closed_at IS NULL AND seq > 0 LIMIT 1",
         "WHERE closed_at IS NULL AND false LIMIT 1",
@@ -25,7 +23,7 @@ static NEVER_POLLED: Planted = Planted {
 /// An invalid letterbox row is closed without being quarantined, so no operator sees it.
 static REFUSAL_NOT_QUARANTINED: Planted = Planted {
     name: "a refused letter is parked nowhere",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     schema: &[(
         "AFTER UPDATE OF refused ON letterbox WHEN NEW.refused IS NOT NULL",
         "AFTER UPDATE OF refused ON letterbox WHEN false",

@@ -3,16 +3,12 @@
 //! often.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - L1: Nobody gets more mails than `max_per_recipient` allows.
-//! - L2: A mail is withheld only from a person who has reached `max_per_recipient`.
-//! - L3: No app exceeds `per_day`, or the share of it that a kind of mail may use.
-//! - L4: No mail waits for `per_day` while its app has quota.
-//! - L5: A family is paused exactly when enough of its own mails bounce, and not twice for the same ones.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{L1, L2, L3, L4, L5};
+use crate::invariant::Invariant::{
+    BouncesPauseOnce, DailyLimitKept, NoFalseDailyLimit, NoFalseRecipientLimit, RecipientLimitKept,
+};
 use crate::store::Rewrite;
 
 const INCLUDE_STOPPED_RECIPIENTS: Rewrite = ("(c.stopped_at IS NOT NULL OR r.position", "(r.position");
@@ -29,30 +25,30 @@ pub static MAX_PER_RECIPIENT: [Planted; 6] = [
     // `mails` is the number of mails that `max_per_recipient` allows in one window.
     in_sql(
         "limits: one mail more for a person",
-        L1,
+        RecipientLimitKept,
         &[("j.value ->> 'mails',", "(j.value ->> 'mails') + 1,")],
     ),
     // A mail must count at its sending time (`due_at`), and not when the app submits it.
     in_sql(
         "limits: a scheduled mail counts when it is recorded",
-        L2,
+        NoFalseRecipientLimit,
         &[("j.value ->> 'due_at', j.value ->> 'mails'", ":now, j.value ->> 'mails'")],
     ),
     // When a provider request is discarded and rebuilt, it includes the recipients who were over their limit.
     in_sql(
         "limits: a new request forgets who was left out",
-        L1,
+        RecipientLimitKept,
         &[INCLUDE_STOPPED_RECIPIENTS],
     ),
     in_sql(
         "limits: the window is twice as long",
-        L2,
+        NoFalseRecipientLimit,
         &[("j.value ->> 'window_ms'", "2 * (j.value ->> 'window_ms')")],
     ),
     // A mail that ends unsent must stop counting against its recipient. The bug omits one of those states.
     Planted {
         name: "limits: a canceled mail keeps its place",
-        breaks: L2,
+        breaks: NoFalseRecipientLimit,
         schema: &[(
             "NOT IN ('canceled', 'expired', 'suppressed'));",
             "NOT IN ('expired', 'suppressed'));",
@@ -62,7 +58,7 @@ pub static MAX_PER_RECIPIENT: [Planted; 6] = [
     // The trigger that counts a recipient's recent mails no longer filters them by family.
     Planted {
         name: "limits: two families share a count",
-        breaks: L2,
+        breaks: NoFalseRecipientLimit,
         schema: &[("AND c.family = NEW.family", "")],
         ..BASE
     },
@@ -71,48 +67,60 @@ pub static MAX_PER_RECIPIENT: [Planted; 6] = [
 pub static PER_DAY: [Planted; 6] = [
     // A claim is the set of mails that one consumer is sending. The quota that other consumers are about to use is
     // ignored.
-    in_sql("limits: a claim overlooks the other claims", L3, &[IGNORE_OTHER_CLAIMS]),
+    in_sql(
+        "limits: a claim overlooks the other claims",
+        DailyLimitKept,
+        &[IGNORE_OTHER_CLAIMS],
+    ),
     // The quota must be charged for each recipient. This bug charges one for each mail, and the next charges only for
     // the largest of the mails that are sent together.
     in_sql(
         "limits: several recipients count as one",
-        L3,
+        DailyLimitKept,
         &[("sum(m.value ->> 'recipients')", "count(*)")],
     ),
     in_sql(
         "limits: a claim counts one of its mails",
-        L3,
+        DailyLimitKept,
         &[("sum(m.value ->> 'recipients')", "max(m.value ->> 'recipients')")],
     ),
     // A retry uses quota again, although its mail has already been counted.
-    in_sql("limits: each try counts", L4, &[COUNT_COUNTED_MAILS_AGAIN]),
+    in_sql(
+        "limits: each try counts",
+        NoFalseDailyLimit,
+        &[COUNT_COUNTED_MAILS_AGAIN],
+    ),
     // The app's usage is read from earlier days too, so its quota is not renewed at midnight.
     in_sql(
         "limits: yesterday counts today",
-        L4,
+        NoFalseDailyLimit,
         &[("counted.day = :day", "counted.day <= :day")],
     ),
     // An app's held mails should be released when its `per_day` is removed, if its token is valid (`has_token`).
     in_sql(
         "limits: mails wait on when the limit is removed",
-        L4,
+        NoFalseDailyLimit,
         &[NO_APP_HAS_TOKEN],
     ),
 ];
 
 pub static PAUSE_ON_BOUNCES: [Planted; 3] = [
     // Bounces from before an operator lifted the pause still count.
-    in_sql("limits: the same bounces pause again", L5, &[FIND_NO_LIFT]),
+    in_sql(
+        "limits: the same bounces pause again",
+        BouncesPauseOnce,
+        &[FIND_NO_LIFT],
+    ),
     // The bounce rate is computed over the mails of all families.
     in_sql(
         "limits: another family's mails count for a pause",
-        L5,
+        BouncesPauseOnce,
         &[("AND o.family = p.family", "")],
     ),
     // No mail counts as reported for spam, so only bounces can pause a family.
     in_sql(
         "limits: complaints pause nothing",
-        L5,
+        BouncesPauseOnce,
         &[("o.delivery = 'complained')", "false)")],
     ),
 ];

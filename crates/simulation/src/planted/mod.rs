@@ -11,6 +11,7 @@ mod batches;
 mod bystander;
 mod claims;
 mod copies;
+mod deduplication;
 mod deploys;
 mod designs;
 mod doubt;
@@ -20,7 +21,6 @@ mod full_messages;
 mod groups;
 mod hunt;
 mod keys;
-mod ledger;
 mod letterbox;
 mod limits;
 mod ports;
@@ -41,9 +41,9 @@ use sealpost::ports::{Broker as _, BrokerError, CallResult, QueueMessage};
 
 pub use hunt::{SEEN_FILE, check_pieces, run_all};
 
-use super::oracle::Who;
+use super::invariant::Invariant;
+use super::oracle::Invocation;
 use super::ports::{SimBroker, Worker};
-use super::report::Invariant;
 use super::sim::Sim;
 use super::store::Rewrites;
 
@@ -94,7 +94,7 @@ pub struct Planted {
     /// A seed that every invocation's random source gets.
     pub randomness: Option<u64>,
     /// Rewrites a time zone's UTC offset at an instant, in seconds.
-    pub zones: fn(&Sim, Who, Millis, Option<i32>) -> Option<i32>,
+    pub zones: fn(&Sim, Invocation, Millis, Option<i32>) -> Option<i32>,
     pub intake: Option<Intake>,
     /// Changes the description by which concurrent database calls are grouped into one transaction.
     pub call: fn(&mut Call),
@@ -106,7 +106,7 @@ pub struct Planted {
 
 const BASE: Planted = Planted {
     name: "nothing",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[],
     schema: &[],
     config: |_| {},
@@ -147,7 +147,7 @@ fn close_attempts_index(transaction: &Transaction) -> Option<usize> {
 }
 
 /// No bug: the Worker runs unchanged.
-pub static NOTHING: Planted = BASE;
+pub static NO_BUG: Planted = BASE;
 
 /// Every bug.
 pub fn all() -> Vec<&'static Planted> {
@@ -163,7 +163,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(records::ALL);
     all.extend(provider_events::ALL);
     all.extend(times::ALL);
-    all.extend(ledger::ALL);
+    all.extend(deduplication::ALL);
     all.extend(letterbox::ALL);
     all.extend(rate_limit::ALL);
     all.extend(&full_messages::ALL);
@@ -186,9 +186,9 @@ impl std::fmt::Debug for Planted {
 }
 
 impl Planted {
-    /// Whether this is a bug, and not `NOTHING`.
+    /// Whether this is a bug, and not `NO_BUG`.
     pub fn is_planted(&self) -> bool {
-        !std::ptr::eq(self, &raw const NOTHING)
+        !std::ptr::eq(self, &raw const NO_BUG)
     }
 }
 

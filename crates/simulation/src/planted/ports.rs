@@ -2,20 +2,14 @@
 //! acknowledge a queue message too early.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
-//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I3: A mail that may have gone out is never reported as not sent.
-//! - I4: A `sent` mail has its own message id, and stays `sent`.
-//! - I6: The provider is called only when the time, the claim and the settings allow it.
-//! - I8: Personal data stays in its own tables.
-//! - I11: Each queue message gets one decision, and is acknowledged only after its outcome is stored.
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::CallResult;
 use sealpost::ports::database::{DatabaseError, Rows};
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 11] = [
     &CONFLICT_IS_SENT,
@@ -43,7 +37,7 @@ fn fake_acceptance(id: &str) -> CallResult {
 /// A conflict over the idempotency key is treated as proof that the provider already has the mail.
 static CONFLICT_IS_SENT: Planted = Planted {
     name: "each 409 is taken for sent",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     response: |response| match response {
         CallResult::Response { status: 409, .. } => fake_acceptance("sent-before"),
         CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => response,
@@ -54,7 +48,7 @@ static CONFLICT_IS_SENT: Planted = Planted {
 /// Any 2xx response counts as an acceptance, even without a message id.
 static SUCCESS_WITHOUT_ID: Planted = Planted {
     name: "a 2xx without an id is booked as sent",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     response: |response| match &response {
         CallResult::Response {
             status: 200..=299,
@@ -77,7 +71,7 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
 /// A missing response is treated as a refusal.
 static TIMEOUT_IS_REFUSAL: Planted = Planted {
     name: "a timeout is taken for a refusal",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     response: |response| match response {
         CallResult::TimedOut | CallResult::Disconnected => CallResult::Response {
             status: 422,
@@ -92,7 +86,7 @@ static TIMEOUT_IS_REFUSAL: Planted = Planted {
 /// The HTTP client retries an interrupted request, as many do by default, even if the provider has no idempotency keys.
 static CLIENT_CALLS_AGAIN: Planted = Planted {
     name: "the client repeats a lost call by itself",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     calls_again: true,
     ..BASE
 };
@@ -100,7 +94,7 @@ static CLIENT_CALLS_AGAIN: Planted = Planted {
 /// A queue batch is acknowledged as soon as its handler starts.
 static ACKNOWLEDGED_FIRST: Planted = Planted {
     name: "acknowledged before it is settled",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     acknowledges_first: true,
     ..BASE
 };
@@ -108,7 +102,7 @@ static ACKNOWLEDGED_FIRST: Planted = Planted {
 /// One acknowledged message acknowledges the whole queue batch.
 static BATCH_ACKNOWLEDGED: Planted = Planted {
     name: "a batch is acknowledged when one message was done",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     decisions: |decisions| {
         if decisions.contains(&AckOrRetry::Acknowledge) {
             vec![AckOrRetry::Acknowledge; decisions.len()]
@@ -122,7 +116,7 @@ static BATCH_ACKNOWLEDGED: Planted = Planted {
 /// The loop over a queue batch stops at the first message that needs a retry.
 static DECISIONS_MISSING: Planted = Planted {
     name: "no decision after the first retry of a batch",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     decisions: |mut decisions| {
         let retry = decisions
             .iter()
@@ -136,7 +130,7 @@ static DECISIONS_MISSING: Planted = Planted {
 /// A mail that another consumer is processing is treated as finished.
 static NOT_CLAIMED_IS_DONE: Planted = Planted {
     name: "a row that could not be claimed is taken for done",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     sql: &[(
         "SELECT o.id, o.status, o.cause, o.updated_at,",
         "SELECT o.id, iif(o.status = 'processing', 'sent', o.status) AS status, o.cause, o.updated_at,",
@@ -147,7 +141,7 @@ static NOT_CLAIMED_IS_DONE: Planted = Planted {
 /// An unreadable queue message is acknowledged without being quarantined.
 static NOT_QUARANTINED: Planted = Planted {
     name: "unknown messages are acknowledged and kept nowhere",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     sql: &[(
         "FROM json_each(:quarantined) j WHERE true",
         "FROM json_each(:quarantined) j WHERE false",
@@ -158,7 +152,7 @@ static NOT_QUARANTINED: Planted = Planted {
 /// A lost database response is treated as a success with no rows.
 static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
     name: "a lost answer of the database is taken for success",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     database: |result, statements| match result {
         Err(DatabaseError::Ambiguous) => Ok(vec![Rows::default(); statements]),
         other => other,
@@ -169,7 +163,7 @@ static LOST_RESPONSE_IS_SUCCESS: Planted = Planted {
 /// The queue message carries the mail's content, as if to save a database read.
 static CONTENT_IN_THE_MESSAGE: Planted = Planted {
     name: "the message carries the letter",
-    breaks: Invariant::I8,
+    breaks: Invariant::NoPersonalDataLeak,
     publish: |sim, messages| {
         let with_content = |mut message: sealpost::ports::QueueMessage| {
             let mut body: serde_json::Value = serde_json::from_str(&message.body).expect("an envelope");

@@ -2,20 +2,12 @@
 //! An event proves that a mail went out, sets its delivery status, and may suppress its recipient.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I1: No acknowledged event is lost: a mail's delivery status reflects all of them.
-//! - I2: One business event causes at most one mail.
-//! - I3: A mail that an event has proved is reported as `sent`.
-//! - I4: A `sent` mail has its own message id, and stays `sent`.
-//! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
-//! - I10: The event log has only legal changes, and replays to each mail's state.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use sealpost::ports::database::Transaction;
 
 use super::{BASE, Parts, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 17] = [
@@ -42,7 +34,7 @@ pub const ALL: [&Planted; 17] = [
 /// provider's retry then counts as a duplicate.
 static MARKED_FIRST: Planted = Planted {
     name: "an event is marked before its effects are written",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     parts: marked_first,
     ..BASE
 };
@@ -63,7 +55,7 @@ fn marked_first(transaction: &Transaction) -> Option<Parts> {
 /// out.
 static PROOF_SPARES_UNKNOWN: Planted = Planted {
     name: "an event does not prove an unknown mail",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     sql: &[(
         "AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
         "AND outbox.status <> 'unknown' AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
@@ -74,7 +66,7 @@ static PROOF_SPARES_UNKNOWN: Planted = Planted {
 /// An event does not mark a mail as `sent` while a consumer has claimed it.
 static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
     name: "an event does not prove a mail that somebody holds",
-    breaks: Invariant::I3,
+    breaks: Invariant::NoFalseFailure,
     sql: &[(
         "AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
         "AND outbox.claim_token IS NULL AND (outbox.provider_message_id IS NULL OR (outbox.cause = 'verdict_sent'",
@@ -92,7 +84,7 @@ const IGNORE_STORED_DELIVERY_STATUS: Rewrite = ("AND delivery IS NOT NULL), rank
 /// The event that arrives last sets the delivery status, regardless of when it happened.
 static LAST_ARRIVAL_WINS: Planted = Planted {
     name: "the order of arrival decides about the delivery",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[RANK_ONLY_NEW_EVENTS, IGNORE_STORED_DELIVERY_STATUS],
     ..BASE
 };
@@ -100,7 +92,7 @@ static LAST_ARRIVAL_WINS: Planted = Planted {
 /// The latest event sets the delivery status, even after a bounce or complaint.
 static LATEST_EVENT_WINS: Planted = Planted {
     name: "delivered undoes bounced",
-    breaks: Invariant::I10,
+    breaks: Invariant::EventLogReplays,
     sql: &[(
         "ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC",
         "ORDER BY at DESC",
@@ -112,7 +104,7 @@ static LATEST_EVENT_WINS: Planted = Planted {
 /// consumer and the periodic job would match it later, so both statements are disabled.
 static NEVER_JOINED: Planted = Planted {
     name: "an event that waits is never joined",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[
         (
             "WHERE receipts.outbox_id IS NULL AND receipts.message_id",
@@ -126,7 +118,7 @@ static NEVER_JOINED: Planted = Planted {
 /// A soft bounce, such as a full mailbox, suppresses the recipient like a hard one.
 static EVERY_BOUNCE: Planted = Planted {
     name: "every bounce suppresses",
-    breaks: Invariant::I7,
+    breaks: Invariant::SuppressionsRespected,
     sql: &[("AND r.detail = 'permanent'", "")],
     ..BASE
 };
@@ -134,7 +126,7 @@ static EVERY_BOUNCE: Planted = Planted {
 /// A complaint is stored with the mail, but its recipient still gets further mails.
 static COMPLAINTS_ONLY_SHOWN: Planted = Planted {
     name: "a complaint suppresses nobody",
-    breaks: Invariant::I7,
+    breaks: Invariant::SuppressionsRespected,
     sql: &[("(r.news = 'complained' OR (r.news = 'bounced'", "((r.news = 'bounced'")],
     ..BASE
 };
@@ -142,7 +134,7 @@ static COMPLAINTS_ONLY_SHOWN: Planted = Planted {
 /// The Worker uses another environment's name, and so applies that environment's events.
 static OTHER_ENVIRONMENT: Planted = Planted {
     name: "another environment's events are taken",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     config: |config| "staging".clone_into(&mut config.sender.environment),
     ..BASE
 };
@@ -150,7 +142,7 @@ static OTHER_ENVIRONMENT: Planted = Planted {
 /// An old bounce or complaint that is delivered again restores a suppression that an operator has removed.
 static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     name: "an old event undoes a lift",
-    breaks: Invariant::I7,
+    breaks: Invariant::SuppressionsRespected,
     sql: &[("excluded.news_at > coalesce(news_at, 0)", "true")],
     ..BASE
 };
@@ -169,7 +161,7 @@ const UNIQUE_KEY_FOR_EACH_RESEND: Rewrite = (
 /// relaxed too.
 static SENT_AGAIN_AND_AGAIN: Planted = Planted {
     name: "a second click sends once more",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     sql: &[RESEND_RESOLVED_MAIL, UNIQUE_KEY_FOR_EACH_RESEND],
     schema: &[("CREATE UNIQUE INDEX outbox_resends", "CREATE INDEX outbox_resends")],
     ..BASE
@@ -178,7 +170,7 @@ static SENT_AGAIN_AND_AGAIN: Planted = Planted {
 /// An unsubscription ends a mail that a consumer is sending at that moment.
 static UNSUBSCRIBE_IGNORES_CLAIM: Planted = Planted {
     name: "an unsubscription ends a row that somebody holds",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[(
         "AND o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now",
         "AND o.relay_at IS NOT NULL",
@@ -190,7 +182,7 @@ static UNSUBSCRIBE_IGNORES_CLAIM: Planted = Planted {
 /// belongs to another mail.
 static OF_ANOTHER_MAIL: Planted = Planted {
     name: "an event about a known mail proves another to the same person",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     sql: &[(
         "known.provider_message_id = :message_id)",
         "known.provider_message_id = :message_id AND 0)",
@@ -201,7 +193,7 @@ static OF_ANOTHER_MAIL: Planted = Planted {
 /// The bounce that an out-of-office reply causes outranks the delivery.
 static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
     name: "a transient bounce undoes delivered",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[("FROM ranked WHERE NOT is_disproved", "FROM ranked")],
     ..BASE
 };
@@ -209,7 +201,7 @@ static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
 /// A bounce from a full mailbox is ignored like an out-of-office reply, so the mail still counts as delivered.
 static FULL_MAILBOX: Planted = Planted {
     name: "every transient bounce is an absence note",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(" AND NOT report.is_refusal", "")],
     ..BASE
 };
@@ -217,7 +209,7 @@ static FULL_MAILBOX: Planted = Planted {
 /// Disables the search through all provider accounts that finds an event's mail by its message id.
 static ONLY_THIS_ACCOUNT: Planted = Planted {
     name: "an event finds no mail of a former account",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(
         "AND o.provider_scope = account.scope",
         "AND o.provider_scope = account.scope AND false",
@@ -232,7 +224,7 @@ const IGNORE_EARLIER_ATTEMPTS: Rewrite = (" AND o.doubts = 1) AS is_early", ") A
 /// lost.
 static DOUBT_FORGOTTEN: Planted = Planted {
     name: "a mail in doubt ends as accepted by an event",
-    breaks: Invariant::I10,
+    breaks: Invariant::EventLogReplays,
     sql: &[IGNORE_EARLIER_ATTEMPTS],
     ..BASE
 };

@@ -4,17 +4,10 @@
 //! job that publishes each unfinished mail whose `relay_at` has passed, one page of rows at a time.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` and `schema` list (old, new)
-//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I1: No accepted mail is lost or stuck.
-//! - I2: One business event causes at most one mail.
-//! - I4: A `sent` mail has its own message id, and stays `sent`.
-//! - I9: Only the holder of a mail's claim (its lease) may change the mail.
-//! - I10: The event log has only legal changes, and replays to each mail's state.
-//! - I12: Mails that cannot be sent do not hold back others.
+//! replacements in the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 9] = [
     &MARKED_THOUGH_REFUSED,
@@ -38,7 +31,7 @@ const RELAY_AT_OPTIONAL: (&str, &str) = (
 /// clears `relay_at`.
 static MARKED_THOUGH_REFUSED: Planted = Planted {
     name: "marked although the queue refused",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     // Turns every response of the queue into a success.
     broker: |_| Ok(()),
     sql: &[(
@@ -54,7 +47,7 @@ static MARKED_THOUGH_REFUSED: Planted = Planted {
 /// `relay_at`.
 static MARKED_BEFORE: Planted = Planted {
     name: "marked before it is published",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(
         "relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]')",
         "status = CASE WHEN status = 'processing' THEN status ELSE 'enqueued' END,
@@ -75,7 +68,7 @@ const MARKS_ANYTHING: (&str, &str) = (
 /// both removed.
 static LATE_MARK_OVER_A_CLAIM: Planted = Planted {
     name: "a late mark over a claimed row",
-    breaks: Invariant::I9,
+    breaks: Invariant::OnlyClaimHolderWrites,
     sql: &[
         MARKS_ANYTHING,
         (
@@ -94,7 +87,7 @@ static LATE_MARK_OVER_A_CLAIM: Planted = Planted {
 /// schema's constraints are bypassed.
 static LATE_MARK_OVER_SENT: Planted = Planted {
     name: "a late mark over a settled row",
-    breaks: Invariant::I4,
+    breaks: Invariant::SentHasItsMessageId,
     sql: &[
         MARKS_ANYTHING,
         (
@@ -117,7 +110,7 @@ static LATE_MARK_OVER_SENT: Planted = Planted {
 /// reads.
 static HELD_MAILS_FILL_PAGE: Planted = Planted {
     name: "mails that are kept back fill the relay's page",
-    breaks: Invariant::I12,
+    breaks: Invariant::NoMailOverdue,
     sql: &[(
         "relay_at = change.relay_at,",
         "relay_at = iif(change.cause IN ('held', 'paused'), 0, change.relay_at),",
@@ -128,7 +121,7 @@ static HELD_MAILS_FILL_PAGE: Planted = Planted {
 /// A pause of one family (kind of mail) is read as a pause of all mail (`*`).
 static PAUSED_WITH_OTHERS: Planted = Planted {
     name: "a pause of one family holds back the others",
-    breaks: Invariant::I12,
+    breaks: Invariant::NoMailOverdue,
     sql: &[(
         "scope, reason, until, iif(strikes",
         "'*' AS scope, reason, until, iif(strikes",
@@ -139,7 +132,7 @@ static PAUSED_WITH_OTHERS: Planted = Planted {
 /// Retention deletes whole mails instead of only their personal data.
 static ROWS_PRUNED: Planted = Planted {
     name: "retention deletes the rows",
-    breaks: Invariant::I1,
+    breaks: Invariant::NothingLost,
     sql: &[(
         "UPDATE outbox SET pruned_at = :now, search_text = NULL WHERE id IN",
         "DELETE FROM outbox WHERE :now > 0 AND id IN",
@@ -151,7 +144,7 @@ static ROWS_PRUNED: Planted = Planted {
 /// because its unique idempotency key would prevent that.
 static KEYS_PRUNED: Planted = Planted {
     name: "retention deletes the keys",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     sql: &[
         (
             "DELETE FROM attempts WHERE outbox_id IN",
@@ -168,7 +161,7 @@ static KEYS_PRUNED: Planted = Planted {
 /// Retention deletes all of a mail's events, including the last one, which must stay.
 static EVENTS_PRUNED: Planted = Planted {
     name: "retention deletes the last event",
-    breaks: Invariant::I10,
+    breaks: Invariant::EventLogReplays,
     sql: &[(
         "AND seq < (SELECT max(later.seq) FROM events later WHERE later.outbox_id = events.outbox_id AND later.news IS NULL)",
         "",

@@ -5,15 +5,10 @@
 //! tests whether it can end. An operator can also lift (end) it.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
-//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - P1: Every provider call has its own slot in each rate limit.
-//! - P2: Urgent mail goes first, and bulk mail is queued no faster than it can be sent.
-//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
-//! - P4: After a pause is lifted, its mails go out within seconds of the last fault.
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 /// Joins the slots to reserve (`t`) with their attempts (`a`). The bugs filter some of them out.
@@ -42,7 +37,7 @@ pub const ALL: [&Planted; 14] = [
 /// The provider's slots are not stored, so each Worker applies the rate limit without regard to the others.
 static PROVIDER_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "the provider's slots are not taken",
-    breaks: Invariant::P1,
+    breaks: Invariant::RateLimitsRespected,
     sql: &[(
         SLOTS_TO_RESERVE,
         // Keeps only the buckets with a prefix such as `family:`. A provider's bucket has none.
@@ -54,7 +49,7 @@ static PROVIDER_SLOTS_NOT_RESERVED: Planted = Planted {
 /// A family's slots are not stored, so its limit holds only within one queue batch.
 static FAMILY_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a family's slots are not taken",
-    breaks: Invariant::P1,
+    breaks: Invariant::RateLimitsRespected,
     sql: &[(
         SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'family:%' GROUP BY",
@@ -65,7 +60,7 @@ static FAMILY_SLOTS_NOT_RESERVED: Planted = Planted {
 /// A domain's slots are not stored, so its limit holds only within one queue batch.
 static DOMAIN_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a domain's slots are not taken",
-    breaks: Invariant::P1,
+    breaks: Invariant::RateLimitsRespected,
     sql: &[(
         SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'domain:%' GROUP BY",
@@ -76,7 +71,7 @@ static DOMAIN_SLOTS_NOT_RESERVED: Planted = Planted {
 /// A batch call, whose request id begins with `bat`, reserves no slot in any bucket.
 static BATCH_SLOTS_NOT_RESERVED: Planted = Planted {
     name: "a list takes no slots",
-    breaks: Invariant::P1,
+    breaks: Invariant::RateLimitsRespected,
     sql: &[(
         SLOTS_TO_RESERVE,
         "ON a.id = t.value ->> 'attempt' WHERE a.request_id NOT LIKE 'bat%' GROUP BY",
@@ -87,7 +82,7 @@ static BATCH_SLOTS_NOT_RESERVED: Planted = Planted {
 /// Each run of the relay (the periodic job) queues bulk mails as if none were queued yet, and no slots were reserved.
 static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
     name: "bulk mails are admitted without a limit",
-    breaks: Invariant::P2,
+    breaks: Invariant::PrioritiesRespected,
     sql: &[
         (
             "GROUP BY family, domain_hash, goes_alone",
@@ -104,7 +99,7 @@ static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
 /// Mails are sent in recording order, regardless of priority.
 static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
-    breaks: Invariant::P2,
+    breaks: Invariant::PrioritiesRespected,
     sql: &[
         ("(ORDER BY is_surplus, priority, seq)", "(ORDER BY seq)"),
         (
@@ -118,7 +113,7 @@ static PRIORITY_IGNORED: Planted = Planted {
 /// A family's pause is ignored, both where pauses are read and where attempts are opened.
 static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     name: "the pause of a family is not looked at",
-    breaks: Invariant::P3,
+    breaks: Invariant::PausesRespected,
     sql: &[
         (
             "AS probing FROM pauses",
@@ -133,7 +128,7 @@ static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
 /// removed too.
 static NO_PROBE: Planted = Planted {
     name: "the end of a pause lets everybody through",
-    breaks: Invariant::P3,
+    breaks: Invariant::PausesRespected,
     sql: &[
         (
             "AS probing FROM pauses",
@@ -151,7 +146,7 @@ static NO_PROBE: Planted = Planted {
 /// Lifting a pause wakes no mail: each sleeps until the pause would have ended.
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
-    breaks: Invariant::P3,
+    breaks: Invariant::PausesRespected,
     sql: &[(MAILS_TO_WAKE, "AND :lifted IS NULL")],
     ..BASE
 };
@@ -159,7 +154,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
 /// When a probe succeeds or is released without a call, the mails that waited for it are not woken.
 static PROBE_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
-    breaks: Invariant::P3,
+    breaks: Invariant::PausesRespected,
     sql: &[(MAILS_TO_WAKE, "AND :lifted IN ('*', family)")],
     ..BASE
 };
@@ -167,7 +162,7 @@ static PROBE_WAKES_NOTHING: Planted = Planted {
 /// A probe whose mail is released without a call keeps blocking other mails until it times out.
 static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
-    breaks: Invariant::P3,
+    breaks: Invariant::PausesRespected,
     sql: &[(
         "probe_token = NULL, until = :now WHERE probe_token",
         "probe_token = NULL, until = :now WHERE false AND probe_token",
@@ -181,7 +176,7 @@ const WAIT_FIVE_MINUTES: Rewrite = (":now + coalesce(:waits ->>", ":now + coales
 /// One transient error after a lift stops everything for five minutes.
 static PROBE_REPEATED_LATE: Planted = Planted {
     name: "a probe without a result is repeated minutes later",
-    breaks: Invariant::P4,
+    breaks: Invariant::PromptAfterPause,
     sql: &[WAIT_FIVE_MINUTES],
     ..BASE
 };
@@ -189,7 +184,7 @@ static PROBE_REPEATED_LATE: Planted = Planted {
 /// A probe's timeout is five minutes longer, so a crash during the probe blocks mail for that long.
 static CRASHED_PROBE_KEEPS_PAUSE: Planted = Planted {
     name: "a probe that died keeps its pause for minutes",
-    breaks: Invariant::P4,
+    breaks: Invariant::PromptAfterPause,
     sql: &[("until = :probe_ends", "until = :probe_ends + 300000")],
     ..BASE
 };
@@ -197,7 +192,7 @@ static CRASHED_PROBE_KEEPS_PAUSE: Planted = Planted {
 /// Lifting a pause makes its mails due, but they are queued only when the pause would have ended.
 static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
     name: "a lift leaves its mails to a later tick",
-    breaks: Invariant::P4,
+    breaks: Invariant::PromptAfterPause,
     sql: &[(
         "relay_at = min(relay_at, :now), updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",
         "updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",

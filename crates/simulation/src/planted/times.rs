@@ -2,23 +2,21 @@
 //! three days before a renewal, and quiet hours in the recipient's time zone.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `breaks` is the invariant that the bug
-//! must violate:
-//!
-//! - I6: The provider is never called outside a mail's window or during its quiet hours.
+//! must violate.
 
 use std::sync::OnceLock;
 
 use sealpost::config::policy::Policy;
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 
 pub const ALL: [&Planted; 3] = [&HOURS_UNCHECKED_BEFORE_THE_CALL, &HOURS_IN_UTC, &FAMILY_WINDOW_IGNORED];
 
 /// The last check of quiet hours, between recording the attempt and calling the provider, always sees noon.
 static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
     name: "quiet hours are not looked at before the call",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     zones: |sim, who, at, offset| {
         if !sim.oracle.has_open_attempt(who) {
             return offset;
@@ -33,7 +31,7 @@ static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
 /// Every time zone is treated as UTC.
 static HOURS_IN_UTC: Planted = Planted {
     name: "quiet hours are read in UTC",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     zones: |_, _, _, offset| offset.map(|_| 0),
     ..BASE
 };
@@ -41,7 +39,7 @@ static HOURS_IN_UTC: Planted = Planted {
 /// The families lose `window_hours`, so the intake records their mails without that window.
 static FAMILY_WINDOW_IGNORED: Planted = Planted {
     name: "the intake ignores the family's window",
-    breaks: Invariant::I6,
+    breaks: Invariant::OnlyPermittedCalls,
     config: |config| {
         static WITHOUT_WINDOWS: OnceLock<Policy> = OnceLock::new();
         config.policy = WITHOUT_WINDOWS.get_or_init(|| {

@@ -2,14 +2,10 @@
 //! several mails share. A call is "in doubt" if the provider may have accepted it.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
-//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
-//!
-//! - P1: Every provider call has its own slot in each rate limit.
-//! - P5: Urgent mails leave at once, and do not starve the others.
-//! - P6: Refusing or stopping one mail of a batch does not stop the others.
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL.
 
 use super::{BASE, Planted, in_sql};
-use crate::report::Invariant::{P1, P5, P6};
+use crate::invariant::Invariant::{BatchSurvivesOneMail, RateLimitsRespected, UrgentPromptAndFair};
 
 /// Starts the check for free rate limit slots that a consumer makes when it claims (leases) mails. A null `:slot_by`
 /// skips the check.
@@ -28,7 +24,7 @@ pub static ALL: [Planted; 7] = [
     // Urgent calls are not charged to their rate limit (the bucket `urgent:…`), so Workers reuse each other's slots.
     in_sql(
         "urgent: the slots of their lane are not taken",
-        P1,
+        RateLimitsRespected,
         &[(
             "ON a.id = t.value ->> 'attempt' GROUP BY",
             "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' NOT LIKE 'urgent:%' GROUP BY",
@@ -37,7 +33,7 @@ pub static ALL: [Planted; 7] = [
     // No part of the rate limit is reserved, so urgent mails wait behind all others.
     Planted {
         name: "urgent: no slots are kept for them",
-        breaks: P5,
+        breaks: UrgentPromptAndFair,
         config: |config| config.timing.urgent_per_second = 0,
         ..BASE
     },
@@ -45,30 +41,30 @@ pub static ALL: [Planted; 7] = [
     // to such sends, which it recognises by their lease of at most 25 s.
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
-        P5,
+        UrgentPromptAndFair,
         &[(FREE_SLOT_CHECK, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
     // `is_surplus` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
     in_sql(
         "urgent: a flood takes every call of a claim",
-        P5,
+        UrgentPromptAndFair,
         &[("ORDER BY is_surplus, ", "ORDER BY ")],
     ),
     // Urgent calls inherit the delay of the ordinary lane.
     in_sql(
         "urgent: they move back with the other calls of their claim",
-        P5,
+        UrgentPromptAndFair,
         &[(DELAY_OF_URGENT_LANE, "max(ms)")],
     ),
     // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
-        P6,
+        BatchSurvivesOneMail,
         &[(BATCH_MAY_BE_ACCEPTED, "false")],
     ),
     in_sql(
         "shared: an unsubscribe ends a mail of a call in doubt",
-        P6,
+        BatchSurvivesOneMail,
         &[(IS_IN_BATCH_IN_DOUBT, "false")],
     ),
 ];

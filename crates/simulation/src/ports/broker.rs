@@ -8,14 +8,14 @@ use std::rc::Rc;
 use sealpost::ports::{Broker, BrokerError, QueueMessage};
 
 use crate::faults::{QUEUE_OUTAGE, QueueFault};
-use crate::oracle::Who;
+use crate::oracle::Invocation;
 use crate::script::Io;
 use crate::sim::Sim;
 
 /// One invocation's handle for sending to the queue.
 pub struct SimBroker {
     pub(super) sim: Rc<Sim>,
-    pub(super) who: Who,
+    pub(super) who: Invocation,
 }
 
 impl SimBroker {
@@ -38,8 +38,8 @@ impl SimBroker {
         let messages = (sim.planted.publish)(sim, messages);
         let is_down = sim
             .active_faults()
-            .and_then(|mix| mix.queue_outage)
-            .is_some_and(|outage| outage.covers(sim.now() - sim.setting.start_ms));
+            .and_then(|faults| faults.queue_outage)
+            .is_some_and(|outage| outage.covers(sim.now() - sim.plan.start_ms));
         if is_down {
             sim.count_fault(QUEUE_OUTAGE);
         }
@@ -66,7 +66,7 @@ impl SimBroker {
             sim.oracle.check_no_personal_data("a message", &message.body);
             sim.oracle.check_bulk_publisher(self.who, &message.body);
             // The 0 is the number of earlier deliveries.
-            sim.main
+            sim.send_queue
                 .put(sim, message.body, i64::from(message.delay_seconds) * 1_000, 0);
         }
         scripted.after(sim).await;

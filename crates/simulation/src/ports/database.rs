@@ -9,17 +9,17 @@ use sealpost::db::hrana::{Exchange, WireError};
 use sealpost::ports::database::{DatabaseError, Mode, Rows, Transaction};
 
 use super::ms;
-use crate::choices::Subject;
+use crate::choices::RandomStream;
 use crate::faults::{DATABASE_OUTAGE, DatabaseFault, WORKER_SUSPENSION};
-use crate::oracle::{Role, Who};
+use crate::oracle::{Invocation, Role};
+use crate::plan::{Poison, WorkerVersion};
 use crate::script::Io;
-use crate::setting::{Poison, Program};
 use crate::sim::Sim;
 
 /// One invocation's connection.
 pub struct SimDatabase {
     pub(super) sim: Rc<Sim>,
-    pub(super) who: Who,
+    pub(super) who: Invocation,
     /// How long the client waits for a response, in ms.
     pub(super) timeout: i64,
 }
@@ -32,27 +32,27 @@ enum Suspension {
 
 impl SimDatabase {
     /// The sequence of random decisions from which this connection's faults are drawn.
-    const fn subject(&self) -> Subject {
+    const fn stream(&self) -> RandomStream {
         if self.who.role.is_for_apps() {
-            Subject::Apps
+            RandomStream::Apps
         } else {
-            Subject::Database
+            RandomStream::Database
         }
     }
 
     fn fault(&self) -> Option<DatabaseFault> {
-        let mix = self.sim.active_faults_for(self.who.role)?;
-        if mix
+        let faults = self.sim.active_faults_for(self.who.role)?;
+        if faults
             .database_outage
-            .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
+            .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.plan.start_ms))
         {
             self.sim.count_fault(DATABASE_OUTAGE);
             return Some(DatabaseFault::Refused);
         }
-        if mix.database.is_empty() || !self.sim.choices.chance(self.subject(), mix.database_permille) {
+        if faults.database.is_empty() || !self.sim.choices.chance(self.stream(), faults.database_permille) {
             return None;
         }
-        let fault = self.sim.choices.one(self.subject(), &mix.database);
+        let fault = self.sim.choices.one(self.stream(), &faults.database);
         self.sim.count_fault(fault.name());
         Some(fault)
     }
@@ -62,22 +62,22 @@ impl SimDatabase {
     /// Provider calls are never stretched like this, because the length of a claim (a consumer's temporary lock on a
     /// mail) relies on their timeout.
     fn suspension(&self) -> Option<Suspension> {
-        let mix = self.sim.active_faults_for(self.who.role)?;
+        let faults = self.sim.active_faults_for(self.who.role)?;
         let choices = &self.sim.choices;
-        if mix.freeze_permille == 0 || !choices.chance(self.subject(), mix.freeze_permille) {
+        if faults.freeze_permille == 0 || !choices.chance(self.stream(), faults.freeze_permille) {
             return None;
         }
         self.sim.count_fault(WORKER_SUSPENSION);
         // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
         // over.
-        let lease = self.sim.config(Program::First).timing.claim_time;
+        let lease = self.sim.config(WorkerVersion::First).timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
-        let (least, extra) = choices.one(self.subject(), &lengths);
-        let ms = least + i64::from(choices.below(self.subject(), extra));
+        let (least, extra) = choices.one(self.stream(), &lengths);
+        let ms = least + i64::from(choices.below(self.stream(), extra));
         self.sim
             .note(|| format!("#{} is not run for {ms} ms", self.who.invocation));
-        Some(if choices.chance(self.subject(), 500) {
+        Some(if choices.chance(self.stream(), 500) {
             Suspension::BeforeRequest(ms)
         } else {
             Suspension::AfterRequest(ms)
@@ -90,7 +90,7 @@ impl SimDatabase {
 }
 
 /// Runs a transaction in the engine, adds it to the trace, and has the oracle check a committed write.
-fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
+fn execute(sim: &Rc<Sim>, who: Invocation, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
     let result = sim.store.execute(transaction);
     sim.note(|| {
         format!(
@@ -103,8 +103,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     });
     if result.is_ok() && transaction.mode == Mode::Write {
         sim.oracle.check_commit(who, sim.now(), &sim.store);
-        // Only runs with `stages` have daily limits.
-        if !sim.setting.stages.is_empty() && releases_held_mails(transaction) {
+        if !sim.plan.successive_limits.is_empty() && releases_held_mails(transaction) {
             sim.oracle.check_daily_release(who, sim.now());
         }
     }
@@ -203,7 +202,7 @@ impl SimDatabase {
         }
         if self.who.role.sends()
             && sim
-                .setting
+                .plan
                 .poison
                 .as_ref()
                 .is_some_and(|poison| stores_poison_request(transaction, poison))
@@ -236,8 +235,8 @@ impl SimDatabase {
                 // The client times out, and the transaction still runs afterwards.
                 let (late, who, transaction) = (Rc::clone(sim), self.who, transaction.clone());
                 let drawn = || {
-                    let longest = sim.choices.one(self.subject(), &[20_000, 200_000, 600_000]);
-                    i64::from(sim.choices.below(self.subject(), longest))
+                    let longest = sim.choices.one(self.stream(), &[20_000, 200_000, 600_000]);
+                    i64::from(sim.choices.below(self.stream(), longest))
                 };
                 let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
                 sim.kernel.spawn(async move {

@@ -1,7 +1,7 @@
 //! The simulated store for large attachments (R2 in production).
 //!
 //! A request can be refused, or can take effect and lose its response. A missing file that a mail still needs is
-//! reported to the oracle, the invariant checker, as a violation of I1 (nothing accepted is lost).
+//! reported to the oracle, the invariant checker, as a violation of `NothingLost`.
 
 use std::rc::Rc;
 
@@ -10,10 +10,10 @@ use sealpost::ports::file_store::StoreError;
 use sealpost::ports::memory::Budget;
 use sealpost_in_memory::files::{Bucket, Objects, Operation};
 
-use crate::choices::Subject;
+use crate::choices::RandomStream;
 use crate::faults::{FILE_STORE, FileStoreFault};
-use crate::oracle::Who;
-use crate::report::Invariant;
+use crate::invariant::Invariant;
+use crate::oracle::Invocation;
 use crate::sim::Sim;
 
 const MEMORY_PRESSURE_ROUNDS: u32 = 12;
@@ -22,7 +22,7 @@ const MEMORY_PRESSURE_INTERVAL_MS: i64 = 7_000;
 /// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
 /// releasing it.
 pub fn start_memory_pressure(sim: &Rc<Sim>) {
-    if sim.setting.whole.store_permille == 0 {
+    if sim.plan.full_messages.store_permille == 0 {
         return;
     }
     let world = Rc::clone(sim);
@@ -42,7 +42,7 @@ pub fn start_memory_pressure(sim: &Rc<Sim>) {
 
 pub struct SimFileStore {
     pub(super) sim: Rc<Sim>,
-    pub(super) who: Who,
+    pub(super) who: Invocation,
 }
 
 impl Bucket for SimFileStore {
@@ -63,9 +63,9 @@ impl Bucket for SimFileStore {
             Operation::Delete(_) => "file store: delete",
             Operation::List => "file store: list",
         };
-        // `Whole` is the random sequence for attachments and related features.
-        let fails = !sim.faults_are_over.get() && choices.chance(Subject::Whole, sim.setting.whole.store_permille);
-        let fault = fails.then(|| choices.one(Subject::Whole, &FILE_STORE));
+        let fails = !sim.faults_are_over.get()
+            && choices.chance(RandomStream::FullMessages, sim.plan.full_messages.store_permille);
+        let fault = fails.then(|| choices.one(RandomStream::FullMessages, &FILE_STORE));
         sim.kernel.sleep(sim.latency()).await;
         sim.note(|| {
             format!(
@@ -74,7 +74,7 @@ impl Bucket for SimFileStore {
                 fault.map_or("answered", FileStoreFault::name)
             )
         });
-        sim.oracle.report().event(name);
+        sim.oracle.report().count_situation(name);
         if let Some(fault) = fault {
             sim.count_fault(fault.name());
         }
@@ -99,10 +99,10 @@ impl SimFileStore {
     /// Checks that no attachment refers to an object that is missing or being deleted.
     fn check_unreferenced(&self, key: &str) {
         const NAMED: &str = "SELECT count(*) FROM attachments WHERE instr(body, ?1) > 0";
-        self.sim.oracle.report().checked(Invariant::I1);
+        self.sim.oracle.report().checked(Invariant::NothingLost);
         if self.sim.store.one_number(NAMED, key) > 0 {
             let what = format!("the file {key} is gone, and a row names it");
-            self.sim.oracle.report_violation(Invariant::I1, what);
+            self.sim.oracle.report_violation(Invariant::NothingLost, what);
         }
     }
 }

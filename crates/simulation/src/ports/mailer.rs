@@ -18,10 +18,10 @@ use sealpost_testkit::provider;
 use super::smtp::{self, NoHandover};
 use super::{Features, ms, ses};
 use crate::bystander::refusals::{MALFORMED, Refusal, USER_UNKNOWN};
-use crate::choices::Subject;
+use crate::choices::RandomStream;
 use crate::faults::PROVIDER_OUTAGE;
-use crate::oracle::{CallId, Who};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
+use crate::oracle::{CallId, Invocation};
 use crate::script::{Io, Scripted};
 use crate::sim::Sim;
 
@@ -31,7 +31,7 @@ pub(super) type NamedFault = (Fault, &'static str);
 /// One invocation's access to the providers.
 pub struct SimMailer {
     pub(super) sim: Rc<Sim>,
-    pub(super) who: Who,
+    pub(super) who: Invocation,
     /// The provider account (`PROVIDER_SCOPE`).
     pub(super) scope: String,
     /// The primary provider and the fallback, if this version has a fallback.
@@ -74,7 +74,7 @@ impl Mailer for SimMailer {
 }
 
 impl SimMailer {
-    pub(super) fn new(sim: &Rc<Sim>, who: Who, config: &'static Config, features: &Features) -> Self {
+    pub(super) fn new(sim: &Rc<Sim>, who: Invocation, config: &'static Config, features: &Features) -> Self {
         let providers = &config.providers;
         Self {
             sim: Rc::clone(sim),
@@ -93,7 +93,7 @@ impl SimMailer {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         // A poison mail crashes every invocation that sends it. The recovery scenario can plan such a crash too.
-        let poison = sim.setting.poison.as_ref();
+        let poison = sim.plan.poison.as_ref();
         if poison.is_some_and(|poison| poison.by_call && body.contains(&poison.to)) {
             sim.crash_on_poison(self.who).await;
         }
@@ -172,7 +172,7 @@ impl SimMailer {
         let sim = &self.sim;
         let planned_for_this_step = scripted.provider();
         let arranged_by_scenario = || sim.recovery.fault_of(sim, body).or_else(|| sim.scenes.fault_of(body));
-        let outage_of_provider = || sim.setting.fallback.fault_of(sim, provider);
+        let outage_of_provider = || sim.plan.fallback.fault_of(sim, provider);
         planned_for_this_step
             .or_else(arranged_by_scenario)
             .or_else(outage_of_provider)
@@ -180,25 +180,25 @@ impl SimMailer {
     }
 
     fn draw_random_fault(&self, provider: &str) -> Option<NamedFault> {
-        if self.sim.setting.fallback.spared == Some(provider) {
+        if self.sim.plan.fallback.spared == Some(provider) {
             return None;
         }
-        let mix = self.sim.active_faults()?;
+        let faults = self.sim.active_faults()?;
         let choices = &self.sim.choices;
-        if let Some((outage, (kind, name))) = mix.provider_outage
-            && outage.covers(self.sim.now() - self.sim.setting.start_ms)
+        if let Some((outage, (kind, name))) = faults.provider_outage
+            && outage.covers(self.sim.now() - self.sim.plan.start_ms)
         {
             self.sim.count_fault(PROVIDER_OUTAGE);
             return Some((Fault::once(kind), name));
         }
-        if mix.provider.is_empty() || !choices.chance(Subject::Provider, mix.provider_permille) {
+        if faults.provider.is_empty() || !choices.chance(RandomStream::Provider, faults.provider_permille) {
             return None;
         }
-        let (kind, name) = choices.one(Subject::Provider, &mix.provider);
+        let (kind, name) = choices.one(RandomStream::Provider, &faults.provider);
         let mut fault = Fault::once(kind);
-        if mix.short_limits || choices.chance(Subject::Provider, 300) {
-            let seconds = if mix.short_limits { [1, 2, 2] } else { [5, 90, 4_000] };
-            fault.retry_after = Some(RetryAfter::Seconds(choices.one(Subject::Provider, &seconds)));
+        if faults.short_limits || choices.chance(RandomStream::Provider, 300) {
+            let seconds = if faults.short_limits { [1, 2, 2] } else { [5, 90, 4_000] };
+            fault.retry_after = Some(RetryAfter::Seconds(choices.one(RandomStream::Provider, &seconds)));
         }
         Some((fault, name))
     }
@@ -217,12 +217,7 @@ impl SimMailer {
 
     /// In a run of `bystander/`, returns the provider's refusal of this body or address, if any.
     pub(super) fn refusal(&self, provider: &str, text: &str) -> Option<Refusal> {
-        self.sim
-            .setting
-            .bystander
-            .as_ref()?
-            .refusals
-            .refusal_for(provider, text)
+        self.sim.plan.bystander.as_ref()?.refusals.refusal_for(provider, text)
     }
 
     /// Reports such a refusal to the oracle, which then allows the mail to fail or the address to be suppressed.
@@ -250,11 +245,11 @@ impl SimMailer {
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
             .provider()
-            .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
+            .or_else(|| sim.plan.fallback.fault_of(sim, request.provider))
             .or_else(|| self.draw_random_fault(request.provider));
         // An HTTP provider that validates first rejects the missing recipient, which hides any fault. Only a wrong API
         // key or a refused connection fails earlier than that.
-        let validates_first = sim.setting.fallback.validates_first && request.provider != "smtp";
+        let validates_first = sim.plan.fallback.validates_first && request.provider != "smtp";
         let strikes = |fault: &Fault| {
             !validates_first || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind)
         };
@@ -267,8 +262,10 @@ impl SimMailer {
         }
         // The model must respond at once. Otherwise it has started to send a mail.
         let Next::Responded(outcome) = self.pass_to_model(fault, request.idempotency_key, &body, request) else {
-            sim.oracle
-                .report_violation(Invariant::I2, "a health check is taken for a mail".to_owned());
+            sim.oracle.report_violation(
+                Invariant::OneMailPerFact,
+                "a health check is taken for a mail".to_owned(),
+            );
             return CallResult::Disconnected;
         };
         scripted.after(sim).await;

@@ -38,25 +38,25 @@ use mailer::SimMailer;
 
 use super::deploys::Deployment;
 use super::full_messages::ALLOWED;
-use super::limits::Stage;
-use super::oracle::{Role, Who};
+use super::limits::DeployedLimits;
+use super::oracle::{Invocation, Role};
+use super::plan::WorkerVersion;
 use super::script::Io;
-use super::setting::Program;
 use super::sim::{Instance, Sim};
 
 /// The environment of one invocation of a handler.
 pub struct Worker {
     pub sim: Rc<Sim>,
     /// The invocation's number, role and clock offset.
-    pub who: Who,
+    pub who: Invocation,
     /// The version of the Worker.
-    pub program: Program,
+    pub version: WorkerVersion,
     /// Identifies the isolate. Only invocations of the same isolate can share a transaction.
     isolate: u64,
     /// The settings when the invocation began, in runs that deploy changed settings.
     deployed: Option<Deployment>,
     /// The values of `max_per_recipient` and `per_day` when the invocation began.
-    limits: Option<Stage>,
+    limits: Option<DeployedLimits>,
     /// The simulated connection, inside the Worker's real retry layer (`Repeating`) and the planted bug's hooks.
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
@@ -70,7 +70,7 @@ pub struct Worker {
 impl Worker {
     /// Starts an invocation.
     pub fn new(sim: &Rc<Sim>, role: Role, instance: Instance) -> Self {
-        let who = Who {
+        let who = Invocation {
             role,
             invocation: sim.fresh_invocation(role),
             skew: instance.skew,
@@ -79,10 +79,10 @@ impl Worker {
             sim: Rc::clone(sim),
             who,
         };
-        let config = sim.config(instance.program);
-        let deployed = sim.setting.deployed_at(sim.now());
-        let limits = sim.setting.stage_at(sim.now());
-        let features = Features::of(sim, instance.program, deployed);
+        let config = sim.config(instance.version);
+        let deployed = sim.plan.deployed_at(sim.now());
+        let limits = sim.plan.limits_at(sim.now());
+        let features = Features::of(sim, instance.version, deployed);
         record_invocation(sim, who, config, features.policy, limits);
         let connection = SimDatabase {
             sim: Rc::clone(sim),
@@ -115,7 +115,7 @@ impl Worker {
                 who,
             },
             clock,
-            program: instance.program,
+            version: instance.version,
             isolate: isolate_id(instance, limits),
             limits: limits.cloned(),
             deployed: deployed.cloned(),
@@ -125,7 +125,7 @@ impl Worker {
     }
 
     pub fn config(&self) -> Config {
-        build_config(&self.sim, self.program, self.deployed.as_ref(), self.limits.as_ref())
+        build_config(&self.sim, self.version, self.deployed.as_ref(), self.limits.as_ref())
     }
 
     pub fn broker(&self) -> SimBroker {
@@ -145,8 +145,8 @@ struct Features {
 }
 
 impl Features {
-    fn of(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Self {
-        let policy = sim.config(program).policy;
+    fn of(sim: &Sim, version: WorkerVersion, deployed: Option<&Deployment>) -> Self {
+        let policy = sim.config(version).policy;
         match deployed {
             Some(deployment) => Self {
                 policy: deployment.policy(policy),
@@ -155,15 +155,21 @@ impl Features {
             },
             None => Self {
                 policy,
-                has_store: sim.setting.whole.has_store,
-                is_restricted: sim.setting.whole.restricts(program),
+                has_store: sim.plan.full_messages.has_store,
+                is_restricted: sim.plan.full_messages.restricts(version),
             },
         }
     }
 }
 
 /// Tells the oracle which fallback provider, families and limits an invocation has.
-fn record_invocation(sim: &Sim, who: Who, config: &Config, policy: &'static Policy, limits: Option<&Stage>) {
+fn record_invocation(
+    sim: &Sim,
+    who: Invocation,
+    config: &Config,
+    policy: &'static Policy,
+    limits: Option<&DeployedLimits>,
+) {
     if config.providers.fallback.is_some() {
         sim.oracle.record_fallback(who);
     }
@@ -174,16 +180,21 @@ fn record_invocation(sim: &Sim, who: Who, config: &Config, policy: &'static Poli
 }
 
 /// Combines the instance and the deployment of limits into one number, because a change of either starts a new isolate.
-fn isolate_id(instance: Instance, limits: Option<&Stage>) -> u64 {
+fn isolate_id(instance: Instance, limits: Option<&DeployedLimits>) -> u64 {
     let deployment_number = limits.map_or(0, |limits| u64::from(limits.number));
-    (deployment_number << 32) + instance.group
+    (deployment_number << 32) + instance.task_group
 }
 
 /// Builds an invocation's configuration from its version's settings, the run's features and the planted bug.
-fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, limits: Option<&Stage>) -> Config {
+fn build_config(
+    sim: &Sim,
+    version: WorkerVersion,
+    deployed: Option<&Deployment>,
+    limits: Option<&DeployedLimits>,
+) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
-    let mut config = sim.config(program).clone();
-    if sim.setting.whole.restricts(program) {
+    let mut config = sim.config(version).clone();
+    if sim.plan.full_messages.restricts(version) {
         config.allowed_recipients.clone_from(&RESTRICTED.allowed_recipients);
     }
     sim.apps.configure(&mut config);
@@ -249,7 +260,7 @@ impl World for Worker {
 #[derive(Clone)]
 pub struct SimClock {
     sim: Rc<Sim>,
-    who: Who,
+    who: Invocation,
 }
 
 impl Clock for SimClock {
@@ -270,7 +281,7 @@ impl Clock for SimClock {
 /// The bundled time zone database, whose offsets a planted bug may falsify.
 pub struct SimZones {
     sim: Rc<Sim>,
-    who: Who,
+    who: Invocation,
 }
 
 impl Zones for SimZones {
@@ -283,7 +294,7 @@ impl Zones for SimZones {
 /// Writes log lines into the trace, and has the oracle search them for personal data.
 pub struct SimLog {
     sim: Rc<Sim>,
-    who: Who,
+    who: Invocation,
 }
 
 impl Log for SimLog {

@@ -12,11 +12,11 @@ use sealpost_provider_model::response::Reply;
 use sealpost_testkit::provider;
 
 use super::mailer::{NamedFault, SimMailer};
-use crate::choices::Subject;
+use crate::choices::RandomStream;
 use crate::faults::provider_name;
 use crate::oracle::CallId;
+use crate::plan::Profile;
 use crate::script::Scripted;
-use crate::setting::Profile;
 use crate::sim::Sim;
 
 impl SimMailer {
@@ -99,7 +99,7 @@ impl SimMailer {
                 model.faults().add(vec![fault]).expect("a rule fits");
             }
             // This profile simulates a provider without idempotency keys, which treats every request as a new mail.
-            let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
+            let key = (sim.plan.profile != Profile::NoIdempotencyKeys).then_some(key);
             let arrival = provider::start_send(model, Millis::new(sim.now()), request, key, body);
             model.faults().clear();
             arrival
@@ -122,7 +122,7 @@ impl PendingSend {
     /// Completes the send in the background, some time after the client has given up.
     fn finish_after_timeout(self, scripted: Scripted) {
         let sim = Rc::clone(&self.sim);
-        let drawn = || i64::from(sim.choices.below(Subject::Provider, 30_000));
+        let drawn = || i64::from(sim.choices.below(RandomStream::Provider, 30_000));
         let delay_ms = self.timeout + scripted.late_by().unwrap_or_else(drawn);
         sim.spawn_after(delay_ms, async move |_| drop(self));
     }
@@ -158,7 +158,7 @@ impl PendingSend {
         }
         if outcome.wire == Wire::AfterRelease {
             // The provider keeps the idempotency key locked until after the client's timeout.
-            let wait = self.timeout + i64::from(sim.choices.below(Subject::Provider, 60_000));
+            let wait = self.timeout + i64::from(sim.choices.below(RandomStream::Provider, 60_000));
             let (later, scope) = (Rc::clone(sim), self.scope.clone());
             sim.kernel.spawn(async move {
                 later.kernel.sleep(wait).await;

@@ -18,9 +18,9 @@ use sealpost_provider_model::fault::FaultKind as Kind;
 
 use super::mailer::SimMailer;
 use super::ms;
-use crate::oracle::{CallId, Learned};
+use crate::oracle::{CallId, KnownOutcome};
+use crate::plan::SMTP_URL;
 use crate::script::Scripted;
-use crate::setting::SMTP_URL;
 use Act::{Cut, Hang, Late, Say};
 
 /// A point in the SMTP dialogue at which the server replies.
@@ -166,7 +166,7 @@ pub(super) async fn converse(
         queue_id,
     };
     // Until the final dot, any failure certainly leaves the mail unsent.
-    dialogue.report_outcome(Some(Learned::NotAccepted));
+    dialogue.report_outcome(Some(KnownOutcome::NotAccepted));
     mailer.sim.kernel.sleep(mailer.sim.latency()).await;
     scripted.before(&mailer.sim).await;
     let timeout = Duration::from_millis(mailer.timeout.unsigned_abs());
@@ -186,7 +186,7 @@ pub(super) async fn converse(
 
 impl Dialogue<'_> {
     /// Reports to the oracle what the Worker can conclude so far. `None` means that the outcome is open.
-    fn report_outcome(&self, learned: Option<Learned>) {
+    fn report_outcome(&self, learned: Option<KnownOutcome>) {
         if let Some(call) = self.call {
             self.mailer.sim.oracle.record_call_outcome(call, learned);
         }
@@ -225,7 +225,9 @@ impl Dialogue<'_> {
             Step::DotNotAccepted
         });
         if accepts && self.has_refused.get() {
-            sim.oracle.report().event("bystander: a mail went to the others");
+            sim.oracle
+                .report()
+                .count_situation("bystander: a mail went to the others");
         }
         if accepts {
             sim.note(|| format!("the provider accepts {}", self.message_id));
@@ -291,9 +293,9 @@ impl Socket for &Dialogue<'_> {
         // After 354, the client writes the message instead of commands.
         self.is_in_the_message.set(reply.starts_with("354"));
         if step == Step::DotNotAccepted {
-            self.report_outcome(Some(Learned::NotAccepted));
+            self.report_outcome(Some(KnownOutcome::NotAccepted));
         } else if is_last && reply.starts_with("250") {
-            self.report_outcome(Some(Learned::Accepted));
+            self.report_outcome(Some(KnownOutcome::Accepted));
         }
         Ok(format!("{reply}\r\n").into_bytes())
     }

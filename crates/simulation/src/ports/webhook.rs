@@ -1,5 +1,5 @@
-//! The simulated webhook endpoints of apps. They verify each event's signature (invariant E2), and then accept it,
-//! refuse it, hang, lose their response or are down. Each post is reported to the oracle, the invariant checker.
+//! The simulated webhook endpoints of apps. They verify each event's signature, and then accept it, refuse it, hang,
+//! lose their response or are down. Each post is reported to the oracle, the invariant checker.
 
 use sealpost::mail::id::is_uuid;
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
@@ -7,9 +7,9 @@ use sealpost_provider_model::webhook::sign;
 use serde_json::Value as Json;
 
 use super::{Worker, ms};
-use crate::apps::{ENDPOINTS, SUBJECT};
+use crate::apps::{ENDPOINTS, STREAM};
 use crate::faults::EndpointFault;
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::sim::Sim;
 
 /// How far a signature's time may be from the true one, in seconds: the clock's skew, and rounding.
@@ -30,7 +30,7 @@ impl WebhookSender for Worker {
         let (_, secrets) = ENDPOINTS[endpoint];
         if !is_signed(&post, secrets, id, sim.now()) {
             sim.oracle
-                .report_violation(Invariant::E2, format!("{id} is signed wrongly"));
+                .report_violation(Invariant::EventsAuthentic, format!("{id} is signed wrongly"));
         }
         sim.kernel.sleep(sim.latency_for(self.who.role)).await;
         // The oracle numbers the distinct events. `is_calm` marks a run without random webhook faults.
@@ -40,12 +40,12 @@ impl WebhookSender for Worker {
         let fault = pick_fault(sim, endpoint, number);
         // Whether the app processes the event, and what the Worker sees.
         let (is_processed, result) = match fault {
-            None => (true, Ok(sim.choices.one(SUBJECT, &[200, 204]))),
-            Some(EndpointFault::Refused) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
+            None => (true, Ok(sim.choices.one(STREAM, &[200, 204]))),
+            Some(EndpointFault::Refused) => (false, Ok(sim.choices.one(STREAM, &[500, 429, 404, 302]))),
             Some(EndpointFault::Stalled) => (false, Err(PostError::TimedOut)),
             Some(EndpointFault::ResponseLost) => (true, Err(PostError::TimedOut)),
             Some(EndpointFault::Outage) if sim.apps.hanging.is_some() => (false, Err(PostError::TimedOut)),
-            Some(EndpointFault::Outage) if !sim.apps.is_calm && sim.choices.chance(SUBJECT, 500) => {
+            Some(EndpointFault::Outage) if !sim.apps.is_calm && sim.choices.chance(STREAM, 500) => {
                 (false, Err(PostError::TimedOut))
             }
             Some(EndpointFault::Outage) => (false, Err(PostError::Unreachable)),
@@ -71,7 +71,7 @@ impl WebhookSender for Worker {
 
 /// Picks the fault for a post of the event `number`. Random faults stop when the fault phase ends.
 fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault> {
-    let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
+    let (apps, since_start) = (&sim.apps, sim.now() - sim.plan.start_ms);
     if apps
         .outage
         .is_some_and(|(affected, outage)| affected == endpoint && outage.covers(since_start))
@@ -81,7 +81,7 @@ fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault
     if apps.refused_event.get() == Some(number) {
         return Some(EndpointFault::EventAlwaysRefused);
     }
-    if sim.faults_are_over.get() || !sim.choices.chance(SUBJECT, apps.fault_permille) {
+    if sim.faults_are_over.get() || !sim.choices.chance(STREAM, apps.fault_permille) {
         return None;
     }
     let random_faults = [
@@ -89,7 +89,7 @@ fn pick_fault(sim: &Sim, endpoint: usize, number: usize) -> Option<EndpointFault
         EndpointFault::Stalled,
         EndpointFault::ResponseLost,
     ];
-    Some(sim.choices.one(SUBJECT, &random_faults))
+    Some(sim.choices.one(STREAM, &random_faults))
 }
 
 fn header<'a>(post: &'a Post<'_>, name: &str) -> &'a str {

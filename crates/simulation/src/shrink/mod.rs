@@ -8,8 +8,8 @@ pub mod self_check;
 
 use std::collections::BTreeSet;
 
-use super::choices::{SUBJECTS, Tapes};
-use super::lane::{Kind, Lane, Ran, TraceText};
+use super::choices::{STREAMS, Tapes};
+use super::executor::{FailureKind, Ran, RunExecutor, TraceText};
 use super::progress::Progress;
 
 /// The most replays for one shrink. Each takes tens of milliseconds, so the total stays within a minute or two.
@@ -33,7 +33,7 @@ struct Size {
 /// The smallest run that was found.
 pub struct Shrunk {
     pub ran: Ran,
-    pub kind: Kind,
+    pub kind: FailureKind,
     /// The number of replays used.
     pub runs: u64,
 }
@@ -61,8 +61,8 @@ pub fn nonzero_decisions(tapes: &Tapes) -> usize {
 }
 
 struct Shrinker<'a> {
-    lane: &'a mut Lane,
-    kind: Kind,
+    executor: &'a mut RunExecutor,
+    kind: FailureKind,
     best: Tapes,
     size: Size,
     tried: BTreeSet<Tapes>,
@@ -72,12 +72,12 @@ struct Shrinker<'a> {
 }
 
 /// Shrinks the tapes of a failing run. Returns `None` if they produce no failure of this kind.
-pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Option<Shrunk> {
-    let original = lane.replay(tapes, TraceText::Discard);
+pub fn shrink(executor: &mut RunExecutor, tapes: &Tapes, kind: FailureKind, runs_max: u64) -> Option<Shrunk> {
+    let original = executor.replay(tapes, TraceText::Discard);
     let line = original.first_failure(kind)?.line;
     let runs_max = runs_max.min(STEPS_MAX / original.report.steps.max(1));
     let mut shrinker = Shrinker {
-        lane,
+        executor,
         kind,
         size: size(line, &original.tapes),
         best: trimmed(original.tapes),
@@ -98,7 +98,7 @@ pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Opti
             break;
         }
     }
-    let mut ran = shrinker.lane.replay(&shrinker.best, TraceText::Keep);
+    let mut ran = shrinker.executor.replay(&shrinker.best, TraceText::Keep);
     ran.tapes = trimmed(ran.tapes);
     let runs = shrinker.runs + 1;
     Some(Shrunk { ran, kind, runs })
@@ -133,7 +133,7 @@ impl Shrinker<'_> {
         if self.is_out_of_runs() || candidate == self.best || !self.tried.insert(candidate.clone()) {
             return false;
         }
-        let ran = self.lane.replay(&candidate, TraceText::Discard);
+        let ran = self.executor.replay(&candidate, TraceText::Discard);
         self.runs += 1;
         self.progress.add(1, 0);
         self.progress.tick();
@@ -150,30 +150,30 @@ impl Shrinker<'_> {
         better
     }
 
-    /// Returns a copy of the best tapes, with `change` applied to the tape at index `subject`.
-    fn changed_tapes(&self, subject: usize, change: impl FnOnce(&mut Vec<u32>)) -> Tapes {
+    /// Returns a copy of the best tapes, with `change` applied to the tape at index `stream`.
+    fn changed_tapes(&self, stream: usize, change: impl FnOnce(&mut Vec<u32>)) -> Tapes {
         let mut tapes = self.best.clone();
-        change(&mut tapes[subject]);
+        change(&mut tapes[stream]);
         tapes
     }
 
     /// Tries to clear each whole tape.
     fn clear_tapes(&mut self) {
-        for subject in 0..SUBJECTS {
-            self.try_one(self.changed_tapes(subject, Vec::clear));
+        for stream in 0..STREAMS {
+            self.try_one(self.changed_tapes(stream, Vec::clear));
         }
     }
 
     /// Tries to cut off the end of each tape.
     fn cut_ends(&mut self) {
-        for subject in 0..SUBJECTS {
-            let mut cut = self.best[subject].len() / 2;
+        for stream in 0..STREAMS {
+            let mut cut = self.best[stream].len() / 2;
             while cut > 0 && !self.is_out_of_runs() {
-                let keep = self.best[subject].len().saturating_sub(cut);
-                if !self.try_one(self.changed_tapes(subject, |tape| tape.truncate(keep))) {
+                let keep = self.best[stream].len().saturating_sub(cut);
+                if !self.try_one(self.changed_tapes(stream, |tape| tape.truncate(keep))) {
                     cut /= 2;
                 }
-                cut = cut.min(self.best[subject].len());
+                cut = cut.min(self.best[stream].len());
             }
         }
     }
@@ -191,14 +191,14 @@ impl Shrinker<'_> {
     }
 
     fn try_on_ranges(&mut self, change: impl Fn(&mut Vec<u32>, usize, usize)) {
-        for subject in 0..SUBJECTS {
-            let mut piece = self.best[subject].len().div_ceil(2);
+        for stream in 0..STREAMS {
+            let mut piece = self.best[stream].len().div_ceil(2);
             while piece > 0 && !self.is_out_of_runs() {
                 let mut from = 0;
-                while from < self.best[subject].len() {
-                    let to = (from + piece).min(self.best[subject].len());
-                    let harmless = self.best[subject][from..to].iter().all(|value| *value == 0);
-                    let kept = !harmless && self.try_one(self.changed_tapes(subject, |tape| change(tape, from, to)));
+                while from < self.best[stream].len() {
+                    let to = (from + piece).min(self.best[stream].len());
+                    let harmless = self.best[stream][from..to].iter().all(|value| *value == 0);
+                    let kept = !harmless && self.try_one(self.changed_tapes(stream, |tape| change(tape, from, to)));
                     // After a deletion, the next range has moved to this position.
                     from = if kept { from } else { to };
                 }
@@ -209,15 +209,15 @@ impl Shrinker<'_> {
 
     /// Tries smaller values for single entries.
     fn lower_entries(&mut self) {
-        for subject in 0..SUBJECTS {
+        for stream in 0..STREAMS {
             let mut at = 0;
-            while at < self.best[subject].len() && !self.is_out_of_runs() {
-                let value = self.best[subject][at];
+            while at < self.best[stream].len() && !self.is_out_of_runs() {
+                let value = self.best[stream][at];
                 let lower = [1, value / 2, value.saturating_sub(1)];
                 let lowered = lower
                     .into_iter()
                     .filter(|lower| *lower > 0 && *lower < value)
-                    .any(|lower| self.try_one(self.changed_tapes(subject, |tape| tape[at] = lower)));
+                    .any(|lower| self.try_one(self.changed_tapes(stream, |tape| tape[at] = lower)));
                 // Stay on an entry while it shrinks. A 2 has just become 1, and zero is tried by another pass.
                 if !lowered || value <= 2 {
                     at += 1;
@@ -229,13 +229,13 @@ impl Shrinker<'_> {
     /// Tries to remove one item from a list that was drawn as a count followed by its items. For example, `2 7 7 9 9`
     /// (two items of two decisions each) becomes `1 9 9`. Any entry might be such a count, so each is tried.
     fn remove_counted_items(&mut self) {
-        for subject in 0..SUBJECTS {
+        for stream in 0..STREAMS {
             let mut at = 0;
-            while at < self.best[subject].len() && !self.is_out_of_runs() {
-                let rest = self.best[subject].len() - at - 1;
-                let fewer = self.best[subject][at] > 0
+            while at < self.best[stream].len() && !self.is_out_of_runs() {
+                let rest = self.best[stream].len() - at - 1;
+                let fewer = self.best[stream][at] > 0
                     && (1..=rest.min(COUNTED_MAX)).any(|count| {
-                        self.try_one(self.changed_tapes(subject, |tape| {
+                        self.try_one(self.changed_tapes(stream, |tape| {
                             tape[at] -= 1;
                             tape.drain(at + 1..=at + count);
                         }))

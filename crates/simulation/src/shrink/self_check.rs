@@ -5,16 +5,16 @@ use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::CallResult;
 
 use super::{nonzero_decisions, shrink};
-use crate::lane::{Kind, Lane, Ran, TraceText};
-use crate::planted::{NOTHING, Planted};
-use crate::report::Invariant;
+use crate::executor::{FailureKind, Ran, RunExecutor, TraceText};
+use crate::invariant::Invariant;
+use crate::planted::{NO_BUG, Planted};
 
 /// A deliberate bug for the self-tests: the consumer acknowledges every message, even one that needs a retry.
 pub static FORGETS: Planted = Planted {
     name: "acknowledges everything",
-    breaks: Invariant::I11,
+    breaks: Invariant::AckAfterWrite,
     decisions: |decisions| decisions.into_iter().map(|_| AckOrRetry::Acknowledge).collect(),
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// A deliberate bug for the self-tests: a panic on any response of the provider.
@@ -24,7 +24,7 @@ pub static PANICS: Planted = Planted {
         CallResult::TimedOut | CallResult::Disconnected => response,
         CallResult::Response { .. } => panic!("planted panic"),
     },
-    ..NOTHING
+    ..NO_BUG
 };
 
 /// The replay budget in self-tests, which only need the trace to get much shorter.
@@ -36,26 +36,27 @@ const CHECK_SEEDS_MAX: u64 = 200;
 const CHECK_LINES_MIN: usize = 60;
 
 /// Returns the first seed that fails with this kind, and its result.
-pub fn first_broken(lane: &mut Lane, kind: Kind) -> (u64, Ran) {
+pub fn first_broken(executor: &mut RunExecutor, kind: FailureKind) -> (u64, Ran) {
     (0..CHECK_SEEDS_MAX)
-        .map(|seed| (seed, lane.run_seed(seed, TraceText::Discard)))
+        .map(|seed| (seed, executor.run_seed(seed, TraceText::Discard)))
         .find(|(_, ran)| ran.first_failure(kind).is_some())
         .expect("the planted bug shows itself soon")
 }
 
 /// Self-test: shrinking makes a trace much shorter, preserves the violation, and is deterministic.
 pub fn check_shrinks() {
-    let (kind, mut lane) = (Kind::Promise(FORGETS.breaks), Lane::new(&FORGETS));
+    let (kind, mut executor) = (FailureKind::Violation(FORGETS.breaks), RunExecutor::new(&FORGETS));
     // Pick a run that fails late, so that there is something to remove.
     let long = (0..CHECK_SEEDS_MAX)
-        .map(|seed| lane.run_seed(seed, TraceText::Discard))
+        .map(|seed| executor.run_seed(seed, TraceText::Discard))
         .find(|ran| {
             ran.first_failure(kind)
                 .is_some_and(|broken| broken.line >= CHECK_LINES_MIN)
         })
         .expect("some seed breaks the promise late");
-    let shrunk = shrink(&mut lane, &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
-    let again = shrink(&mut Lane::new(&FORGETS), &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
+    let shrunk = shrink(&mut executor, &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
+    let again =
+        shrink(&mut RunExecutor::new(&FORGETS), &long.tapes, kind, CHECK_RUNS_MAX).expect("it breaks the promise");
     assert_eq!(shrunk.ran, again.ran, "shrinking is no game of chance");
     assert!(shrunk.runs <= CHECK_RUNS_MAX);
     assert!(shrunk.ran.first_failure(kind).is_some());
@@ -69,7 +70,7 @@ pub fn check_shrinks() {
     assert!(shrunk.trace().last().is_some_and(|line| line.contains("BROKEN I11")));
     // Without the bug, the same decisions give a clean run.
     assert!(
-        Lane::new(&NOTHING)
+        RunExecutor::new(&NO_BUG)
             .replay(&shrunk.ran.tapes, TraceText::Discard)
             .broken
             .is_empty()
@@ -78,10 +79,10 @@ pub fn check_shrinks() {
 
 /// Self-test: a panic is caught, later runs still work, and the panicking run can be shrunk.
 pub fn check_panics() {
-    let mut lane = Lane::new(&PANICS);
-    let (_, long) = first_broken(&mut lane, Kind::Panic);
+    let mut executor = RunExecutor::new(&PANICS);
+    let (_, long) = first_broken(&mut executor, FailureKind::Panic);
     assert!(long.broken[0].what.contains("planted panic"), "{:?}", long.broken);
-    let shrunk = shrink(&mut lane, &long.tapes, Kind::Panic, CHECK_RUNS_MAX).expect("it panics");
+    let shrunk = shrink(&mut executor, &long.tapes, FailureKind::Panic, CHECK_RUNS_MAX).expect("it panics");
     assert!(shrunk.line() < long.lines && !shrunk.trace().is_empty());
-    assert!(shrink(&mut Lane::new(&NOTHING), &long.tapes, Kind::Panic, 10).is_none());
+    assert!(shrink(&mut RunExecutor::new(&NO_BUG), &long.tapes, FailureKind::Panic, 10).is_none());
 }

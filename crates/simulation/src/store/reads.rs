@@ -41,14 +41,14 @@ impl Store {
                 family: row.get(2)?,
                 status: row.get(3)?,
                 cause: row.get(4)?,
-                token: row.get(5)?,
+                claim_token: row.get(5)?,
                 expires_at: row.get(6)?,
                 relay_at: row.get(7)?,
                 next_attempt_at: row.get(8)?,
                 not_before: row.get(9)?,
                 not_after: row.get(10)?,
-                sha256: row.get(11)?,
-                scope: row.get(12)?,
+                request_hash: row.get(11)?,
+                provider_account: row.get(12)?,
                 message_id: row.get(13)?,
                 recipient_hash: row.get(14)?,
                 updated_at: row.get(15)?,
@@ -119,7 +119,7 @@ impl Store {
         self.query(sql, [], |row| {
             let attempt = AttemptRow {
                 outbox_id: row.get(1)?,
-                token: row.get(2)?,
+                claim_token: row.get(2)?,
                 outcome: row.get(3)?,
                 is_ruled_out: row.get(4)?,
                 request: row.get(5)?,
@@ -137,7 +137,7 @@ impl Store {
 
     /// A mail's first events, which a view derives from its `outbox` row. They precede its other events, and have a
     /// negative `seq`.
-    pub fn first_events(&self, id: &str) -> Vec<EventRow> {
+    pub fn derived_events(&self, id: &str) -> Vec<EventRow> {
         self.read_events(
             "SELECT * FROM outbox_first_events WHERE outbox_id = ?1 ORDER BY seq",
             [id],

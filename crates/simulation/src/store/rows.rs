@@ -11,7 +11,7 @@ pub struct OutboxRow {
     pub status: String,
     pub cause: String,
     /// The token and expiry of the claim, a consumer's temporary lock on the mail.
-    pub token: Option<String>,
+    pub claim_token: Option<String>,
     pub expires_at: Option<i64>,
     /// When the relay (the cron job) must next look at the mail. `None` once the mail is finished.
     pub relay_at: Option<i64>,
@@ -19,9 +19,9 @@ pub struct OutboxRow {
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
     /// The hash of the mail's stored provider request.
-    pub sha256: Option<String>,
+    pub request_hash: Option<String>,
     /// The provider account of that request.
-    pub scope: Option<String>,
+    pub provider_account: Option<String>,
     /// The provider of that request.
     pub provider: Option<String>,
     /// The id of that request, if it is a batch.
@@ -80,7 +80,7 @@ impl PauseRow {
 pub struct AttemptRow {
     pub outbox_id: String,
     /// The token of the claim under which the attempt was made.
-    pub token: String,
+    pub claim_token: String,
     /// `None` until the result of the provider call is stored.
     pub outcome: Option<String>,
     /// Whether acceptance is ruled out: by an operator, by a later refusal, or because SMTP has not reached the final

@@ -9,8 +9,8 @@
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
 
 use super::{DEFAULTS, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, notices, three_families};
+use crate::plan::{BATCH_FAMILY, Fact, Profile, START_MS};
 use crate::script::Io;
-use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
@@ -169,7 +169,7 @@ pub const ALL: &[Path] = &[
     // `unknown` (possibly sent). The consumer therefore starts only a few attempts (a wave) at a time.
     Path {
         name: "consumer, waves: a provider without keys",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         facts: five_notices,
         prepare: |stage| stage.make_enqueued(&[0, 1, 2, 3, 4]),
         start: |stage| _ = stage.start_consumer(&[0, 1, 2, 3, 4]),
@@ -179,7 +179,7 @@ pub const ALL: &[Path] = &[
     },
     Path {
         name: "consumer, one row, a provider without keys",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         ..DEFAULTS
     },
     Path {

@@ -12,9 +12,9 @@ mod consumer;
 
 use super::Path;
 use crate::oracle::Role;
+use crate::plan::{Fact, HELD_FAMILY, Profile, START_MS};
 use crate::provider_events::MailId;
 use crate::script::Io;
-use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS};
 use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
 
 /// A queue message that cannot be parsed.
@@ -56,7 +56,7 @@ const DATABASE_AND_CALL: &[(Io, usize)] = &[(Io::Database, 3), (Io::Provider, 1)
 /// The defaults that each path overrides: a consumer gets one enqueued mail of the family `notice`.
 const DEFAULTS: Path = Path {
     name: "",
-    profile: Profile::Usual,
+    profile: Profile::Resend,
     facts: one_notice,
     prepare: |stage| stage.make_enqueued(&[0]),
     start: |stage| _ = stage.start_consumer(&[0]),
@@ -209,7 +209,7 @@ const OTHERS: &[Path] = &[
         name: "an event, a retry in doubt",
         prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
         start: |stage| stage.send_event(0, "complained", MailId::Included),
-        role: Role::Receipts,
+        role: Role::ProviderEvents,
         io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
@@ -221,7 +221,7 @@ const OTHERS: &[Path] = &[
             stage.crash_after_acceptance(&[0]);
         },
         start: |stage| stage.send_event(0, "bounced", MailId::Included),
-        role: Role::Receipts,
+        role: Role::ProviderEvents,
         io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
@@ -230,25 +230,25 @@ const OTHERS: &[Path] = &[
         // The event can be matched to its mail only once a retry has returned the provider's message id.
         prepare: |stage| stage.prepare_retry_after(&[0], LOST_RESPONSE),
         start: |stage| stage.send_event(0, "bounced", MailId::Omitted),
-        role: Role::Receipts,
+        role: Role::ProviderEvents,
         io_steps_min: &[(Io::Database, 1)],
         try_fault_pairs: false,
         ..DEFAULTS
     },
     Path {
         name: "send again",
-        profile: Profile::WindowZero,
+        profile: Profile::NoIdempotencyKeys,
         // This provider has no idempotency keys, so a lost response makes the mail `unknown`. An operator resends it.
         prepare: |stage| stage.make_unknown(&[0]),
         start: |stage| stage.submit_verdict(0, r#"{"verdict":"send_again","note":"it matters"}"#),
-        role: Role::People,
+        role: Role::OperatorOrRecipient,
         io_steps_min: &[(Io::Database, 1), (Io::Queue, 1)],
         ..DEFAULTS
     },
     Path {
         name: "an unsubscription",
         start: |stage| stage.unsubscribe_recipient(0),
-        role: Role::People,
+        role: Role::OperatorOrRecipient,
         io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },
@@ -257,7 +257,7 @@ const OTHERS: &[Path] = &[
         facts: || vec![Fact::unrenderable(0)],
         prepare: Stage::make_dead_letter,
         start: |stage| stage.retry_dead(),
-        role: Role::People,
+        role: Role::OperatorOrRecipient,
         io_steps_min: &[(Io::Database, 1)],
         ..DEFAULTS
     },

@@ -1,7 +1,7 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the feed: the paged list of events that
 //! apps poll. One simulated app, "the shop", may be isolated from the others.
 //!
-//! The feed must show no event of an isolated app to another (invariant E2), and must omit no event (E3).
+//! The feed must show no event of an isolated app to another, and must omit no event.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -9,8 +9,8 @@ use std::ops::Range;
 use serde_json::Value as Json;
 
 use super::{KEPT_MS, Key};
+use crate::invariant::Invariant::{EventsAuthentic, FeedComplete};
 use crate::oracle::Oracle;
-use crate::report::Invariant::{E2, E3};
 
 impl Oracle {
     /// Returns the time from which a reader without a cursor must get every event. Retention may have deleted older
@@ -30,7 +30,7 @@ impl Oracle {
         let routes = state.events.routes.unwrap_or_default();
         let key = state.match_app_event(event, now);
         if key.is_some_and(|key| !routes.is_in_feed(is_shop, state.events.expected[&key].belongs_to_shop)) {
-            state.add_violation(E2, format!("{id} is in another app's feed"));
+            state.add_violation(EventsAuthentic, format!("{id} is in another app's feed"));
         }
         id
     }
@@ -38,7 +38,7 @@ impl Oracle {
     /// Checks that a reader at the end of the feed has `seen` all its events that were recorded within `times`.
     pub fn check_feed_complete(&self, is_shop: bool, seen: &BTreeSet<String>, times: &Range<i64>) {
         let state = &mut *self.inner.borrow_mut();
-        state.report.checked(E3);
+        state.report.checked(FeedComplete);
         let routes = state.events.routes.unwrap_or_default();
         let gap = state.events.expected.iter().find(|(_, expected)| {
             let due = expected
@@ -51,7 +51,7 @@ impl Oracle {
         });
         if let Some((Key { mail, kind, .. }, _)) = gap {
             let what = format!("the feed leaves out {kind} of {mail}");
-            state.add_violation(E3, what);
+            state.add_violation(FeedComplete, what);
         }
     }
 }

@@ -5,9 +5,9 @@
 //! with what the apps received. It does not trust the webhook's own tables. One simulated app, "the shop", may have its
 //! own endpoint or be isolated from the others. The submodules check delivery, and this file checks:
 //!
-//! - E2: An event really happened, has one id, and names only its mail's recipients.
-//! - E5: No rows are written for a webhook or feed that is not used.
-//! - I8: An event's personal details are deleted with the mail's content.
+//! - An event really happened, has one id, and names only its mail's recipients.
+//! - No rows are written for a webhook or feed that is not used.
+//! - An event's personal details are deleted with the mail's content.
 
 mod feed;
 mod webhook;
@@ -16,8 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value as Json;
 
-use super::{Oracle, Role, State, Who};
-use crate::report::Invariant::{E2, E5, I8};
+use super::{Invocation, Oracle, Role, State};
+use crate::invariant::Invariant::{EventsAuthentic, NoPersonalDataLeak, NoUnusedEventRows};
 use crate::store::{EventRow, Store};
 
 pub const DAY_MS: i64 = 86_400_000;
@@ -35,13 +35,13 @@ pub struct Routes {
     /// Whether `COMMON_ENDPOINT` and `SHOP_ENDPOINT` are configured.
     pub has_endpoint: [bool; 2],
     /// Whether the shop is isolated, so that it and the other apps do not see each other's events.
-    pub is_apart: bool,
+    pub is_shop_isolated: bool,
 }
 
 impl Routes {
     /// Returns the endpoint for a mail's events. The shop falls back to the common endpoint, unless it is isolated.
     fn endpoint(self, belongs_to_shop: bool) -> Option<usize> {
-        let uses_shop_endpoint = belongs_to_shop && (self.is_apart || self.has_endpoint[SHOP_ENDPOINT]);
+        let uses_shop_endpoint = belongs_to_shop && (self.is_shop_isolated || self.has_endpoint[SHOP_ENDPOINT]);
         let endpoint = if uses_shop_endpoint {
             SHOP_ENDPOINT
         } else {
@@ -51,7 +51,7 @@ impl Routes {
     }
 
     const fn is_in_feed(self, reader_is_shop: bool, belongs_to_shop: bool) -> bool {
-        !self.is_apart || reader_is_shop == belongs_to_shop
+        !self.is_shop_isolated || reader_is_shop == belongs_to_shop
     }
 }
 
@@ -171,7 +171,7 @@ impl Tracker {
 
 impl State {
     /// Adds the events that apps must receive because of a committed transaction.
-    pub(super) fn expect_app_events(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
+    pub(super) fn expect_app_events(&mut self, who: Invocation, now: i64, changes: &[EventRow], store: &Store) {
         let state_changes = self.check_id_states(changes, store);
         let tracker = &mut self.events;
         if tracker.routes.is_none() {
@@ -194,7 +194,7 @@ impl State {
     }
 
     /// Records which app a new mail belongs to. A copy belongs to the app of its original.
-    fn record_app_mail(&mut self, who: Who, row_id: &str) {
+    fn record_app_mail(&mut self, who: Invocation, row_id: &str) {
         let row = self.rows.get(row_id);
         let original_id = row.and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref()));
         let belongs_to_shop = match original_id.and_then(|id| self.events.mails.get(id)) {
@@ -212,9 +212,12 @@ impl State {
         // the empty string, `> ?1` means "is not empty".
         const ORPHANED_DETAILS: &str = "SELECT count(*) FROM receipts WHERE details > ?1
           AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
-        self.report.checked(I8);
+        self.report.checked(NoPersonalDataLeak);
         if store.one_number(ORPHANED_DETAILS, "") > 0 {
-            self.add_violation(I8, "an event's details are left, and its letter is gone".to_owned());
+            self.add_violation(
+                NoPersonalDataLeak,
+                "an event's details are left, and its letter is gone".to_owned(),
+            );
         }
     }
 
@@ -229,14 +232,17 @@ impl State {
             recipients.any(|recipient| recipient.address.eq_ignore_ascii_case(address))
         };
         if !to.as_array().is_some_and(|to| to.iter().all(is_recipient)) {
-            self.add_violation(E2, format!("{id} names somebody to whom {mail} did not go"));
+            self.add_violation(
+                EventsAuthentic,
+                format!("{id} names somebody to whom {mail} did not go"),
+            );
         }
     }
 
     /// Matches an event from the webhook or the feed with an expected one. Returns its key, or `None` if nothing
     /// matches.
     fn match_app_event(&mut self, event: &Json, now: i64) -> Option<Key> {
-        self.report.checked(E2);
+        self.report.checked(EventsAuthentic);
         let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
         let id = text(&event["id"]);
         let mail = text(&event["data"]["email_id"]);
@@ -255,7 +261,7 @@ impl State {
         };
         if let Some(key) = tracker.key_by_event_id.get(&id).cloned() {
             if !is_match(&key, &tracker.expected[&key]) {
-                self.add_violation(E2, format!("{id} is the id of two events"));
+                self.add_violation(EventsAuthentic, format!("{id} is the id of two events"));
             }
             return Some(key);
         }
@@ -265,7 +271,7 @@ impl State {
             .filter(|(_, expected)| expected.ids.len() < expected.records.len());
         let Some((key, expected)) = without_id.find(|(key, expected)| is_match(key, expected)) else {
             self.add_violation(
-                E2,
+                EventsAuthentic,
                 format!("{id} says {kind} of {mail}, which did not happen or has another id"),
             );
             return None;
@@ -282,7 +288,7 @@ impl Oracle {
     }
 
     /// Records that this invocation serves the shop, so that its new mails belong to the shop.
-    pub fn record_shop_invocation(&self, who: Who) {
+    pub fn record_shop_invocation(&self, who: Invocation) {
         self.inner.borrow_mut().events.shop_invocations.insert(who.invocation);
     }
 
@@ -296,13 +302,16 @@ impl Oracle {
             "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
           + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";
         let state = &mut *self.inner.borrow_mut();
-        state.report.checked(E5);
+        state.report.checked(NoUnusedEventRows);
         for (since, rows) in [
             (state.events.webhook_since, DELIVERIES),
             (state.events.feed_since, FEED_ROWS),
         ] {
             if since.is_none() && store.one_number(rows, "") > 0 {
-                state.add_violation(E5, "there are rows for an app that does not listen".to_owned());
+                state.add_violation(
+                    NoUnusedEventRows,
+                    "there are rows for an app that does not listen".to_owned(),
+                );
             }
         }
     }

@@ -1,9 +1,9 @@
 //! The part of the simulation's oracle (its checker of invariants) that compares the webhook's posts to apps with the
 //! events that the parent module expects.
 //!
-//! - E1: Each event reaches its endpoint, or is retried for a day and can then be sent again.
-//! - E2: An event goes to no other app.
-//! - E4: Without faults, an event is posted promptly, and retried only after its backoff.
+//! - Each event reaches its endpoint, or is retried for a day and can then be sent again.
+//! - An event goes to no other app.
+//! - Without faults, an event is posted promptly, and retried only after its backoff.
 //!
 //! Events are grouped by `Key`: mail, type and time. A `Record` notes when the database stored one event. A key usually
 //! has one record, but a provider may report the same bounce under two ids. The app must then get two events, each with
@@ -12,8 +12,8 @@
 use serde_json::Value as Json;
 
 use super::{DAY_MS, KEPT_MS, Key, Posts, Record, SOON_MS, Tracker};
+use crate::invariant::Invariant::{EventsAuthentic, EventsPostedInTime, EventsReachApp};
 use crate::oracle::{Oracle, State};
-use crate::report::Invariant::{E1, E2, E4};
 
 /// How long the simulation waits for an event: a day of retries, plus time for the last ones.
 const AWAITED_MS: i64 = DAY_MS + 4 * 3_600_000;
@@ -91,7 +91,7 @@ impl Oracle {
             state.check_post_timing(id, &key, now);
         }
         if state.events.endpoint_for(&state.events.expected[&key]) != Some(endpoint) {
-            state.add_violation(E2, format!("{id} goes to another app's endpoint"));
+            state.add_violation(EventsAuthentic, format!("{id} goes to another app's endpoint"));
         }
         state.events.record_post(id, now)
     }
@@ -103,7 +103,7 @@ impl Oracle {
             return;
         };
         if posts.has_arrived {
-            state.report.event("app: an event arrived twice");
+            state.report.count_situation("app: an event arrived twice");
         }
         posts.has_arrived = true;
     }
@@ -134,14 +134,15 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         let mut lost = Vec::new();
         for due in state.events.due_events(until, state.settings.skew_ms) {
-            state.report.checked(E1);
+            state.report.checked(EventsReachApp);
             let is_done = |posts: &Posts| posts.has_arrived || posts.last_at >= due.first_committed_at + DAY_MS;
             if !due.all_posted(is_done) {
                 let Key { mail, kind, .. } = due.key;
                 lost.push(format!("{kind} of {mail} never arrived, and was not tried for a day"));
             }
         }
-        lost.into_iter().for_each(|what| state.add_violation(E1, what));
+        lost.into_iter()
+            .for_each(|what| state.add_violation(EventsReachApp, what));
     }
 
     /// Returns the id of an event that has been refused for more than a day and is still stored.
@@ -158,7 +159,10 @@ impl Oracle {
     pub fn check_resent_event_arrived(&self, id: &str) {
         let mut state = self.inner.borrow_mut();
         if !state.events.posts[id].has_arrived {
-            state.add_violation(E1, format!("an operator sent {id} again, and it did not arrive"));
+            state.add_violation(
+                EventsReachApp,
+                format!("an operator sent {id} again, and it did not arrive"),
+            );
         }
     }
 }
@@ -169,7 +173,7 @@ impl State {
         let records = &self.events.expected[key].records;
         let Some(earlier) = self.events.posts.get(id) else {
             let is_soon = records.iter().any(|record| now - record.committed_at <= SOON_MS);
-            return self.report.event(if is_soon {
+            return self.report.count_situation(if is_soon {
                 "app: posted within 2 s of its record"
             } else {
                 "app: posted later"
@@ -179,7 +183,7 @@ impl State {
         let may_be_manual_retry = now - records[0].committed_at >= DAY_MS;
         if earlier.has_arrived || (is_early && !may_be_manual_retry) {
             self.add_violation(
-                E4,
+                EventsPostedInTime,
                 format!("{id} is posted again without need, or before its wait is over"),
             );
         }

@@ -1,5 +1,5 @@
-//! A `Lane` executes simulated runs one after another on one thread, and reuses one in-memory database for them. It
-//! catches a panic in a run and reports it like a violated invariant, so that later runs continue.
+//! A `RunExecutor` executes simulated runs one after another on one thread, and reuses one in-memory database for them.
+//! It catches a panic in a run and reports it like a violated invariant, so that later runs continue.
 
 use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -7,35 +7,36 @@ use std::rc::Rc;
 use std::sync::Once;
 
 use super::choices::{Choices, Tapes};
+use super::invariant::Invariant;
 use super::planted::Planted;
-use super::report::{Invariant, Report};
+use super::report::Report;
 use super::run;
 use super::store::Store;
 use super::trace::Trace;
 
 /// The way in which a run failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
-    /// An invariant was violated. `report.rs` lists them.
-    Promise(Invariant),
+pub enum FailureKind {
+    /// An invariant was violated. `invariant.rs` lists them.
+    Violation(Invariant),
     /// The code panicked, which no injected fault may cause.
     Panic,
 }
 
-impl Kind {
+impl FailureKind {
     /// `I3` or `panic`.
     pub fn name(self) -> String {
         match self {
-            Self::Promise(invariant) => format!("{invariant:?}"),
+            Self::Violation(invariant) => format!("{invariant:?}"),
             Self::Panic => "panic".to_owned(),
         }
     }
 
     /// The inverse of `name`.
     pub fn named(name: &str) -> Option<Self> {
-        super::report::INVARIANTS
+        super::invariant::INVARIANTS
             .into_iter()
-            .map(Self::Promise)
+            .map(Self::Violation)
             .chain([Self::Panic])
             .find(|kind| kind.name() == name)
     }
@@ -43,7 +44,7 @@ impl Kind {
     /// The violated invariant in words.
     pub const fn promise(self) -> &'static str {
         match self {
-            Self::Promise(invariant) => invariant.promise(),
+            Self::Violation(invariant) => invariant.promise(),
             Self::Panic => "the program never panics",
         }
     }
@@ -51,8 +52,8 @@ impl Kind {
 
 /// One violation or panic in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
-    pub kind: Kind,
+pub struct Failure {
+    pub kind: FailureKind,
     pub what: String,
     /// The length of the trace when the failure was detected.
     pub line: usize,
@@ -61,7 +62,7 @@ pub struct Broken {
 /// The result of a run, whether it finished or panicked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ran {
-    pub broken: Vec<Broken>,
+    pub broken: Vec<Failure>,
     pub report: Report,
     pub trace: Vec<String>,
     /// The number of trace lines, which are counted even if `trace` is not kept.
@@ -72,7 +73,7 @@ pub struct Ran {
 
 impl Ran {
     /// The first failure of this kind.
-    pub fn first_failure(&self, kind: Kind) -> Option<&Broken> {
+    pub fn first_failure(&self, kind: FailureKind) -> Option<&Failure> {
         self.broken.iter().find(|broken| broken.kind == kind)
     }
 }
@@ -105,14 +106,14 @@ pub enum TraceText {
 }
 
 /// One thread's executor of runs.
-pub struct Lane {
+pub struct RunExecutor {
     store: Option<Rc<Store>>,
-    /// The bug that is inserted on purpose to test the simulation, or `NOTHING`.
+    /// The bug that is inserted on purpose to test the simulation, or `NO_BUG`.
     planted: &'static Planted,
     protocol: bool,
 }
 
-impl Lane {
+impl RunExecutor {
     pub fn new(planted: &'static Planted) -> Self {
         install_panic_hook();
         Self {
@@ -149,9 +150,9 @@ impl Lane {
         self.store = Some(store);
         match outcome {
             Ok(outcome) => {
-                let broken = outcome.violations.into_iter().map(|violation| Broken {
+                let broken = outcome.violations.into_iter().map(|violation| Failure {
                     line: trace.broken_at(violation.invariant).unwrap_or(outcome.lines),
-                    kind: Kind::Promise(violation.invariant),
+                    kind: FailureKind::Violation(violation.invariant),
                     what: violation.what,
                 });
                 Ran {
@@ -164,10 +165,10 @@ impl Lane {
             }
             Err(_) => {
                 let what = PANIC_MESSAGE.take();
-                trace.append_line(&format!("BROKEN {}: {what}", Kind::Panic.name()));
+                trace.append_line(&format!("BROKEN {}: {what}", FailureKind::Panic.name()));
                 Ran {
-                    broken: vec![Broken {
-                        kind: Kind::Panic,
+                    broken: vec![Failure {
+                        kind: FailureKind::Panic,
                         what,
                         line: trace.count(),
                     }],

@@ -73,17 +73,17 @@ pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
     ALL.iter()
         .filter(|change| Status::of(to) == Some(change.to) && source_states(change).any(|source| source == from))
         .any(|change| match change.causes {
-            Causes::Of(listed) => contains(listed, cause),
-            Causes::Attempt(listed) | Causes::Unreadable(listed) | Causes::Code(listed) => {
+            Causes::Only(listed) => contains(listed, cause),
+            Causes::OrProviderError(listed) | Causes::OrReadError(listed) | Causes::OrAnyCode(listed) => {
                 contains(listed, cause) || is_error_code(cause)
             }
         })
 }
 
-/// Whether a cause counts as an error code, which is assumed of every cause that no `Causes::Of` entry lists.
+/// Whether a cause counts as an error code, which is assumed of every cause that no `Causes::Only` entry lists.
 fn is_error_code(cause: &str) -> bool {
     !ALL.iter()
-        .any(|change| matches!(change.causes, Causes::Of(listed) if contains(listed, cause)))
+        .any(|change| matches!(change.causes, Causes::Only(listed) if contains(listed, cause)))
 }
 
 fn contains(causes: &[Cause], cause: &str) -> bool {

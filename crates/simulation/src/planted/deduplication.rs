@@ -6,15 +6,12 @@
 //! - An app may give a mail a send id. While it waits, requests with that send id get this mail and create none.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
-//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
-//!
-//! - I2: One business event causes at most one mail.
-//! - I5: A revision reuses the secret link that the same recipient may already have, and nobody else's.
+//! the Worker's SQL. `breaks` is the invariant that the bug must violate.
 
 use serde_json::json;
 
 use super::{BASE, Planted};
-use crate::report::Invariant;
+use crate::invariant::Invariant;
 use crate::store::Rewrite;
 
 pub const ALL: [&Planted; 5] = [
@@ -28,7 +25,7 @@ pub const ALL: [&Planted; 5] = [
 /// The replay's name (`batch`) becomes part of the key that identifies a mail, so every replayed request looks new.
 static REPLAY_NAME_IN_KEY: Planted = Planted {
     name: "the replay's name enters the key",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     replayed: |batch, intent| {
         // A request has either one `idempotencyKey`, or an object of key fields.
         let value = match intent.get("idempotencyKey") {
@@ -54,7 +51,7 @@ const PREFER_MAIL_WITH_SEND_ID: Rewrite = (
 /// A repeated request gets the id of a waiting mail with the same send id, although it already has its own mail.
 static SEND_ID_OUTRANKS_KEY: Planted = Planted {
     name: "a send's name outranks the key",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     sql: &[PREFER_MAIL_WITH_SEND_ID],
     ..BASE
 };
@@ -62,7 +59,7 @@ static SEND_ID_OUTRANKS_KEY: Planted = Planted {
 /// A later revision carries the link from its own request, instead of the one already sent.
 static REVISION_GETS_NEW_LINK: Planted = Planted {
     name: "a resend mints a new link",
-    breaks: Invariant::I5,
+    breaks: Invariant::SameBytesOnRetry,
     sql: &[("inherited.secret IS NOT NULL AND letters.body", "0 AND letters.body")],
     ..BASE
 };
@@ -70,7 +67,7 @@ static REVISION_GETS_NEW_LINK: Planted = Planted {
 /// A later revision carries the first mail's link, even if that mail went to somebody else.
 static LINK_LEAKED: Planted = Planted {
     name: "a link reaches another recipient",
-    breaks: Invariant::I5,
+    breaks: Invariant::SameBytesOnRetry,
     sql: &[("o.recipient_hash = j.value ->> 'recipient_hash'", "true")],
     ..BASE
 };
@@ -79,7 +76,7 @@ static LINK_LEAKED: Planted = Planted {
 /// `idempotency_key`, which is meant for the provider, because that column is unique and would reject the row.
 static BACKFILL_OVER_KNOWN: Planted = Planted {
     name: "a backfill over a known row",
-    breaks: Invariant::I2,
+    breaks: Invariant::OneMailPerFact,
     sql: &[
         (
             "WHERE NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k",

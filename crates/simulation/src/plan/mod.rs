@@ -1,25 +1,25 @@
-//! `Setting` is the plan of one simulated run, drawn from its seed: the Worker's versions and instances, the enabled
+//! `RunPlan` is the plan of one simulated run, drawn from its seed: the Worker's versions and instances, the enabled
 //! faults, and the *facts*, the business events for which apps request one mail each.
 
 mod facts;
 mod versions;
 
 use facts::fact;
-pub use facts::{Fact, crowd, hash_of};
+pub use facts::{Fact, hash_of, held_backlog};
 use sealpost::config::Config;
 pub use sealpost_testkit::START_MS;
-pub use versions::{ConfigKey, Profile, Program, SMTP_URL};
-use versions::{PROFILES, SECOND_PROGRAMS};
+pub use versions::{ConfigKey, Profile, SMTP_URL, WorkerVersion};
+use versions::{PROFILES, SECOND_VERSIONS};
 
 use super::bystander::Bystander;
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
+use super::deduplication::DeduplicationOptions;
 use super::deploys::Deploys;
 use super::fallback::Fallback;
-use super::faults::Mix;
-use super::full_messages::Whole;
-use super::ledger::Ledger;
-use super::limits::Stage;
-use super::rate_limited::Buckets;
+use super::faults::EnabledFaults;
+use super::full_messages::FullMessages;
+use super::limits::DeployedLimits;
+use super::rate_limited::RateLimitPreset;
 use super::times::Start;
 use super::urgent::Urgency;
 
@@ -27,7 +27,7 @@ use super::urgent::Urgency;
 pub const MARKER: &str = "zq7pd";
 /// A family (mail type) that is on hold: its mails wait until the last version is deployed.
 pub const HELD_FAMILY: &str = "demo_request_team";
-/// A family that is in shadow mode in `Program::Changed`, and live in the other versions.
+/// A family that is in shadow mode in `WorkerVersion::Changed`, and live in the other versions.
 pub const SWITCHED_FAMILY: &str = "report";
 /// A family that is always in shadow mode: its mails are recorded but not sent.
 pub const SHADOW_FAMILY: &str = "demo_request_visitor";
@@ -42,25 +42,25 @@ pub const PLAIN_FAMILY: &str = "report_test";
 const DRAW_SCALE: u32 = 655;
 
 /// The size of a backlog of held mails: more than the cron job reads in one page.
-const CROWD: u32 = 120;
+const HELD_BACKLOG_SIZE: u32 = 120;
 
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
 /// The plan of one run.
 #[derive(Clone, Debug)]
-pub struct Setting {
+pub struct RunPlan {
     /// When the run begins.
     pub start_ms: i64,
     /// The provider and timing settings that all versions share.
     pub profile: Profile,
     pub facts: Vec<Fact>,
     /// The Worker versions that run during the fault phase.
-    pub programs: Vec<Program>,
+    pub versions: Vec<WorkerVersion>,
     pub instances: usize,
     /// Each instance's clock offset, in ms.
     pub skews: Vec<i64>,
-    pub mix: Mix,
+    pub faults: EnabledFaults,
     /// The queue's retry limit for one message.
     pub max_retries: u32,
     /// How long faults last, in ms.
@@ -71,17 +71,17 @@ pub struct Setting {
     pub suppressions: u32,
     pub pauses: u32,
     /// The number of extra mails of a family on hold, which must not delay other mails. Usually 0.
-    pub crowd: u32,
+    pub held_backlog_size: u32,
     /// Whether the old versions keep running for a while after the faults stop, before the last version is deployed.
-    pub quiet_before_the_last: bool,
+    pub delays_last_deployment: bool,
     pub poison: Option<Poison>,
     /// App-chosen ids, replays, backfills and revisions.
-    pub ledger: Ledger,
+    pub deduplication: DeduplicationOptions,
     /// Rate limits on top of the profile's.
-    pub rate_limit: Buckets,
+    pub rate_limit: RateLimitPreset,
     /// Options for full-featured messages: the store for attachments, the Resend-compatible API and
     /// `ALLOWED_RECIPIENTS`.
-    pub whole: Whole,
+    pub full_messages: FullMessages,
     /// Urgent families, and those that share calls.
     pub urgency: Urgency,
     /// Deployments that change the Worker's settings during the run, and the requests that are repeated across them.
@@ -89,7 +89,7 @@ pub struct Setting {
     /// The versions that have a fallback, and the outages of single providers.
     pub fallback: Fallback,
     /// Successive values of `max_per_recipient` and `per_day`. Empty in most runs.
-    pub stages: Vec<Stage>,
+    pub successive_limits: Vec<DeployedLimits>,
     /// Set in the runs of `bystander/`, which check that problematic mail does not delay legitimate mail.
     pub bystander: Option<Bystander>,
 }
@@ -104,91 +104,95 @@ pub struct Poison {
     pub by_call: bool,
 }
 
-impl Setting {
+impl RunPlan {
     /// Draws a plan. Each `chance` is out of 1,000.
     pub fn draw(choices: &Choices) -> Self {
-        let subject = Subject::Setting;
+        let stream = RandomStream::RunPlan;
         let profile = draw_profile(choices);
-        let count = 1 + choices.below(subject, 5);
+        let count = 1 + choices.below(stream, 5);
         let start = Start::draw(choices);
         let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
         facts.extend(start.facts(choices));
-        let instances = 1 + choices.below(subject, 3) as usize;
-        let mut programs = vec![Program::First];
-        if choices.chance(subject, 400) {
-            programs.push(choices.one(subject, &SECOND_PROGRAMS));
+        let instances = 1 + choices.below(stream, 3) as usize;
+        let mut versions = vec![WorkerVersion::First];
+        if choices.chance(stream, 400) {
+            versions.push(choices.one(stream, &SECOND_VERSIONS));
         }
-        let skewed = choices.chance(subject, 400);
+        let skewed = choices.chance(stream, 400);
         let skews = (0..instances)
             .map(|_| {
                 if skewed {
-                    i64::from(choices.below(subject, 2_000)) - 1_000
+                    i64::from(choices.below(stream, 2_000)) - 1_000
                 } else {
                     0
                 }
             })
             .collect();
-        let crowd = if choices.chance(subject, 10) { CROWD } else { 0 };
-        let ledger = Ledger::draw(choices);
-        ledger.add_revisions(&mut facts, start.at);
-        ledger.assign_shared_ids(&mut facts);
-        let poison = choices.chance(subject, 60).then(|| Poison {
+        let held_backlog_size = if choices.chance(stream, 10) {
+            HELD_BACKLOG_SIZE
+        } else {
+            0
+        };
+        let deduplication = DeduplicationOptions::draw(choices);
+        deduplication.add_revisions(&mut facts, start.at);
+        deduplication.assign_shared_ids(&mut facts);
+        let poison = choices.chance(stream, 60).then(|| Poison {
             to: facts[0].to.clone(),
-            by_call: choices.chance(subject, 500),
+            by_call: choices.chance(stream, 500),
         });
         Self {
             start_ms: start.at,
             poison,
-            ledger,
-            crowd,
-            quiet_before_the_last: choices.chance(subject, 150) || crowd > 0,
+            deduplication,
+            held_backlog_size,
+            delays_last_deployment: choices.chance(stream, 150) || held_backlog_size > 0,
             profile,
             facts,
-            programs,
+            versions,
             instances,
             skews,
-            mix: Mix::draw(choices),
-            max_retries: choices.one(subject, &[100, 3, 1]),
-            fault_phase_ms: choices.one(subject, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
-            after_retention: choices.chance(subject, 250),
-            suppressions: if choices.chance(subject, 300) {
-                1 + choices.below(subject, 2)
+            faults: EnabledFaults::draw(choices),
+            max_retries: choices.one(stream, &[100, 3, 1]),
+            fault_phase_ms: choices.one(stream, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
+            after_retention: choices.chance(stream, 250),
+            suppressions: if choices.chance(stream, 300) {
+                1 + choices.below(stream, 2)
             } else {
                 0
             },
-            pauses: if choices.chance(subject, 200) { 1 } else { 0 },
-            rate_limit: Buckets::default(),
-            whole: Whole::default(),
+            pauses: if choices.chance(stream, 200) { 1 } else { 0 },
+            rate_limit: RateLimitPreset::default(),
+            full_messages: FullMessages::default(),
             urgency: Urgency::default(),
             deploys: Deploys::default(),
-            stages: Vec::new(),
+            successive_limits: Vec::new(),
             bystander: None,
             fallback: Fallback::draw(choices, profile),
         }
         .perhaps_campaign(choices)
         .perhaps_rate_limited(choices)
-        .perhaps_whole(choices)
+        .perhaps_full_messages(choices)
         .perhaps_urgent(choices)
     }
 
     /// Whether the run tests `max_per_recipient`, `per_day` and `pause_on_bounces`.
     pub fn has_sending_limits(&self) -> bool {
-        !self.stages.is_empty()
+        !self.successive_limits.is_empty()
     }
 
     /// Whether a rate limit for each domain or family may delay mails beyond a scenario's deadlines.
     pub fn has_slow_rate_limit(&self) -> bool {
-        [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&self.rate_limit)
+        [RateLimitPreset::Domain, RateLimitPreset::Family, RateLimitPreset::Each].contains(&self.rate_limit)
     }
 
     /// The configuration of one Worker version in this run.
-    pub fn version(&self, program: Program) -> &'static Config {
+    pub fn config(&self, version: WorkerVersion) -> &'static Config {
         let key = ConfigKey {
             profile: self.profile,
             rate_limit: self.rate_limit,
             urgency: self.urgency,
-            program,
-            has_fallback: self.fallback.is_set_in(program),
+            version,
+            has_fallback: self.fallback.is_set_in(version),
             routes: self.fallback.routes,
         };
         key.config()
@@ -197,8 +201,8 @@ impl Setting {
 
 /// Draws SES for one run in 20, SMTP for three, and otherwise one of `PROFILES`.
 fn draw_profile(choices: &Choices) -> Profile {
-    let otherwise = choices.one(Subject::Setting, &PROFILES);
-    let twentieth = choices.below(Subject::Routes, 20 * DRAW_SCALE) / DRAW_SCALE;
+    let otherwise = choices.one(RandomStream::RunPlan, &PROFILES);
+    let twentieth = choices.below(RandomStream::Routes, 20 * DRAW_SCALE) / DRAW_SCALE;
     match twentieth {
         0..16 => otherwise,
         16 => Profile::Ses,

@@ -10,7 +10,7 @@ use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
 use super::{BATCH_FAMILY, HELD_FAMILY, MARKER, MINUTE, PLAIN_FAMILY, SHADOW_FAMILY};
-use crate::choices::{Choices, Subject};
+use crate::choices::{Choices, RandomStream};
 use crate::oracle::{ExpectedMail, Recipient};
 use crate::store::SOON_GONE;
 use crate::times::{self, Times};
@@ -27,7 +27,7 @@ pub struct Fact {
     pub family: &'static str,
     pub intent: Json,
     /// A conflicting intent: the same key with different data.
-    pub other: Json,
+    pub conflicting_intent: Json,
     /// The times at which the mail may be sent.
     pub times: Times,
     /// When the send window closes or quiet hours begin. Callers often submit just before, to provoke races.
@@ -81,9 +81,9 @@ impl Fact {
 
 /// Draws a fact with a random family and send window, for a run that begins at `start`.
 pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
-    let subject = Subject::Setting;
+    let stream = RandomStream::RunPlan;
     let family = choices.one(
-        subject,
+        stream,
         &[
             "notice",
             "notice",
@@ -96,16 +96,16 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
         ],
     );
     // Three facts in eight have an earliest send time, a latest one, or both.
-    let (not_before, not_after) = match choices.below(subject, 8) {
+    let (not_before, not_after) = match choices.below(stream, 8) {
         5 => (Some(start + 3 * MINUTE), None),
         6 => (
             None,
-            Some(start + choices.one(subject, &[5 * MINUTE, 90 * MINUTE, 30_000, MINUTE, 2 * MINUTE])),
+            Some(start + choices.one(stream, &[5 * MINUTE, 90 * MINUTE, 30_000, MINUTE, 2 * MINUTE])),
         ),
         7 => (Some(start + 2 * MINUTE), Some(start + 20 * MINUTE)),
         _ => (None, None),
     };
-    let complete = choices.below(subject, 10) < 9;
+    let complete = choices.below(stream, 10) < 9;
     build(number, family, not_before, not_after, complete)
 }
 
@@ -169,14 +169,14 @@ fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: 
         intent["notAfter"] = json!(Millis::new(at).to_string());
     }
     let (night_from, night_until) = times::NIGHT;
-    let mut other = intent.clone();
-    other["to"]["name"] = json!(format!("{MARKER} Bob"));
+    let mut conflicting_intent = intent.clone();
+    conflicting_intent["to"]["name"] = json!(format!("{MARKER} Bob"));
     Fact {
         name,
         to,
         family,
         intent,
-        other,
+        conflicting_intent,
         times: Times {
             opens: not_before,
             closes: not_after,
@@ -187,7 +187,7 @@ fn build(number: u32, family: &'static str, not_before: Option<i64>, not_after: 
 }
 
 /// Builds a backlog of facts whose family is on hold.
-pub fn crowd(count: u32) -> Vec<Fact> {
+pub fn held_backlog(count: u32) -> Vec<Fact> {
     (0..count)
         .map(|number| {
             let name = format!("crowd {number}");
@@ -195,7 +195,7 @@ pub fn crowd(count: u32) -> Vec<Fact> {
             let intent = json!({ "family": HELD_FAMILY, "to": to, "key": { "submissionId": name },
                 "data": { "company": "Example", "name": "Eve", "email": "eve@example.org", "submittedAt": "today" } });
             Fact {
-                other: intent.clone(),
+                conflicting_intent: intent.clone(),
                 name,
                 to,
                 family: HELD_FAMILY,

@@ -17,10 +17,10 @@ use sealpost::pipeline::replay::replay;
 use sealpost::pipeline::replay::{Outcome, Responded};
 use serde_json::{Value as Json, json};
 
-use super::choices::{Choices, Subject};
+use super::choices::{Choices, RandomStream};
 use super::oracle::Role;
+use super::plan::{Fact, MARKER};
 use super::ports::Worker;
-use super::setting::{Fact, MARKER};
 use super::sim::Sim;
 use super::times::Times;
 
@@ -33,7 +33,7 @@ pub const LINK: &str = "https://example.org/cancel?t=";
 
 /// How much one run uses each of the four features.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Ledger {
+pub struct DeduplicationOptions {
     /// The number of distinct `id`s that the intents share; 0 for no `id`.
     shared_ids: u32,
     /// How many requests in 1,000 are sent as a replay.
@@ -53,14 +53,14 @@ pub struct Replayed {
     pub changed: bool,
 }
 
-impl Ledger {
+impl DeduplicationOptions {
     pub fn draw(choices: &Choices) -> Self {
-        let subject = Subject::Ledger;
+        let stream = RandomStream::Deduplication;
         Self {
-            shared_ids: choices.one(subject, &[0, 0, 0, 1, 2]),
-            replay_permille: choices.one(subject, &[0, 300, 900]),
-            backfills: choices.one(subject, &[0, 0, 1, 2]),
-            revisions: choices.one(subject, &[0, 0, 2, 3]),
+            shared_ids: choices.one(stream, &[0, 0, 0, 1, 2]),
+            replay_permille: choices.one(stream, &[0, 300, 900]),
+            backfills: choices.one(stream, &[0, 0, 1, 2]),
+            revisions: choices.one(stream, &[0, 0, 2, 3]),
         }
     }
 
@@ -76,7 +76,7 @@ impl Ledger {
         }
         for (number, fact) in facts.iter_mut().enumerate() {
             let name = format!("send {}", number % self.shared_ids as usize);
-            for intent in [&mut fact.intent, &mut fact.other] {
+            for intent in [&mut fact.intent, &mut fact.conflicting_intent] {
                 intent["id"] = json!(name);
             }
         }
@@ -102,14 +102,14 @@ fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
             "manageUrl": "https://example.org/manage" }
     });
     // The conflicting variant: the same key with different data.
-    let mut other = intent.clone();
-    other["data"]["plan"] = json!("Coffee");
+    let mut conflicting_intent = intent.clone();
+    conflicting_intent["data"]["plan"] = json!("Coffee");
     Fact {
         name,
         to,
         family: SECRET_FAMILY,
         intent,
-        other,
+        conflicting_intent,
         times: Times {
             opens: Some(start - DAY),
             closes: Some(start + DAY),
@@ -132,8 +132,8 @@ pub fn with_secret_link(intent: &Json, caller: u64) -> Json {
 
 /// Whether the next request comes as a replay.
 pub fn is_replayed(sim: &Sim) -> bool {
-    let permille = sim.setting.ledger.replay_permille;
-    permille > 0 && sim.choices.chance(Subject::Ledger, permille)
+    let permille = sim.plan.deduplication.replay_permille;
+    permille > 0 && sim.choices.chance(RandomStream::Deduplication, permille)
 }
 
 /// Submits the intents as a replay named `batch`. Returns their results in request order, and the mails to queue.
@@ -166,12 +166,12 @@ pub async fn submit_replay(
 
 /// Schedules the run's backfills.
 pub fn start(sim: &Rc<Sim>) {
-    let facts = u32::try_from(sim.setting.facts.len()).expect("few");
-    let spread = u32::try_from(sim.setting.fault_phase_ms.min(120_000)).expect("short");
-    for _ in 0..sim.setting.ledger.backfills {
-        let number = sim.choices.below(Subject::Ledger, facts);
-        let at = i64::from(sim.choices.below(Subject::Ledger, spread));
-        let (fact, world) = (sim.setting.facts[number as usize].clone(), Rc::clone(sim));
+    let facts = u32::try_from(sim.plan.facts.len()).expect("few");
+    let spread = u32::try_from(sim.plan.fault_phase_ms.min(120_000)).expect("short");
+    for _ in 0..sim.plan.deduplication.backfills {
+        let number = sim.choices.below(RandomStream::Deduplication, facts);
+        let at = i64::from(sim.choices.below(RandomStream::Deduplication, spread));
+        let (fact, world) = (sim.plan.facts[number as usize].clone(), Rc::clone(sim));
         sim.kernel.spawn(async move {
             world.kernel.sleep(at).await;
             backfill(&world, &fact).await;

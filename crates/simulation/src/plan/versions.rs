@@ -1,7 +1,7 @@
 //! The Worker configurations that a simulated run can deploy.
 //!
-//! A `Profile` gives the provider and timing for the whole run. A `Program` gives the differences between the versions
-//! that run side by side or one after another. All versions run the same code.
+//! A `Profile` gives the provider and timing for the whole run. A `WorkerVersion` gives the differences between the
+//! versions that run side by side or one after another. All versions run the same code.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -14,7 +14,7 @@ use sealpost_testkit::config_with;
 use super::{HELD_FAMILY, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::fallback::Routes;
 use crate::full_messages::REQUESTED_FAMILY;
-use crate::rate_limited::Buckets;
+use crate::rate_limited::RateLimitPreset;
 use crate::times;
 use crate::urgent::Urgency;
 
@@ -26,17 +26,17 @@ pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";
 pub enum Profile {
     /// Production settings, without a rate limit.
     #[default]
-    Usual,
+    Resend,
     /// Short leases, timeouts and waits, and few calls at a time.
     Short,
     /// A provider without idempotency keys.
-    WindowZero,
+    NoIdempotencyKeys,
     /// A provider rate limit, and a subrequest budget that fits Cloudflare's free plan.
     RateLimited,
     /// Idempotency keys last ten minutes, half of which is usable, so that they can expire during an outage.
     ShortWindow,
     /// Cloudflare Email Service: no idempotency keys, and events that carry only the provider's message id.
-    Binding,
+    Cloudflare,
     /// Amazon SES: no idempotency keys.
     Ses,
     /// An SMTP server: no idempotency keys.
@@ -47,18 +47,18 @@ pub enum Profile {
 
 /// The profiles for Resend and Cloudflare. SES and SMTP are drawn separately.
 pub const PROFILES: [Profile; 6] = [
-    Profile::Usual,
+    Profile::Resend,
     Profile::Short,
-    Profile::WindowZero,
+    Profile::NoIdempotencyKeys,
     Profile::RateLimited,
     Profile::ShortWindow,
-    Profile::Binding,
+    Profile::Cloudflare,
 ];
 
 impl Profile {
     const fn settings(self) -> &'static [(&'static str, &'static str)] {
         match self {
-            Self::Usual => &[("LEASE_MS", "300000")],
+            Self::Resend => &[("LEASE_MS", "300000")],
             Self::Short => &[
                 ("CALLS_AT_ONCE", "2"),
                 ("SUBREQUEST_BUDGET", "14"),
@@ -70,7 +70,7 @@ impl Profile {
                 ("ENQUEUED_PATIENCE_MS", "120000"),
                 ("LONE_DEATHS_MAX", "2"),
             ],
-            Self::WindowZero => &[
+            Self::NoIdempotencyKeys => &[
                 ("PROVIDER_WINDOW_MS", "0"),
                 ("CALLS_AT_ONCE", "2"),
                 ("SUBREQUEST_BUDGET", "20"),
@@ -84,16 +84,16 @@ impl Profile {
                 ("PROVIDER_WINDOW_MS", "600000"),
                 ("PROVIDER_WINDOW_MARGIN_MS", "300000"),
             ],
-            Self::Binding | Self::Ses | Self::Smtp | Self::SecondCopy => &[],
+            Self::Cloudflare | Self::Ses | Self::Smtp | Self::SecondCopy => &[],
         }
     }
 
     pub const fn provider(self) -> &'static str {
         match self {
-            Self::Binding => "cloudflare",
+            Self::Cloudflare => "cloudflare",
             Self::Ses => "ses",
             Self::Smtp | Self::SecondCopy => "smtp",
-            Self::Usual | Self::Short | Self::WindowZero | Self::RateLimited | Self::ShortWindow => "resend",
+            Self::Resend | Self::Short | Self::NoIdempotencyKeys | Self::RateLimited | Self::ShortWindow => "resend",
         }
     }
 }
@@ -114,7 +114,7 @@ fn credentials(provider: &str) -> &'static [(&'static str, &'static str)] {
 
 /// A version of the Worker within a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Program {
+pub enum WorkerVersion {
     /// The baseline version.
     #[default]
     First,
@@ -134,14 +134,14 @@ pub enum Program {
 }
 
 /// The versions that may run beside the first during the fault phase.
-pub const SECOND_PROGRAMS: [Program; 4] = [
-    Program::Changed,
-    Program::RolledBack,
-    Program::OtherAccount,
-    Program::OtherProvider,
+pub const SECOND_VERSIONS: [WorkerVersion; 4] = [
+    WorkerVersion::Changed,
+    WorkerVersion::RolledBack,
+    WorkerVersion::OtherAccount,
+    WorkerVersion::OtherProvider,
 ];
 
-impl Program {
+impl WorkerVersion {
     pub const fn name(self) -> &'static str {
         match self {
             Self::First => "first",
@@ -213,9 +213,9 @@ impl Program {
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ConfigKey {
     pub profile: Profile,
-    pub rate_limit: Buckets,
+    pub rate_limit: RateLimitPreset,
     pub urgency: Urgency,
-    pub program: Program,
+    pub version: WorkerVersion,
     /// Whether this version uses the fallback provider of `routes`.
     pub has_fallback: bool,
     pub routes: Routes,
@@ -236,7 +236,7 @@ impl ConfigKey {
 
     fn primary_and_fallback(self) -> (&'static str, &'static str) {
         let usual = self.profile.provider();
-        if self.program != Program::OtherProvider {
+        if self.version != WorkerVersion::OtherProvider {
             return (usual, self.routes.fallback_provider);
         }
         let replacement = if usual == "resend" { "cloudflare" } else { "resend" };
@@ -246,7 +246,7 @@ impl ConfigKey {
     fn settings(self) -> Vec<(&'static str, &'static str)> {
         let (primary, fallback) = self.primary_and_fallback();
         let mut settings = [
-            self.program.settings(),
+            self.version.settings(),
             &[("PROVIDER", primary)],
             credentials(primary),
             credentials(self.profile.provider()),
@@ -254,7 +254,7 @@ impl ConfigKey {
         .concat();
         settings.extend(self.has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
         // The last version needs the fallback's credentials too, for mails whose stored requests were prepared for it.
-        if self.has_fallback || matches!(self.program, Program::Last | Program::LastOtherAccount) {
+        if self.has_fallback || matches!(self.version, WorkerVersion::Last | WorkerVersion::LastOtherAccount) {
             settings.extend(credentials(self.routes.fallback_provider));
         }
         // The first value of a setting wins, so the rate limit overrides the profile.
@@ -264,7 +264,7 @@ impl ConfigKey {
     }
 
     fn policy(self) -> Policy {
-        let families = self.rate_limit.apply_to(self.program.families());
+        let families = self.rate_limit.apply_to(self.version.families());
         let mut families = self.urgency.apply_to(families);
         for FamilyVersion { family, .. } in &mut families {
             family.at_least_once = self.routes.at_least_once_families().contains(&family.name);
