@@ -10,7 +10,7 @@ use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
 use crate::mail::intent::ReplayMode;
 use crate::operate::handler::Failure;
-use crate::pipeline::replay::{Forecast, Item, Outcome, Responded, replay};
+use crate::pipeline::replay::{Forecast, Item, Outcome, ReplayResult, replay};
 use crate::ports::World;
 
 /// Runs the replay or its dry run for an authenticated app.
@@ -18,7 +18,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     request.require_json("Send the replay as application/json.")?;
     let (batch, mode, result) = replay(world, config, request.require_body(TOO_LARGE)?, request.uploads).await?;
     Ok(match result {
-        Responded::Forecast(forecast) => {
+        ReplayResult::Forecast(forecast) => {
             let body = ReplayForecast {
                 batch: &batch,
                 mode: mode.as_str(),
@@ -27,7 +27,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             };
             Response::json(200, ReplayResponse::Forecast(body))
         }
-        Responded::Done(done) => {
+        ReplayResult::Done(done) => {
             // In the mode `Backfill`, a replay only records mails that another system sent, so no work is pending.
             let status = match mode {
                 ReplayMode::Send => 202,

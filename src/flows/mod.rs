@@ -74,10 +74,7 @@ fn build_mail_results(
     config: &Config,
     now: Millis,
 ) -> Result<(Vec<FlowMail>, Vec<MailToPublish>), IntakeError> {
-    // `build_response` takes all intents, the distinct ones, and a mapping from the former to the latter. Here both
-    // lists are the same, so each intent maps to itself.
-    let first_of: Vec<usize> = (0..new.len()).collect();
-    let accepted = build_response(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let accepted = build_response(new, recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mails = new
         .iter()
         .zip(accepted.mails)

@@ -152,10 +152,10 @@ fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
     ShownFile {
         position: row.position,
         can_be_downloaded: row.bytes().is_some() && view.is_some_and(|view| !view.has_secrets()),
-        name: view.map(|view| view.hide(&row.name)).unwrap_or_default(),
+        name: view.map(|view| view.mask(&row.name)).unwrap_or_default(),
         content_type: view
             .filter(|view| !view.is_withheld())
-            .and_then(|view| Some(view.hide(row.content_type.as_ref()?))),
+            .and_then(|view| Some(view.mask(row.content_type.as_ref()?))),
         bytes: row.bytes(),
         inline: row.inline,
     }

@@ -181,8 +181,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     })?;
 
     // Get the copy's state and queue message in the same way as for an app's batch, here of one mail without repeats.
-    let copy_row = [copy_row];
-    let accepted = build_response(&copy_row, &copy_row, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let accepted = build_response(&[copy_row], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
     let is_stored = !world.is_dry_run();
     let response = NewCopy {

@@ -37,7 +37,7 @@ const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
 /// The number of mails in one batch call.
 const BATCH_MAILS: i64 = 100;
 /// Bucket times are in hundredths of a millisecond, so that one mail's share of a batch call is a whole number.
-const UNITS_PER_MS: i64 = BATCH_MAILS;
+const HUNDREDTHS_PER_MS: i64 = 100;
 
 /// The longest burst of batched mails, in ms. Longer bursts would delay urgent mails, and shorter ones would split the
 /// batches of a domain with a low rate limit.
@@ -64,31 +64,17 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let in_flight: i64 = page.in_flight.iter().map(|group| group.mails).sum();
     let capacity = ADMITTED_MAX.saturating_sub(in_flight).saturating_as::<usize>();
     let waits_for_capacity = scheduled.len() > capacity;
-    let reservations = scheduled
-        .into_iter()
-        .take(capacity.min(mails_max))
-        .map(|(wait_ms, mail)| {
-            let mut burst = burst_ms(timing).max(1);
-            if planner.is_batched(&mail.family, mail.goes_alone) {
-                burst = burst.min(BATCH_BURST_MS_MAX);
-            }
-            // The message arrives one second before the start of the burst that contains its slot.
-            let burst_start = now
-                .get()
-                .saturating_add(wait_ms)
-                .div_euclid(burst)
-                .saturating_mul(burst);
-            MailToPublish {
-                id: mail.id.clone(),
-                publish_count: mail.publish_count,
-                claim_count: mail.claim_count,
-                due_at: burst_start.saturating_sub(1_000).max(now.get()).max(mail.due_at),
-                admitted: true,
-                inline_send: InlineSend::None,
-            }
-        });
+    scheduled.truncate(capacity.min(mails_max));
+    let mails = Vec::from_iter(scheduled.into_iter().map(|(wait_ms, mail)| MailToPublish {
+        id: mail.id.clone(),
+        publish_count: mail.publish_count,
+        claim_count: mail.claim_count,
+        due_at: planner.arrival_time(mail, wait_ms, timing).max(mail.due_at),
+        admitted: true,
+        inline_send: InlineSend::None,
+    }));
     Admission {
-        mails: reservations.collect(),
+        mails,
         waits_for_capacity,
     }
 }
@@ -112,17 +98,9 @@ impl<'a> Planner<'a> {
         let mut routes = BTreeMap::new();
         let waiting_families = page.waiting.iter().map(|mail| &mail.family);
         for family in waiting_families.chain(page.in_flight.iter().map(|group| &group.family)) {
-            routes.entry(family.as_str()).or_insert_with(|| {
-                // Route a dummy mail. The high `claim_count` keeps it from being chosen as the one mail that tests a
-                // paused provider, since we need the route of all the others.
-                let mail = Mail {
-                    family: family.clone(),
-                    bulk: true,
-                    claim_count: u32::MAX,
-                    ..Mail::default()
-                };
-                route(&mail, &conditions, now).ok()
-            });
+            routes
+                .entry(family.as_str())
+                .or_insert_with(|| route_of_family(family, &conditions, now));
         }
         Self { config, now, routes }
     }
@@ -137,7 +115,21 @@ impl<'a> Planner<'a> {
             Vec::from_iter(costs.into_iter().map(|(name, time)| (buckets.named(name, 0), time)))
         }));
         let slots = buckets.start_times(&demands).into_iter();
-        slots.map(|slot| slot.div_euclid(UNITS_PER_MS)).zip(mails).collect()
+        slots
+            .map(|slot| slot.div_euclid(HUNDREDTHS_PER_MS))
+            .zip(mails)
+            .collect()
+    }
+
+    /// When the queue message should arrive (Unix ms): a second before the burst that contains the mail's slot.
+    fn arrival_time(&self, mail: &Waiting, ms_until_slot: i64, timing: &Timing) -> i64 {
+        let mut burst = burst_ms(timing).max(1);
+        if self.is_batched(&mail.family, mail.goes_alone) {
+            burst = burst.min(BATCH_BURST_MS_MAX);
+        }
+        let slot = self.now.get().saturating_add(ms_until_slot);
+        let burst_start = slot.div_euclid(burst).saturating_mul(burst);
+        burst_start.saturating_sub(1_000).max(self.now.get())
     }
 
     /// Returns the buckets as occupied by the mails in flight, or by consumers that have reserved even later slots.
@@ -152,7 +144,7 @@ impl<'a> Planner<'a> {
         for bucket in &page.busy_buckets {
             let reserved_ms = bucket.next_free_at.saturating_sub(self.now.get());
             let total = occupied_for.entry(bucket.name.clone()).or_default();
-            *total = reserved_ms.saturating_mul(UNITS_PER_MS).max(*total);
+            *total = reserved_ms.saturating_mul(HUNDREDTHS_PER_MS).max(*total);
         }
         let mut buckets = Buckets::default();
         for (name, time) in occupied_for {
@@ -165,14 +157,14 @@ impl<'a> Planner<'a> {
     fn costs(&self, family: &str, domain: Option<&str>, goes_alone: bool) -> Vec<(String, i64)> {
         let provider = self.provider(family);
         let timing = self.config.timing_of(provider);
-        let call_share = if self.is_batched(family, goes_alone) {
-            UNITS_PER_MS / BATCH_MAILS
+        let mails_per_call = if self.is_batched(family, goes_alone) {
+            BATCH_MAILS
         } else {
-            UNITS_PER_MS
+            1
         };
-        let provider_time = timing.call_interval_ms().saturating_mul(call_share);
-        let family_time = self.config.policy.interval_ms(family).saturating_mul(UNITS_PER_MS);
-        let domain_time = timing.domain_interval_ms().saturating_mul(UNITS_PER_MS);
+        let provider_time = timing.call_interval_ms().saturating_mul(HUNDREDTHS_PER_MS) / mails_per_call;
+        let family_time = self.config.policy.interval_ms(family).saturating_mul(HUNDREDTHS_PER_MS);
+        let domain_time = timing.domain_interval_ms().saturating_mul(HUNDREDTHS_PER_MS);
         let mut costs = vec![
             (provider.to_owned(), provider_time),
             (format!("family:{family}"), family_time),
@@ -198,6 +190,18 @@ impl<'a> Planner<'a> {
     fn provider(&self, family: &str) -> &'static str {
         self.route(family).unwrap_or(self.config.providers.of_family(family))
     }
+}
+
+/// The provider that a typical bulk mail of this family would use now.
+fn route_of_family(family: &str, conditions: &Conditions<'_>, now: Millis) -> Option<&'static str> {
+    let typical_mail = Mail {
+        family: family.to_owned(),
+        bulk: true,
+        // This keeps it from being chosen as the one mail that tests a paused provider.
+        claim_count: u32::MAX,
+        ..Mail::default()
+    };
+    route(&typical_mail, conditions, now).ok()
 }
 
 /// How many bulk mails the relay reads at a time: as many as the rate limit allows in two ticks, up to `mails_max`.

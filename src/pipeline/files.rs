@@ -19,7 +19,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
 use crate::ports::file_store::{FileStore, StoreError};
-use crate::ports::subrequests::{FILE_SWEEP, Subrequests};
+use crate::ports::subrequests::{FILE_SWEEP, REQUEST, Subrequests};
 use crate::ports::{Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
@@ -80,7 +80,7 @@ pub(crate) async fn delete_duplicates(world: &impl World, intents: &[NewIntent],
 
 /// Deletes the given objects unless a row still refers to them. Returns false on an error.
 pub(crate) async fn delete_unreferenced(world: &impl World, keys: &[String]) -> bool {
-    keys.is_empty() || delete_if_unreferenced(world, keys, None).await
+    keys.is_empty() || save_position_and_delete(world, keys, None).await
 }
 
 /// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
@@ -91,20 +91,23 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         return;
     }
     let prefix = format!("{}/", config.sender.environment);
-    // List from the start first. If everything fits on one page, the saved position need not be read.
-    let mut listed = store.list(&prefix, "", SWEEP_OBJECTS_MAX).await;
-    let has_several_pages = listed.as_ref().is_ok_and(|page| page.has_more);
-    if has_several_pages {
-        let after = sweep_position(world.database()).await.unwrap_or_default();
-        if !after.is_empty() {
-            listed = store.list(&prefix, &after, SWEEP_OBJECTS_MAX).await;
+    let list_after = async |position: &str| {
+        let listed = store.list(&prefix, position, SWEEP_OBJECTS_MAX).await;
+        listed.inspect_err(|_| log_failure(world, "list"))
+    };
+    let Ok(mut page) = list_after("").await else { return };
+    // If everything fits on the first page, no position is read or saved.
+    let tracks_position = page.has_more;
+    if tracks_position {
+        let position = sweep_position(world.database()).await.unwrap_or_default();
+        if !position.is_empty() {
+            match list_after(&position).await {
+                Ok(later_page) => page = later_page,
+                // Only reading the position is charged, since requests to the store do not count.
+                Err(_) => return subrequests.take(REQUEST),
+            }
         }
     }
-    let Ok(page) = listed else {
-        log_failure(world, "list");
-        // Charge one subrequest if the position was read from the database. Requests to the store are not charged.
-        return subrequests.take(usize::from(has_several_pages));
-    };
     let next_position = match page.objects.last() {
         Some(last) if page.has_more => last.key.clone(),
         // After the last page, the next sweep starts over.
@@ -116,14 +119,14 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         .into_iter()
         .filter(|object| object.written_at <= written_until);
     let keys: Vec<String> = old.map(|object| object.key).collect();
-    if !keys.is_empty() || has_several_pages {
+    if !keys.is_empty() || tracks_position {
         subrequests.take(FILE_SWEEP);
-        delete_if_unreferenced(world, &keys, has_several_pages.then_some(&next_position)).await;
+        save_position_and_delete(world, &keys, tracks_position.then_some(&next_position)).await;
     }
 }
 
 /// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
-async fn delete_if_unreferenced(world: &impl World, keys: &[String], sweep_after: Option<&str>) -> bool {
+async fn save_position_and_delete(world: &impl World, keys: &[String], sweep_after: Option<&str>) -> bool {
     match unreferenced(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,
         Err(error) => {

@@ -62,15 +62,17 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
 /// round trips.
 ///
 /// Mails with files in R2 are excluded, because the object cannot check that it has the same bucket as the Worker.
-pub(super) fn offer(world: &impl World, intents: &[NewIntent], config: &Config, now: Millis) {
-    if let (Some(object), [intent]) = (world.database_object(), intents) {
-        let inline_send = inline_send(intent, 1, config, now);
-        let is_small =
-            intent.content_bytes <= OFFERED_BYTES_MAX && intent.attachments.iter().all(|file| file.object.is_none());
-        // The comparison matches `IfSlotFree` and `Urgent`. A `publish_count` of 1 means that the mail is queued now,
-        // and not left to the scheduled job.
-        if inline_send >= InlineSend::IfSlotFree && intent.publish_count == 1 && is_small {
-            object.offer(&intent.id, inline_send == InlineSend::Urgent);
-        }
+pub(super) fn offer_to_durable_object(world: &impl World, intents: &[NewIntent], config: &Config, now: Millis) {
+    let (Some(durable_object), [intent]) = (world.database_object(), intents) else {
+        return;
+    };
+    let decision = inline_send(intent, 1, config, now);
+    let has_files_in_r2 = intent.attachments.iter().any(|file| file.object.is_some());
+    if matches!(decision, InlineSend::IfSlotFree | InlineSend::Urgent)
+        && intent.is_queued_by_request()
+        && intent.content_bytes <= OFFERED_BYTES_MAX
+        && !has_files_in_r2
+    {
+        durable_object.offer(&intent.id, decision == InlineSend::Urgent);
     }
 }

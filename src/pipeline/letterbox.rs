@@ -75,56 +75,30 @@ pub async fn adopt_letterbox_rows(
         return Ok(Adopted::default());
     }
     let now = world.now();
-    // Attachments stay in the database: a row has at most 4 MB, and an outage of the file store must not block later
-    // rows.
-    let families = Families::of(world, config).without_file_store();
-    let (mut intents, mut parsed_row_ids, mut refused) = (Vec::new(), Vec::new(), Vec::new());
-    // When the app wrote each row. A mail's default deadline counts from then.
-    let mut written_at = Vec::new();
-    for letterbox_row in &letterbox_rows {
-        match parse_row(letterbox_row, &families) {
-            Ok(intent) => {
-                intents.push(intent);
-                written_at.push(plausible_created_at(letterbox_row, now));
-                parsed_row_ids.push(letterbox_row.id.as_str());
-            }
-            Err(code) => refused.push(Refused {
-                letterbox_row: &letterbox_row.id,
-                code,
-            }),
-        }
-    }
-
-    let new = new_intents_without_store(world, config, &intents, &written_at, now);
-    // For each intent, why the current settings refuse it, if they do. A repeat of a recorded mail is not refused.
-    let refusals = refusals(world, &intents, &new).await?;
-    let (mut unique, mut valid_rows) = (Vec::new(), Vec::new());
-    for ((intent, letterbox_row), refusal) in new.into_iter().zip(parsed_row_ids).zip(refusals) {
-        if let Some(code) = refusal.map(first_code) {
-            refused.push(Refused { letterbox_row, code });
-        } else if let Some(position) = find_or_add(&mut unique, intent) {
-            valid_rows.push(ValidRow {
-                letterbox_row,
-                position,
-            });
-        }
-    }
-
-    let Some((recorded, adopted)) =
-        adopt(world.database(), &letterbox_rows, &unique, &valid_rows, &refused, now).await?
+    let CheckedRows {
+        distinct_intents,
+        valid,
+        refused,
+    } = check_rows(world, config, &letterbox_rows, now).await?;
+    let Some((recorded, adopted)) = adopt(
+        world.database(),
+        &letterbox_rows,
+        &distinct_intents,
+        &valid,
+        &refused,
+        now,
+    )
+    .await?
     else {
         // One of the rows has changed since it was read. The next adoption reads it again.
         return Ok(Adopted::default());
     };
-    // Reuse the API's response builder to get the mails to publish. The copies are already merged, so `unique` is both
-    // the full and the distinct list, and each intent is its own first occurrence.
-    let first_of: Vec<usize> = (0..unique.len()).collect();
-    let response = build_response(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let response = build_response(&distinct_intents, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let fields = [
-        ("letters", Field::count(valid_rows.len())),
+        ("letters", Field::count(valid.len())),
         ("refused", Field::count(refused.len())),
     ];
-    let valid_row_ids = valid_rows.iter().map(|row| row.letterbox_row);
+    let valid_row_ids = valid.iter().map(|row| row.letterbox_row);
     let closed = valid_row_ids
         .chain(refused.iter().map(|row| row.letterbox_row))
         .map(str::to_owned)
@@ -139,6 +113,61 @@ pub async fn adopt_letterbox_rows(
     })
 }
 
+/// The verdicts on a page of rows.
+#[derive(Default)]
+struct CheckedRows<'a> {
+    /// The mails to record. Rows that are exact copies share one.
+    distinct_intents: Vec<NewIntent>,
+    /// Each has its position in `distinct_intents`.
+    valid: Vec<ValidRow<'a>>,
+    refused: Vec<Refused<'a>>,
+}
+
+/// Parses the rows, and then checks them against the current settings, which never refuse a repeat of a recorded mail.
+async fn check_rows<'a>(
+    world: &impl World,
+    config: &Config,
+    rows: &'a [LetterboxRow],
+    now: Millis,
+) -> Result<CheckedRows<'a>, DatabaseError> {
+    // Attachments stay in the database: a row has at most 4 MB, and an outage of the file store must not block later
+    // rows.
+    let families = Families::of(world, config).without_file_store();
+    let mut checked = CheckedRows::default();
+    let (mut parsed_rows, mut intents) = (Vec::new(), Vec::new());
+    for row in rows {
+        match parse_row(row, &families) {
+            Ok(intent) => {
+                parsed_rows.push(row);
+                intents.push(intent);
+            }
+            Err(code) => checked.refused.push(Refused {
+                letterbox_row: &row.id,
+                code,
+            }),
+        }
+    }
+
+    // A mail's default deadline counts from when the app wrote its row.
+    let written_at = Vec::from_iter(parsed_rows.iter().map(|row| plausible_created_at(row, now)));
+    let new_intents = new_intents_without_store(world, config, &intents, &written_at, now);
+    let refusals = refusals(world, &intents, &new_intents).await?;
+    for ((row, intent), refusal) in parsed_rows.into_iter().zip(new_intents).zip(refusals) {
+        if let Some(code) = refusal.map(first_code) {
+            checked.refused.push(Refused {
+                letterbox_row: &row.id,
+                code,
+            });
+        } else if let Some(position) = find_or_add(&mut checked.distinct_intents, intent) {
+            checked.valid.push(ValidRow {
+                letterbox_row: &row.id,
+                position,
+            });
+        }
+    }
+    Ok(checked)
+}
+
 fn plausible_created_at(row: &LetterboxRow, now: Millis) -> Millis {
     if (CREATED_AT_MIN..now).contains(&row.created_at) {
         row.created_at
@@ -147,29 +176,29 @@ fn plausible_created_at(row: &LetterboxRow, now: Millis) -> Millis {
     }
 }
 
-/// Returns the intent's position in `unique`, and adds it unless an exact copy is there.
+/// Returns the intent's position in `distinct`, and adds it unless an exact copy is there.
 ///
 /// Returns `None` if an intent with its key differs in content or one-time codes. Its row is then left for the next
 /// page, which can compare it with the recorded mail.
-fn find_or_add(unique: &mut Vec<NewIntent>, intent: NewIntent) -> Option<usize> {
-    for (position, earlier) in unique.iter().enumerate() {
+fn find_or_add(distinct: &mut Vec<NewIntent>, intent: NewIntent) -> Option<usize> {
+    for (position, earlier) in distinct.iter().enumerate() {
         if earlier.idempotency_key == intent.idempotency_key {
             return is_exact_copy(earlier, &intent).then_some(position);
         }
     }
-    let position = unique.len();
-    unique.push(intent);
+    let position = distinct.len();
+    distinct.push(intent);
     Some(position)
 }
 
 /// Parses a row into an intent, or returns the code of its first error. A row without a key uses its own id as the key.
-fn parse_row(letterbox_row: &LetterboxRow, families: &dyn FamilyLookup) -> Result<Intent, &'static str> {
-    let mut value = json::read(&letterbox_row.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
+fn parse_row(row: &LetterboxRow, families: &dyn FamilyLookup) -> Result<Intent, &'static str> {
+    let mut value = json::read(&row.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value
         && !members.contains_key("key")
         && !members.contains_key("idempotencyKey")
     {
-        members.insert("idempotencyKey".to_owned(), letterbox_row.id.as_str().into());
+        members.insert("idempotencyKey".to_owned(), row.id.as_str().into());
     }
     parse_intent(&value, families).map_err(|problem| first_code(&problem))
 }

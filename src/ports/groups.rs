@@ -243,20 +243,17 @@ impl Member {
                 return Turn::Served(Rc::clone(outcome));
             }
             let beats = self.group.borrow().beats;
-            let timeout = if beats > 0 {
-                // Another member leads. Wait for as long as its heartbeat continues.
-                if timed_out_in_silence {
-                    return Turn::LeaderLost;
-                }
-                SILENCE_MAX
-            } else {
-                // Nobody leads yet. Wait until the group is due or complete.
-                if timed_out_in_silence || until_due.is_zero() || self.is_group_complete() {
-                    let group = self.group.borrow();
-                    return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
-                }
-                until_due
-            };
+            let has_leader = beats > 0;
+            if has_leader && timed_out_in_silence {
+                return Turn::LeaderLost;
+            }
+            // Without a leader, a wait that ran out has lasted until the group was due.
+            let is_due = timed_out_in_silence || until_due.is_zero();
+            if !has_leader && (is_due || self.is_group_complete()) {
+                let group = self.group.borrow();
+                return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
+            }
+            let timeout = if has_leader { SILENCE_MAX } else { until_due };
             let was_woken = self.wait(clock, timeout).await;
             timed_out_in_silence = !was_woken && self.group.borrow().beats == beats;
         }

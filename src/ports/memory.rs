@@ -26,7 +26,9 @@ const RENEWAL: Duration = Duration::from_secs(1);
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(120);
 /// The holder id under which queue consumers wait in line. They share it, so that a later invocation can take over the
 /// place.
-const CONSUMERS: u64 = 0;
+const WAITING_CONSUMERS_ID: u64 = 0;
+/// The consumers take their turns together, like one app with this name.
+const CONSUMERS_APP: &str = "";
 
 /// The uses of memory. Each has its own budget, so that text never waits for files. Holders reserve them in this order,
 /// which prevents deadlocks.
@@ -69,19 +71,22 @@ pub enum Waiter {
 /// A share, or a place in the line for one.
 struct Entry {
     holder: u64,
-    /// Empty for a consumer.
     app: String,
     budget: Budget,
     bytes: usize,
     /// The line is sorted by round, and an app has one entry in each. If app A asks three times and then B once, the
     /// line is A, B (round 1), A (round 2), A (round 3).
     round: u64,
-    /// Since when it waits; `None` once it is granted.
-    waits_since: Option<Millis>,
+    is_granted: bool,
+    asked_at: Millis,
     renewed_at: Millis,
 }
 
 impl Entry {
+    fn counts_for(&self, budget: Budget, now: Millis) -> bool {
+        self.budget == budget && self.is_alive(now)
+    }
+
     fn is_alive(&self, now: Millis) -> bool {
         now.since(self.renewed_at) <= SILENCE_MAX
     }
@@ -101,9 +106,12 @@ struct Ledger {
 }
 
 impl Ledger {
-    fn alive(&self, budget: Budget, now: Millis) -> impl DoubleEndedIterator<Item = (usize, &Entry)> {
-        let entries = self.entries.iter().enumerate();
-        entries.filter(move |(_, entry)| entry.budget == budget && entry.is_alive(now))
+    fn alive(&self, budget: Budget, now: Millis) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(move |entry| entry.counts_for(budget, now))
+    }
+
+    fn granted(&self, budget: Budget, now: Millis) -> impl Iterator<Item = &Entry> {
+        self.alive(budget, now).filter(|entry| entry.is_granted)
     }
 
     /// Puts a new entry into the line, and returns its place.
@@ -111,9 +119,9 @@ impl Ledger {
         self.entries
             .retain(|entry| now.since(entry.renewed_at) <= FORGOTTEN_AFTER);
         // The entry goes into the round after the app's latest one, or after the current round if that is later.
-        let app_entries = self.alive(budget, now).filter(|(_, entry)| entry.app == app);
+        let app_entries = self.alive(budget, now).filter(|entry| entry.app == app);
         let round = app_entries
-            .fold(self.round, |round, (_, entry)| round.max(entry.round))
+            .fold(self.round, |round, entry| round.max(entry.round))
             .saturating_add(1);
         let place = self.entries.partition_point(|entry| entry.round <= round);
         let entry = Entry {
@@ -122,7 +130,8 @@ impl Ledger {
             budget,
             bytes,
             round,
-            waits_since: Some(now),
+            is_granted: false,
+            asked_at: now,
             renewed_at: now,
         };
         self.entries.insert(place, entry);
@@ -135,17 +144,25 @@ impl Ledger {
     /// MiB are in use, and a share of 20 waits for them. Later shares are granted up to a total of 4 MiB, although 14
     /// are free, so that the 20 fit as soon as the 10 are released.
     fn can_grant(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
-        // Walk the line from its end, adding up our bytes and the granted shares. At each earlier waiter, the sum is
-        // the memory that may still be in use when its turn comes.
-        let mut bytes_in_use = bytes;
-        for (at, entry) in self.alive(budget, now).rev() {
-            if entry.waits_since.is_none() {
-                bytes_in_use = bytes_in_use.saturating_add(entry.bytes);
-            } else if at < place && !budget.fits(bytes_in_use.saturating_add(entry.bytes)) {
+        let granted_bytes: usize = self.granted(budget, now).map(|entry| entry.bytes).sum();
+        let mut bytes_in_use = granted_bytes + bytes;
+        if !budget.fits(bytes_in_use) {
+            return false;
+        }
+        // Each earlier waiter must fit once the shares ahead of it are released.
+        for earlier in self
+            .entries
+            .iter()
+            .take(place)
+            .filter(|entry| entry.counts_for(budget, now))
+        {
+            if earlier.is_granted {
+                bytes_in_use -= earlier.bytes;
+            } else if !budget.fits(bytes_in_use + earlier.bytes) {
                 return false;
             }
         }
-        budget.fits(bytes_in_use)
+        true
     }
 
     /// Joins the line or renews the place in it, and returns the entry if it is granted now.
@@ -158,14 +175,15 @@ impl Ledger {
         let entry = self.entries.get_mut(place)?;
         // An entry that had expired starts its wait afresh.
         if !entry.is_alive(now) {
-            entry.waits_since = Some(now);
+            entry.is_granted = false;
+            entry.asked_at = now;
         }
         entry.renewed_at = now;
         if !is_granted {
             return None;
         }
         self.round = self.round.max(entry.round);
-        entry.waits_since = None;
+        entry.is_granted = true;
         Some(entry)
     }
 }
@@ -207,9 +225,9 @@ impl Memory {
     /// for the retry.
     pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<MemoryReservation> {
         // Dropping the holder borrows the ledger, so the holder is declared first and dropped last.
-        let holder = self.holder("");
+        let holder = self.holder(CONSUMERS_APP);
         let mut ledger = self.0.borrow_mut();
-        let granted = ledger.request(CONSUMERS, "", Budget::Files, bytes, now)?;
+        let granted = ledger.request(WAITING_CONSUMERS_ID, CONSUMERS_APP, Budget::Files, bytes, now)?;
         // Transfer a granted entry from the consumers' shared id to this holder, whose drop then frees it.
         granted.holder = holder.id;
         Some(holder)
@@ -230,12 +248,12 @@ impl Memory {
     pub fn usage(&self, now: Millis) -> Usage {
         let ledger = self.0.borrow();
         let alive = || ledger.entries.iter().filter(|entry| entry.is_alive(now));
-        let waiting = || alive().filter_map(|entry| entry.waits_since);
-        let granted = alive().filter(|entry| entry.waits_since.is_none());
+        let waiting = || alive().filter(|entry| !entry.is_granted);
+        let granted = alive().filter(|entry| entry.is_granted);
         Usage {
             reserved_bytes: granted.map(|entry| entry.bytes).sum(),
             waiting: waiting().count(),
-            waiting_since: waiting().min(),
+            waiting_since: waiting().map(|entry| entry.asked_at).min(),
             stalled: ledger.stalled,
             refused_at: ledger.refused_at,
         }
@@ -282,27 +300,25 @@ impl MemoryReservation {
     /// that only larger shares block are ignored.
     pub fn waiter(&self, budget: Budget, now: Millis) -> Waiter {
         let ledger = self.memory.0.borrow();
-        let alive = || ledger.alive(budget, now).map(|(_, entry)| entry);
-        let granted = || alive().filter(|entry| entry.waits_since.is_none());
-        let Some(our_share) = granted().find(|entry| entry.holder == self.id) else {
+        let Some(our_share) = ledger.granted(budget, now).find(|entry| entry.holder == self.id) else {
             return Waiter::Nobody;
         };
         // The memory that would still be in use if all shares larger than ours were released.
-        let held: usize = granted()
+        let held: usize = ledger
+            .granted(budget, now)
             .map(|entry| entry.bytes)
             .filter(|bytes| *bytes <= our_share.bytes)
             .sum();
-        alive()
-            .filter(|entry| entry.waits_since.is_some() && !budget.fits(held.saturating_add(entry.bytes)))
-            .map(|entry| {
-                if entry.app == our_share.app {
-                    Waiter::SameApp
-                } else {
-                    Waiter::OtherApp
+        let mut blocked = Waiter::Nobody;
+        for entry in ledger.alive(budget, now) {
+            if !entry.is_granted && !budget.fits(held.saturating_add(entry.bytes)) {
+                if entry.app != our_share.app {
+                    return Waiter::OtherApp;
                 }
-            })
-            .max()
-            .unwrap_or(Waiter::Nobody)
+                blocked = Waiter::SameApp;
+            }
+        }
+        blocked
     }
 }
 

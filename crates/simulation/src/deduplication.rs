@@ -14,7 +14,7 @@ use sealpost::mail::status::Status;
 use sealpost::mail::time::Millis;
 use sealpost::pipeline::intake::{Accepted, IntakeError};
 use sealpost::pipeline::replay::replay;
-use sealpost::pipeline::replay::{Outcome, Responded};
+use sealpost::pipeline::replay::{Outcome, ReplayResult};
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, RandomStream};
@@ -150,7 +150,7 @@ pub async fn submit_replay(
     }
     let body = json!({ "batch": batch, "intents": intents }).to_string();
     let (_, _, responded) = replay(worker, config, body.as_bytes(), &[]).await?;
-    let Responded::Done(done) = responded else {
+    let ReplayResult::Done(done) = responded else {
         unreachable!("nobody asked for a dry run");
     };
     let items = done.items.into_iter().map(|item| Replayed {
@@ -187,7 +187,7 @@ async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
     let body = json!({ "batch": "legacy", "mode": "backfill", "intents": [fact.intent] }).to_string();
     sim.note(|| format!("{} is said to have been sent by another system", fact.name));
     // An error needs no handling here, because the oracle also inspects the database.
-    if let Ok((_, _, Responded::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
+    if let Ok((_, _, ReplayResult::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
         for item in done.items {
             let made = item.outcome == Outcome::New;
             sim.oracle

@@ -34,8 +34,8 @@ const TRY_AGAIN: u16 = 429;
 const REFUSED: u16 = 409;
 /// The schema version to require if any schema will do.
 const ANY_VERSION: i64 = 0;
-/// The response of a full database, in Turso's protocol.
-const FULL: &str = r#"{"results":[{"type":"error","error":{"code":"SQLITE_FULL"}}]}"#;
+/// The response of a full database, in Turso's protocol, which reports SQL errors with the status 200.
+const DATABASE_FULL_BODY: &str = r#"{"results":[{"type":"error","error":{"code":"SQLITE_FULL"}}]}"#;
 
 pub(super) enum DatabaseTransport {
     /// A Turso server.
@@ -67,6 +67,29 @@ struct Offer {
     is_urgent: bool,
 }
 
+enum CallOutcome {
+    /// The object ran the transaction, and this is the body of its response.
+    Ran(Vec<u8>),
+    /// Nothing ran, because the object's schema is older than the required version.
+    SchemaBehind,
+}
+
+impl CallOutcome {
+    fn into_reply(self) -> Reply {
+        match self {
+            Self::Ran(body) => reply(200, body),
+            Self::SchemaBehind => reply(TRY_AGAIN, ""),
+        }
+    }
+}
+
+fn reply(status: u16, body: impl Into<Vec<u8>>) -> Reply {
+    Reply {
+        status,
+        body: body.into(),
+    }
+}
+
 impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         match self {
@@ -80,7 +103,10 @@ impl Transport for DatabaseTransport {
         match self {
             Self::Server(server) => server.post_transaction(body, kind).await,
             Self::Object(object) => call_migrating(object, &body, kind).await,
-            Self::Unmigrated(object) => object.call(&body, kind, ANY_VERSION, None).await,
+            Self::Unmigrated(object) => object
+                .call(&body, kind, ANY_VERSION, None)
+                .await
+                .map(CallOutcome::into_reply),
         }
     }
 }
@@ -93,53 +119,49 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: Kind) -> Result<R
     } else {
         SCHEMA_VERSION
     };
-    let mut reply = object.call(body, kind, version, offer.as_ref()).await?;
-    if reply.status == TRY_AGAIN {
+    let call = || object.call(body, kind, version, offer.as_ref());
+    let mut outcome = call().await?;
+    if let CallOutcome::SchemaBehind = outcome {
         let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
         // A backup needs only the earlier migrations, so it may run even if a later one has failed.
         if migrated.is_ok() || kind == Kind::Backup {
-            reply = object.call(body, kind, version, offer.as_ref()).await?;
+            outcome = call().await?;
         }
-        if reply.status == TRY_AGAIN
-            && let Err(failure) = migrated
-        {
-            return Ok(failure);
+        if let (CallOutcome::SchemaBehind, Err(error)) = (&outcome, migrated) {
+            return Ok(reply_for_failed_migration(&error));
         }
     }
     // An offer applies to one transaction only.
     object.offer.take();
-    Ok(reply)
+    Ok(outcome.into_reply())
 }
 
-/// Migrates the object, or returns the reply that stands for the failure. The Worker supplies the scripts,
-/// because the object may still run the previous release's code.
-async fn bring_up_to_date(object: Rc<Object>) -> Result<(), Reply> {
+/// Migrates the object. The Worker supplies the scripts, because the object may still run the previous release's code.
+async fn bring_up_to_date(object: Rc<Object>) -> Result<(), MigrateError> {
     let database = Hrana::new(DatabaseTransport::Unmigrated(object), EdgeClock);
-    let Err(error) = migrate(&database, MIGRATIONS, EdgeClock.now()).await else {
-        return Ok(());
-    };
-    EdgeLog.write(
-        Level::Alarm,
-        LogCode::MigrationFailed,
-        &[("error", Field::Id(&error.to_string()))],
-    );
-    let (status, body) = if matches!(error, MigrateError::OtherHistory { .. }) {
-        (REFUSED, "")
-    } else if matches!(
-        error,
-        MigrateError::Failed {
-            error: DatabaseError::Full,
-            ..
-        }
-    ) {
-        (200, FULL)
+    let migrated = migrate(&database, MIGRATIONS, EdgeClock.now()).await;
+    if let Err(error) = &migrated {
+        EdgeLog.write(
+            Level::Alarm,
+            LogCode::MigrationFailed,
+            &[("error", Field::Id(&error.to_string()))],
+        );
+    }
+    migrated.map(drop)
+}
+
+fn reply_for_failed_migration(error: &MigrateError) -> Reply {
+    if let MigrateError::OtherHistory { .. } = error {
+        reply(REFUSED, "")
+    } else if let MigrateError::Failed {
+        error: DatabaseError::Full,
+        ..
+    } = error
+    {
+        reply(200, DATABASE_FULL_BODY)
     } else {
-        (TRY_AGAIN, "")
-    };
-    Err(Reply {
-        status,
-        body: body.into(),
-    })
+        reply(TRY_AGAIN, "")
+    }
 }
 
 impl Object {
@@ -154,9 +176,14 @@ impl Object {
         }
     }
 
-    /// The status is `TRY_AGAIN` if the object's schema is older than `version` and nothing ran. After an error,
-    /// the transaction may have been committed.
-    async fn call(&self, body: &str, kind: Kind, version: i64, offer: Option<&Offer>) -> Result<Reply, TransportError> {
+    /// Runs a transaction that needs the schema `version`. After an error, it may have been committed.
+    async fn call(
+        &self,
+        body: &str,
+        kind: Kind,
+        version: i64,
+        offer: Option<&Offer>,
+    ) -> Result<CallOutcome, TransportError> {
         let timeout_ms = self.timeout.as_secs_f64() * 1_000.0;
         // The positional arguments of the JavaScript function `callObject`.
         let arguments = [
@@ -184,10 +211,7 @@ impl Object {
             days_left: number("daysLeft").map(az::saturating_cast),
         });
         let body = member("body").dyn_ref().map(Uint8Array::to_vec);
-        Ok(Reply {
-            status: if body.is_some() { 200 } else { TRY_AGAIN },
-            body: body.unwrap_or_default(),
-        })
+        Ok(body.map_or(CallOutcome::SchemaBehind, CallOutcome::Ran))
     }
 }
 

@@ -33,7 +33,7 @@ pub(super) async fn handle(
     let (method, path) = (request.inner().method(), request.path());
     let url = request.inner().url();
     // The body is read later. Until then it is empty, because `None` would mean that it is too large.
-    let core_request = Request {
+    let core_request = with_common_headers(Request {
         method: &method,
         path: &path,
         query: query(&url),
@@ -41,15 +41,7 @@ pub(super) async fn handle(
         headers: &headers,
         body: Some(&[]),
         ..Request::default()
-    };
-    let core_request = Request {
-        authorization: core_request.header("authorization"),
-        content_type: core_request.header("content-type"),
-        origin: core_request.header("origin"),
-        visitor: core_request.header("cf-connecting-ip"),
-        cookie: core_request.header("cookie"),
-        ..core_request
-    };
+    });
     let config = match settings::config(&env).await {
         Ok(config) => config,
         Err(error) => return to_platform(&not_configured(&error, &settings::Bindings(&env), &core_request)),
@@ -69,11 +61,10 @@ pub(super) async fn handle(
     // The world bundles the database, providers and clock for the core.
     let world = EdgeWorld::new(&config, &env).with_group_commit(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
-    // `file_key` authorises such a request and returns the file's key in R2; for any other request it returns `None`.
     match file_key(&world, &config, &core_request).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return to_platform(&refusal),
-        None => {}
+        None => {} // Not a file transfer.
     }
 
     let body_chunks = RequestBody(request.inner().body().map(|body| Chunks::new(&body)));
@@ -119,6 +110,18 @@ pub(super) async fn handle(
         });
     }
     to_platform(&response)
+}
+
+/// Fills the fields that the core has for single headers.
+fn with_common_headers(request: Request<'_>) -> Request<'_> {
+    Request {
+        authorization: request.header("authorization"),
+        content_type: request.header("content-type"),
+        origin: request.header("origin"),
+        visitor: request.header("cf-connecting-ip"),
+        cookie: request.header("cookie"),
+        ..request
+    }
 }
 
 /// The platform has already normalised the URL, so splitting it is enough. A URL parser would add 10 kB.

@@ -125,7 +125,7 @@ impl ProviderMailer {
     /// `Call::Post` and `Call::Smtp` already contain the mail in the provider's own format, and send that instead.
     /// `bytes_max` limits the size of an HTTP response.
     async fn execute(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
-        let (method, url, extra_headers, derived_body) = match call {
+        let (method, url, extra_headers, provider_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
             Some(Call::Post {
                 url,
@@ -148,15 +148,21 @@ impl ProviderMailer {
         let signal = time_limit(self.timeout);
         let send =
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
-        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) =
-            match (derived_body, body.filter(Assembled::has_files)) {
-                // A mail without files is sent as one string. A derived body takes precedence over the stored one.
-                (None, None) => return send(body.map(|body| JsValue::from(&*body.whole()))).await,
-                (Some((_, pieces)), None) => return send(Some(pieces.collect::<String>().into())).await,
-                // With files it may be large, so its pieces are streamed. That needs their total size in advance.
-                (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
-                (Some(derived), Some(_)) => derived,
+        let Some(body_with_files) = body.filter(Assembled::has_files) else {
+            let text = match provider_body {
+                Some((_, pieces)) => Some(pieces.collect::<String>().into()),
+                None => body.map(|body| JsValue::from(&*body.whole())),
             };
+            return send(text).await;
+        };
+        // With files the body may be large, so its pieces are streamed. That needs their total size in advance.
+        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match provider_body {
+            Some(sized_pieces) => sized_pieces,
+            None => (
+                body_with_files.size(),
+                Box::new(body_with_files.pieces().map(|piece| piece.into_owned())),
+            ),
+        };
         let response = with_stream(bytes, pieces, async |stream| send(Some(stream.into())).await);
         response.await.unwrap_or(CallResult::Disconnected)
     }

@@ -31,7 +31,8 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
         return Ok(config);
     };
     let state = backup::state(EdgeWorld::new(&config, env).database()).await;
-    if !state.is_ok_and(|state| state.open_since_ids.contains(awaited)) {
+    let is_restored = state.is_ok_and(|state| state.open_since_ids.contains(awaited));
+    if !is_restored {
         return Ok(config);
     }
     let config = Arc::new(Config {

@@ -156,6 +156,11 @@ pub struct NewKey {
 }
 
 impl NewIntent {
+    /// Whether the request that records the mail also queues it, instead of leaving that to the relay.
+    pub fn is_queued_by_request(&self) -> bool {
+        self.publish_count == 1
+    }
+
     /// The key under which it is recorded if it is new.
     pub fn key(&self) -> &str {
         let first = self.keys.iter().find(|key| !key.is_lookup_only);

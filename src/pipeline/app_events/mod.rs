@@ -35,7 +35,7 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
             cause: row.cause.clone(),
             recipient_unclear: row.recipient_unclear.then_some(true),
         },
-        detail: detail(event_type, row, view.as_ref(), &created_at),
+        detail: type_specific_detail(event_type, row, view.as_ref(), &created_at),
         ..view
             .map(|view| data_from_content(&view, row, config))
             .unwrap_or_default()
@@ -90,13 +90,22 @@ fn data_from_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> Ev
 }
 
 /// Builds the part that is specific to the event type. The provider's details are used only while the content exists.
-fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>, created_at: &str) -> Option<Detail> {
-    let details = view.and(row.details.as_deref());
-    let details: Details = serde_json::from_str(details.unwrap_or("{}")).unwrap_or_default();
+fn type_specific_detail(
+    event_type: AppEventType,
+    row: &EventRow,
+    view: Option<&MailView<'_>>,
+    created_at: &str,
+) -> Option<Detail> {
+    let from_provider: Details = match (view, &row.details) {
+        (Some(_), Some(json)) => serde_json::from_str(json).unwrap_or_default(),
+        _ => Details::default(),
+    };
     // Both `verbatim` and `masked` read one of the provider's details. `masked` is for those that may quote a secret.
-    let verbatim = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
-    let hidden = |name: &str| Some(view?.hide_in_report(details.get(name)?));
-    let masked = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
+    let verbatim = |name: &str, default: &str| from_provider.get(name).map_or(default, String::as_str).to_owned();
+    let masked = |name: &str, default: &str| match (view, from_provider.get(name)) {
+        (Some(view), Some(text)) => view.hide_in_report(text),
+        _ => default.to_owned(),
+    };
     Some(match event_type {
         AppEventType::Bounced => Detail::Bounce {
             r#type: match BounceKind::of(&row.cause) {
@@ -115,9 +124,10 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
         AppEventType::Clicked => Detail::Click {
             // If masking changes the link, it contains a secret and is hidden entirely, since the remainder could
             // reveal too much. So is every link of a mail whose content is withheld as sensitive.
-            link: match masked("link", "") {
-                link if link == verbatim("link", "") && !view.is_some_and(MailView::is_withheld) => link,
-                _ => HIDDEN_LINK.to_owned(),
+            link: if masked("link", "") != verbatim("link", "") || view.is_some_and(MailView::is_withheld) {
+                HIDDEN_LINK.to_owned()
+            } else {
+                verbatim("link", "")
             },
             timestamp: verbatim("timestamp", created_at),
             ip_address: verbatim("ipAddress", ""),

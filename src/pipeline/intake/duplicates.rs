@@ -1,19 +1,50 @@
 //! Finds duplicates among the intents (requested mails) of one API request. Two intents with the same idempotency key
 //! may still differ in their fingerprint (a hash of the content) or their secret (one-time codes and links).
 
-use az::SaturatingAs;
-
 use crate::db::intake::record::NewIntent;
 
-/// For each intent, the position of the first one in the request with the same key, fingerprint and secret.
-pub(crate) fn first_positions(new: &[NewIntent]) -> Vec<usize> {
-    new.iter()
-        .map(|intent| {
-            new.iter()
-                .position(|other| is_exact_copy(other, intent))
-                .unwrap_or_default()
-        })
-        .collect()
+/// A request's intents with exact copies merged. For `[a, b, a]`, `distinct` is `[a, b]`, and the three `occurrences`
+/// point to 0, 1 and 0.
+#[derive(Default)]
+pub(crate) struct Deduplicated {
+    /// What the database is given. Of several that share a key, only the first is inserted. The others are only looked
+    /// up, and get the result of the first.
+    pub(crate) distinct: Vec<NewIntent>,
+    /// One for each intent, in the order of the request.
+    pub(crate) occurrences: Vec<Occurrence>,
+}
+
+/// Leads from one intent of a request to its entry among the distinct ones.
+pub(crate) struct Occurrence {
+    pub(crate) distinct_position: usize,
+    /// Whether the same intent came earlier in the request.
+    pub(crate) is_copy: bool,
+}
+
+pub(crate) fn deduplicate(intents: &[NewIntent]) -> Deduplicated {
+    let mut merged = Deduplicated::default();
+    for intent in intents {
+        let earlier = merged.distinct.iter().position(|other| is_exact_copy(other, intent));
+        let distinct_position = earlier.unwrap_or(merged.distinct.len());
+        merged.occurrences.push(Occurrence {
+            distinct_position,
+            is_copy: earlier.is_some(),
+        });
+        if let Some(original) = merged.distinct.get_mut(distinct_position) {
+            original.copies += 1;
+            continue;
+        }
+        let first_with_key = first_with_same_key(intents, intent);
+        merged.distinct.push(NewIntent {
+            skips_insert: intent.skips_insert || first_with_key.id != intent.id,
+            contradicts: first_with_key.fingerprint != intent.fingerprint,
+            // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others must
+            // follow it.
+            send_id: first_with_key.send_id.clone(),
+            ..intent.clone()
+        });
+    }
+    merged
 }
 
 /// Whether both have the same key, fingerprint and secret.
@@ -28,28 +59,4 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
     new.iter()
         .find(|other| other.idempotency_key == intent.idempotency_key)
         .unwrap_or(intent)
-}
-
-/// The request's distinct intents, each with the number of its exact copies. `first_of` comes from `first_positions`.
-///
-/// Of several that share a key, only the first is inserted. The others are marked `skips_insert`, so that the
-/// database only looks them up and gives them the result of the first.
-pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
-    let occurrences = |position: usize| first_of.iter().filter(|first| **first == position).count();
-    new.iter()
-        .enumerate()
-        .filter(|(position, _)| first_of.get(*position) == Some(position))
-        .map(|(position, intent)| {
-            let first_with_key = first_with_same_key(new, intent);
-            NewIntent {
-                copies: occurrences(position).saturating_sub(1).saturating_as::<u32>(),
-                skips_insert: intent.skips_insert || first_with_key.id != intent.id,
-                contradicts: first_with_key.fingerprint != intent.fingerprint,
-                // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others
-                // must follow it.
-                send_id: first_with_key.send_id.clone(),
-                ..intent.clone()
-            }
-        })
-        .collect()
 }

@@ -4,6 +4,7 @@
 
 use crate::config::Config;
 use crate::mail::codes::FieldCode;
+use crate::mail::family::Family;
 use crate::mail::intent::{FamilyLookup, FamilyShape};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::{Body, MailContent, SECRET};
@@ -98,36 +99,39 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         attachments: &[Attachment],
     ) -> Option<FieldError> {
         let family_settings = self.config.policy.family(&family.name);
+        let (_, reply_to) = self.config.sender.mailboxes(family_settings, &content.head);
         let outline = Outline {
             head: &content.head,
             has_unsubscribe_link: family.has_unsubscribe_link,
-            // `mailboxes` returns the sender and the reply addresses.
-            reply_addresses: self.config.sender.mailboxes(family_settings, &content.head).1.len(),
+            reply_addresses: reply_to.len(),
             parts: match &content.body {
                 Body::Ready(ready) => Some([&ready.html, &ready.text].map(|part| part.as_deref().unwrap_or_default())),
                 Body::Data(_) => None,
             },
             attachments,
         };
-        let provider_error = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
-        if provider_error.is_some() {
-            return provider_error;
-        }
-        let Body::Data(data) = &content.body else { return None };
-        // Render the template once, so that missing or invalid data is reported to the caller before the mail is
-        // recorded. If rendering succeeds, `.err()?` returns `None`.
-        let context = Context::of(content, family_settings, &self.config.sender.company);
-        let invalid_data = fill(family_settings?.template?, &content.template_data(data), &context).err()?;
-        let fault = fault_of(invalid_data.error)?;
-        // Build the JSON pointer to the bad value. In the request, `secret` is at the top level, and all other template
-        // values are under `data`.
-        let root = Pointer::default();
-        let place = match invalid_data.path.first() {
-            Some(first) if first == SECRET => root,
-            _ => root.field("data"),
-        };
-        Some(fault.at(&invalid_data.path.iter().fold(place, |place, name| place.field(name))))
+        let provider = provider::named(self.config.providers.of_family(&family.name))?;
+        provider
+            .cannot_carry(&outline)
+            .or_else(|| template_error(self.config, family_settings?, content))
     }
+}
+
+/// Renders the template once, so that missing or invalid data is reported before the mail is recorded. Returns `None`
+/// if there is no template, or nothing for the caller to fix.
+fn template_error(config: &Config, family: &Family, content: &MailContent) -> Option<FieldError> {
+    let Body::Data(data) = &content.body else { return None };
+    let context = Context::of(content, Some(family), &config.sender.company);
+    let failure = fill(family.template?, &content.template_data(data), &context).err()?;
+    // In the request, `secret` is at the top level, and all other template values are under `data`.
+    let mut pointer = Pointer::default();
+    if failure.path.first().is_none_or(|first| first != SECRET) {
+        pointer = pointer.field("data");
+    }
+    for name in &failure.path {
+        pointer = pointer.field(name);
+    }
+    Some(fault_of(failure.error)?.at(&pointer))
 }
 
 const DATA_INCOMPLETE: Fault = Fault::new(

@@ -9,6 +9,10 @@
 //!
 //! Here `receipt` is the mail's family (its kind), and 0 its revision, which the app raises to send another mail with
 //! the same key.
+//!
+//! A new key is written to the `current` space, and to the `stored` ones, which survive renaming the app. The spaces
+//! that the app may have used under other settings are only searched: its private ones (`lookup_only`), or the `shared`
+//! one.
 
 use std::sync::Arc;
 
@@ -26,8 +30,7 @@ pub(crate) struct Hashes {
     /// Hashes of the key and revision. All are looked up, and those without `is_lookup_only` are also stored.
     pub(crate) keys: Vec<NewKey>,
     /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
-    /// "Secret" means those codes here, not the hashing secret.
-    pub(crate) secret_lookup_keys: Vec<String>,
+    pub(crate) revisionless_keys: Vec<String>,
     /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
     pub(crate) send_id: Option<String>,
     /// The corresponding hashes in the app's earlier key spaces.
@@ -49,16 +52,10 @@ impl Hashes {
         }
         // Only mails from templates can share one-time codes and links among their revisions.
         if family.is_some_and(|family| family.template.is_some()) && intent.emails_request_hash.is_none() {
-            let hash_without_revision = |space| revisionless_keys(&config.keys, space, &intent.identity);
-            hashes.secret_lookup_keys = spaces_to_store_in(&spaces).flat_map(hash_without_revision).collect();
-            let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
-            if may_have_codes {
-                // `former_secret_lookup_keys` are the `secret_lookup_keys` of the app's earlier key spaces.
-                hashes.former.former_secret_lookup_keys = spaces.former().flat_map(hash_without_revision).collect();
-            }
+            hashes.add_revisionless_keys(config, &spaces, intent);
         }
-        if let Some(name) = &intent.send_id {
-            let hash = |space| send_id_hash(&config.recipient_secret, space, name);
+        if let Some(label) = &intent.send_id {
+            let hash = |space| send_id_hash(&config.recipient_secret, space, label);
             hashes.send_id = Some(hash(spaces.current.as_str()));
             hashes.former.former_send_ids = spaces.former().map(hash).collect();
         }
@@ -77,7 +74,14 @@ impl Hashes {
     ) -> Self {
         let mut hashes = Self::default();
         hashes.former.owners = Arc::clone(owners);
-        let mut add_keys = |space: &str, is_lookup_only| {
+        // The spaces that are only searched come first, because a match there takes precedence.
+        let all_spaces = spaces
+            .lookup_only
+            .iter()
+            .map(String::as_str)
+            .chain(spaces_to_store_in(spaces));
+        for (position, space) in all_spaces.enumerate() {
+            let is_lookup_only = position < spaces.lookup_only.len();
             for secret in config.keys.accepted() {
                 let fingerprint = (space == spaces.current).then(|| fingerprint(secret));
                 for key in business_keys(secret, space, identity, revision) {
@@ -89,13 +93,6 @@ impl Hashes {
                     });
                 }
             }
-        };
-        // The spaces that are only searched come first, because a match there takes precedence.
-        for space in &spaces.lookup_only {
-            add_keys(space, true);
-        }
-        for space in spaces_to_store_in(spaces) {
-            add_keys(space, false);
         }
         // An app with private keys may previously have used the space that all apps share.
         if let Some(space) = &spaces.shared {
@@ -103,6 +100,15 @@ impl Hashes {
             hashes.former.shared_keys = config.keys.accepted().flat_map(hash).collect();
         }
         hashes
+    }
+
+    fn add_revisionless_keys(&mut self, config: &Config, spaces: &KeySpaces, intent: &Intent) {
+        let hash_in = |space| revisionless_keys(&config.keys, space, &intent.identity);
+        self.revisionless_keys = spaces_to_store_in(spaces).flat_map(hash_in).collect();
+        let may_have_codes = intent.revision > 0 || !intent.content.secret.is_empty();
+        if may_have_codes {
+            self.former.former_secret_lookup_keys = spaces.former().flat_map(hash_in).collect();
+        }
     }
 
     /// Adds the keys of `other`, which are then looked up but not stored.
@@ -131,8 +137,9 @@ fn key_spaces(owners: &Owners, intent: &Intent) -> KeySpaces {
         return owners.key_spaces(&intent.family);
     };
     let mut spaces = owners.emails_key_spaces();
-    // The hash is empty if the request had no idempotency key. No repeat can match it, so the current space suffices.
-    if request_hash.is_empty() {
+    let has_idempotency_key = !request_hash.is_empty();
+    if !has_idempotency_key {
+        // No repeat can match this request, so the current space suffices.
         spaces.stored.clear();
     }
     spaces

@@ -150,11 +150,11 @@ pub async fn look_up(
         searched.push(search.search_for(unknown, request.calls_max).await);
     }
     let now = world.now();
-    let findings = Vec::from_iter(searched.iter().map(|result| result.finding(request, now)));
+    let row_updates = Vec::from_iter(searched.iter().map(|result| result.row_update(request, now)));
     // An operator looks up one mail at a time, and its result goes into the operator log.
-    let result = searched.first().map_or("not_now", SearchResult::code);
-    let attribution = request.attribution.map(|attribution| (attribution, result));
-    let rows = finish(world.database(), now, &findings, &search.unused_slots(), attribution).await?;
+    let logged_code = searched.first().map_or("not_now", SearchResult::operator_log_code);
+    let attribution = request.attribution.map(|attribution| (attribution, logged_code));
+    let rows = finish(world.database(), now, &row_updates, &search.unused_slots(), attribution).await?;
     let reports = Vec::from_iter(searched.iter().map(|result| result.report(&rows)));
     for report in &reports {
         log_report(world, report);
@@ -184,20 +184,19 @@ fn log_report(world: &impl World, report: &LookUpReport) {
 
 impl SearchResult<'_> {
     /// The code of the result, before anything is written.
-    const fn code(&self) -> &'static str {
+    const fn operator_log_code(&self) -> &'static str {
         match &self.end {
             SearchEnd::Found(_) => "found",
-            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => self.conclusion().code(),
+            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => self.conclusion_if_not_sent().code(),
         }
     }
 
-    const fn conclusion(&self) -> LookUpResult {
+    const fn conclusion_if_not_sent(&self) -> LookUpResult {
         match &self.end {
-            // This is only used if the mail did not become `sent`, which means that another mail has the id.
+            // A mail that was found becomes `sent`, unless another mail has its message id.
             SearchEnd::Found(_) => LookUpResult::MessageIdConflict,
             SearchEnd::NotFound => LookUpResult::NotFound,
-            // `UsedUp` means that the look-up ran out of calls or time.
-            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => LookUpResult::NotConclusive,
+            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::OutOfCallsOrTime) => LookUpResult::NotConclusive,
             SearchEnd::Stopped(SearchStop::Restricted) => LookUpResult::RestrictedKey,
             SearchEnd::Stopped(SearchStop::NotOffered) => LookUpResult::NotOffered,
             SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoResponse | SearchStop::NoSlot) => {
@@ -219,7 +218,7 @@ impl SearchResult<'_> {
     /// after a full search.
     fn wait_if_cut_short(&self) -> Option<Duration> {
         match self.end {
-            SearchEnd::Stopped(SearchStop::UsedUp) if self.calls == 0 => Some(RETRY_WAIT_BASE),
+            SearchEnd::Stopped(SearchStop::OutOfCallsOrTime) if self.calls == 0 => Some(RETRY_WAIT_BASE),
             // Too little is stored about the mail to search for it, and that will hardly change soon.
             SearchEnd::Incomplete if self.calls == 0 => Some(RETRY_WAIT_CAP),
             SearchEnd::Stopped(SearchStop::Throttled(wait)) => Some(wait),
@@ -229,12 +228,12 @@ impl SearchResult<'_> {
             SearchEnd::Found(_)
             | SearchEnd::NotFound
             | SearchEnd::Incomplete
-            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::UsedUp) => None,
+            | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::OutOfCallsOrTime) => None,
         }
     }
 
     /// Builds the update for the mail's row. Only a full search by the relay counts towards [`LOOK_UPS_MAX`].
-    fn finding(&self, request: &LookUpRequest<'_>, now: Millis) -> Finding {
+    fn row_update(&self, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let wait = self.wait_if_cut_short();
         let counts = request.attribution.is_none() && wait.is_none();
         let look_ups = self.mail.look_ups.saturating_add(u32::from(counts));
@@ -256,7 +255,7 @@ impl SearchResult<'_> {
         let id = self.mail.id.clone();
         let (conclusion, message_id) = match rows.iter().find(|row| row.id == id && row.status == Status::Sent) {
             Some(sent) => (LookUpResult::Sent, sent.provider_message_id.clone()),
-            None => (self.conclusion(), self.message_id()),
+            None => (self.conclusion_if_not_sent(), self.message_id()),
         };
         LookUpReport {
             id,

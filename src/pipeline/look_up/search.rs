@@ -39,7 +39,7 @@ pub(super) enum SearchStop {
     /// Our own rate limit had no free slot in time.
     NoSlot,
     /// The calls or the time of this look-up are used up.
-    UsedUp,
+    OutOfCallsOrTime,
 }
 
 /// How the search for one mail ended.
@@ -123,12 +123,10 @@ pub(super) struct Search<'a, W> {
     /// Calls that were made; each took a slot.
     calls: u32,
     /// The calls that may be made for the mails so far, the current one included.
-    calls_max: u32,
+    calls_granted: u32,
     ends_at: Millis,
     /// Why no further call may be made, for any mail.
     stopped: Option<SearchStop>,
-    /// The provider of the current mail.
-    provider: &'static dyn Provider,
 }
 
 impl<'a, W: World> Search<'a, W> {
@@ -139,11 +137,9 @@ impl<'a, W: World> Search<'a, W> {
             config,
             plan,
             calls: 0,
-            calls_max: 0,
+            calls_granted: 0,
             ends_at,
             stopped: if plan.has_slots { None } else { Some(SearchStop::NoSlot) },
-            // A placeholder: `search` sets each mail's provider before any call.
-            provider: provider::ALL[0],
         }
     }
 
@@ -156,7 +152,7 @@ impl<'a, W: World> Search<'a, W> {
             // The database frees the slots only if the rate limit is still booked until exactly this time. If none
             // were reserved, `i64::MIN` matches nothing.
             taken_until: if plan.has_slots {
-                plan.slot_after(self.calls_max)
+                plan.slot_after(self.calls_granted)
             } else {
                 i64::MIN
             },
@@ -166,7 +162,7 @@ impl<'a, W: World> Search<'a, W> {
 
     /// Searches for one mail, with `calls_max` calls plus those that earlier mails left unused.
     pub(super) async fn search_for(&mut self, mail: &'a UnknownMail, calls_max: u32) -> SearchResult<'a> {
-        self.calls_max = self.calls_max.saturating_add(calls_max);
+        self.calls_granted = self.calls_granted.saturating_add(calls_max);
         let mut searched = SearchResult {
             mail,
             end: SearchEnd::NotFound,
@@ -186,37 +182,29 @@ impl<'a, W: World> Search<'a, W> {
     /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
     /// our mail for ever.
     async fn search(&mut self, searched: &mut SearchResult<'_>) -> Result<SearchEnd, SearchStop> {
-        let provider = searched.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
-        self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
-        // Build a dummy query, without sending it, to find out whether the provider supports look-ups.
-        let dummy_query = LookUp::Page { after: None };
-        if self
-            .provider
-            .look_up_call(&ProviderSettings::default(), &dummy_query)
-            .is_none()
-        {
-            return Err(SearchStop::NotOffered);
-        }
+        let name = searched.mail.provider.as_deref().unwrap_or(self.config.providers.usual);
+        let provider = provider_with_look_ups(name).ok_or(SearchStop::NotOffered)?;
         let stored_ids: Vec<String> = serde_json::from_str(&searched.mail.message_ids).unwrap_or_default();
         for id in stored_ids
             .iter()
             .filter(|id| is_provider_message_id(id))
             .take(KNOWN_IDS_MAX)
         {
-            if self.is_our_mail(id, searched).await? {
+            if self.is_our_mail(provider, id, searched).await? {
                 return Ok(SearchEnd::Found(id.clone()));
             }
         }
-        self.search_list(&stored_ids, searched).await
+        self.search_list(provider, &stored_ids, searched).await
     }
 
     /// Pages backwards through the provider's list until the mail's first attempt. It skips `stored_ids`.
     async fn search_list(
         &mut self,
+        provider: &'static dyn Provider,
         stored_ids: &[String],
         searched: &mut SearchResult<'_>,
     ) -> Result<SearchEnd, SearchStop> {
-        let Some(criteria) = SearchCriteria::of(searched.mail, self.provider, self.config) else {
+        let Some(criteria) = SearchCriteria::of(searched.mail, provider, self.config) else {
             return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
@@ -227,7 +215,7 @@ impl<'a, W: World> Search<'a, W> {
             let query = LookUp::Page {
                 after: after.as_deref(),
             };
-            let page = self.call(query, Provider::parse_page).await?;
+            let page = self.call(provider, query, Provider::parse_page).await?;
             if starts_at_cursor && page.as_ref().is_none_or(|page| page.mails.is_empty()) {
                 // The cursor led nowhere, so start again from the newest mail.
                 after = None;
@@ -236,6 +224,7 @@ impl<'a, W: World> Search<'a, W> {
             let page = page.ok_or(SearchStop::NoResponse)?;
             searched.pages += 1;
             searched.has_unchecked_records |= page.unreadable > 0;
+
             for id in criteria.candidates_in(&page) {
                 if stored_ids.iter().chain(&candidates).any(|seen| seen == id) {
                     continue;
@@ -245,10 +234,11 @@ impl<'a, W: World> Search<'a, W> {
                     break;
                 }
                 candidates.push(id.to_owned());
-                if self.is_our_mail(id, searched).await? {
+                if self.is_our_mail(provider, id, searched).await? {
                     return Ok(SearchEnd::Found(id.to_owned()));
                 }
             }
+
             let oldest = page.mails.last();
             let has_covered_period = oldest
                 .and_then(|mail| mail.created_at)
@@ -267,9 +257,14 @@ impl<'a, W: World> Search<'a, W> {
     }
 
     /// Fetches a full record, and returns whether its tags or its Message-ID prove that it is our mail.
-    async fn is_our_mail(&mut self, id: &str, searched: &mut SearchResult<'_>) -> Result<bool, SearchStop> {
+    async fn is_our_mail(
+        &mut self,
+        provider: &'static dyn Provider,
+        id: &str,
+        searched: &mut SearchResult<'_>,
+    ) -> Result<bool, SearchStop> {
         searched.candidates += 1;
-        let is_ours = match self.call(LookUp::Mail(id), Provider::parse_record).await? {
+        let is_ours = match self.call(provider, LookUp::Mail(id), Provider::parse_record).await? {
             Some(record) if record.id == id => record.is_of(&searched.mail.id, &self.config.sender.environment),
             _ => IsOurs::CannotSay,
         };
@@ -279,12 +274,13 @@ impl<'a, W: World> Search<'a, W> {
 
     /// The calls that may still be made for the current mail.
     const fn calls_left(&self) -> u32 {
-        self.calls_max.saturating_sub(self.calls)
+        self.calls_granted.saturating_sub(self.calls)
     }
 
     /// Makes one call at the next slot. `None` if the provider does not know the id, or gives no usable response.
     async fn call<T>(
         &mut self,
+        provider: &'static dyn Provider,
         query: LookUp<'_>,
         parse: fn(&'static dyn Provider, &CallResult, Millis) -> LookUpResult<T>,
     ) -> Result<Option<T>, SearchStop> {
@@ -294,16 +290,16 @@ impl<'a, W: World> Search<'a, W> {
         let clock = self.world.clock();
         let slot = Millis::new(self.plan.slot_after(self.calls));
         let begins = slot.max(clock.now());
-        if self.calls >= self.calls_max || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
-            return Err(SearchStop::UsedUp);
+        if self.calls >= self.calls_granted || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
+            return Err(SearchStop::OutOfCallsOrTime);
         }
         let wait = slot.since(clock.now());
         if !wait.is_zero() {
             clock.sleep(wait).await;
         }
         self.calls = self.calls.saturating_add(1);
-        let response = self.world.mailer().look_up(self.provider.name(), query).await;
-        let stop = match parse(self.provider, &response, clock.now()) {
+        let response = self.world.mailer().look_up(provider.name(), query).await;
+        let stop = match parse(provider, &response, clock.now()) {
             LookUpResult::Found(found) => return Ok(Some(found)),
             LookUpResult::NotFound | LookUpResult::NotNow => return Ok(None),
             LookUpResult::Restricted => SearchStop::Restricted,
@@ -313,4 +309,11 @@ impl<'a, W: World> Search<'a, W> {
         self.stopped = Some(stop);
         Err(stop)
     }
+}
+
+/// The provider of this name, if it can build a call that lists its mails.
+fn provider_with_look_ups(name: &str) -> Option<&'static dyn Provider> {
+    let provider = provider::named(name)?;
+    provider.look_up_call(&ProviderSettings::default(), &LookUp::Page { after: None })?;
+    Some(provider)
 }

@@ -27,6 +27,7 @@ use crate::db::provider_events::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
 use crate::mail::proof::keys::recipient_hash;
+use crate::mail::time::Millis;
 use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
@@ -95,6 +96,8 @@ pub async fn receive(
 
 /// Parses and records an event. On [`EventOutcome::Unreadable`], the caller must quarantine it.
 ///
+/// `envelope_id` came with the `body`, and identifies the event unless the body has an id of its own.
+///
 /// # Errors
 /// [`DatabaseError`]. The failed transaction wrote nothing, unless the error is `DatabaseError::Ambiguous`, which means
 /// that it may have committed.
@@ -102,7 +105,7 @@ pub async fn record_event(
     world: &impl World,
     config: &Config,
     provider: &dyn Provider,
-    event_id: &str,
+    envelope_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
     let event = match provider.parse_event(body, &config.sender.environment) {
@@ -113,18 +116,18 @@ pub async fn record_event(
     };
     // `Each` means that the event applies to every one of several recipients.
     let EventRecipients::Each(addresses) = &event.recipients else {
-        return record(world, config, provider, event, event_id, body).await;
+        return match_and_store(world, config, provider, event, envelope_id, body).await;
     };
     // Record one event for each recipient. After a crash midway the provider resends it, and the recorded ones are
     // duplicates.
     let mut outcome = EventOutcome::Skipped;
-    for (place, address) in addresses.iter().enumerate() {
+    for (position, address) in addresses.iter().enumerate() {
         let recipient_event = DeliveryEvent {
             recipients: EventRecipients::One(address.clone()),
-            event_id: Some(format!("{event_id}.{place}")),
+            event_id: Some(format!("{envelope_id}.{position}")),
             ..event.clone()
         };
-        outcome = record(world, config, provider, recipient_event, event_id, body).await?;
+        outcome = match_and_store(world, config, provider, recipient_event, envelope_id, body).await?;
         if matches!(outcome, EventOutcome::Unreadable(_)) {
             break;
         }
@@ -133,12 +136,12 @@ pub async fn record_event(
 }
 
 /// Steps 0 and 1 for one parsed event.
-async fn record(
+async fn match_and_store(
     world: &impl World,
     config: &Config,
     provider: &dyn Provider,
     mut event: DeliveryEvent,
-    event_id: &str,
+    envelope_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
     let now = world.now();
@@ -170,7 +173,7 @@ async fn record(
         }
     }
     let new = NewProviderEvent {
-        event_id: event.event_id.as_deref().unwrap_or(event_id).to_owned(),
+        event_id: event.event_id.as_deref().unwrap_or(envelope_id).to_owned(),
         event_type: event.event_type.as_str(),
         detail: event.bounce.map(BounceKind::as_str),
         at: event.at.get(),
@@ -185,9 +188,19 @@ async fn record(
         details: provider.event_details(body, event.event_type),
         is_ordinary: !event.event_type.is_failure(),
     };
-    match store_event(world, new, now).await {
+    store(world, &event, new, now).await
+}
+
+/// Step 1: stores the event's `row`, and logs what it has caused.
+async fn store(
+    world: &impl World,
+    event: &DeliveryEvent,
+    row: NewProviderEvent,
+    now: Millis,
+) -> Result<EventOutcome, DatabaseError> {
+    match store_event(world, row, now).await {
         Ok(recorded) => {
-            log_event(world, &event, &recorded);
+            log_event(world, event, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {
                 (true, Some(_)) => EventOutcome::Known,
                 (true, None) => EventOutcome::StillUnmatched,

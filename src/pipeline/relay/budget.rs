@@ -1,14 +1,14 @@
 //! Divides the subrequests (outgoing calls, which Cloudflare limits) of a tick, the job that queues due mails page by
-//! page every minute. The constants imported from `subrequests` say how many each task needs.
+//! page every minute.
 
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, REQUEST, Subrequests, TICK_END};
 
 /// Reading the queue's backlog, and recording the tick.
-const RECORDING: usize = 2 * REQUEST;
-/// What is left of the reserve `TICK_END` once the tick is recorded.
-pub(super) const FOLLOW_UP: usize = TICK_END - RECORDING;
+const RECORDING_COST: usize = 2 * REQUEST;
+/// The work after the tick is recorded, such as posting alarms. It is held back while mails are queued.
+pub(super) const FOLLOW_UP_COST: usize = TICK_END - RECORDING_COST;
 
 /// The subrequests for queueing mails: all but the reserves for the end of the tick and for the health checks of
 /// providers. Even the smallest budget gets one page.

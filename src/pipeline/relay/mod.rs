@@ -16,8 +16,7 @@
 //! After a crash the reservations expire, and a later tick catches up. Two ticks may overlap, since a reserved mail is
 //! in no other page.
 //!
-//! Cloudflare limits an invocation's subrequests (outgoing calls). The constants imported from `subrequests` say how
-//! many each task needs; `budget.rs` divides them among the steps.
+//! Cloudflare limits an invocation's subrequests (outgoing calls). `budget.rs` divides them among the steps.
 
 mod budget;
 mod maintenance;
@@ -68,6 +67,9 @@ const BULK_ROWS_MAX: usize = 1_000;
 /// The timeout for reading the queue's backlog.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
 
+/// The code of why publishing ended before everything was done: an error, or a limit that was reached.
+type StopReason = &'static str;
+
 /// What a tick did.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tick {
@@ -78,7 +80,7 @@ pub struct Tick {
     /// The number of mails that are still due (counted up to 1000); `None` if the query failed.
     pub remaining: Option<i64>,
     /// Why it stopped early, if it did.
-    pub stopped_by: Option<&'static str>,
+    pub stopped_by: Option<StopReason>,
 }
 
 /// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
@@ -114,6 +116,8 @@ struct Relay<'a, W, B> {
     tick: Tick,
     /// The error code, if the queue has refused a page.
     queue_error: Option<&'static str>,
+    /// Whether an adoption has failed or made no progress. The next tick then retries the letterbox rows.
+    is_letterbox_stuck: bool,
 }
 
 impl<'a, W: World, B: Broker> Relay<'a, W, B> {
@@ -125,18 +129,15 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             subrequests: budget::for_publishing(config),
             tick: Tick::default(),
             queue_error: None,
+            is_letterbox_stuck: false,
         }
     }
 
     /// Step 1: publishes for up to `time_max`, but waits for capacity for bulk mails only until `capacity_time_max`.
-    ///
-    /// # Errors
-    /// The code of the reason, if it stopped before everything was done.
-    async fn publish_pages(&mut self, time_max: Duration, capacity_time_max: Duration) -> Result<(), &'static str> {
+    async fn publish_pages(&mut self, time_max: Duration, capacity_time_max: Duration) -> Result<(), StopReason> {
         let Self { world, config, .. } = *self;
         let clock = world.clock();
         let began = clock.now();
-        let mut may_adopt = true;
         for number in 0..PAGES_MAX {
             if !self.subrequests.has(PAGE) {
                 break;
@@ -159,20 +160,20 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             self.subrequests.take(budget::extra_queue_requests(mails.len()));
             self.tick.moved += page.retried_dead_letters;
 
-            // An app can request a mail by inserting a row into the letterbox table. Turn such rows into mails.
-            if page.has_letterbox_rows && may_adopt && self.subrequests.try_take(ADOPTION) {
-                // A failed adoption does not stop the pages, and the next tick retries the rows.
-                may_adopt = self.adopt_and_publish().await;
-            } else if mails.is_empty() && page.retried_dead_letters == 0 && !bulk.waits_for_capacity {
-                // Nothing is left to publish.
-                let has_unadopted_rows = page.has_letterbox_rows || !may_adopt;
-                return if has_unadopted_rows {
+            let adopts = page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION);
+            let has_work = adopts || !mails.is_empty() || page.retried_dead_letters > 0 || bulk.waits_for_capacity;
+            if !has_work {
+                let leaves_letterbox_rows = page.has_letterbox_rows || self.is_letterbox_stuck;
+                return if leaves_letterbox_rows {
                     Err("letters_wait")
                 } else {
                     Ok(())
                 };
             }
 
+            if adopts {
+                self.adopt_and_publish().await;
+            }
             let published = self.publish(&mails).await;
             self.queue_error = published.queue_error;
             // If the mails were queued but not marked, the next page would queue the same bulk mails again.
@@ -195,8 +196,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         published
     }
 
-    /// Adopts the next letterbox rows and publishes their mails. Returns whether there may be more to adopt.
-    async fn adopt_and_publish(&mut self) -> bool {
+    /// Adopts the next letterbox rows and publishes their mails. A failure does not stop the pages.
+    async fn adopt_and_publish(&mut self) {
         // An adoption may need an extra read, to check whether a refused row is a duplicate. That is rare, so it is
         // counted but not required: the reserve for steps 2 and 3 has a subrequest to spare.
         self.subrequests.take(REQUEST);
@@ -204,11 +205,11 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             Ok(adopted) => {
                 self.publish(&adopted.to_publish).await;
                 self.tick.moved += adopted.letterbox_rows;
-                adopted.letterbox_rows > 0
+                self.is_letterbox_stuck = adopted.letterbox_rows == 0;
             }
             Err(error) => {
                 self.world.log().warn(LogCode::LetterboxRowsNotAdopted, error.code());
-                false
+                self.is_letterbox_stuck = true;
             }
         }
     }
@@ -251,11 +252,11 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         }
     }
 
-    /// Step 3.
+    /// Step 3: acts on what the recording of the tick has found.
     async fn follow_up(&mut self, follow_up: &TickFollowUp, now: Millis) {
         let (world, subrequests) = (self.world, &mut self.subrequests);
         // The subrequests for this step were set aside before publishing, and may be used from here on.
-        subrequests.give_back(budget::FOLLOW_UP);
+        subrequests.give_back(budget::FOLLOW_UP_COST);
         alarms::log(world, &follow_up.alarms);
         for alarm in &follow_up.over {
             let fields = [("alarm", Field::Code(alarm.as_str()))];
@@ -269,11 +270,17 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         {
             world.log().warn(LogCode::DatabaseFailed, error.code());
         }
-        // Reserve a subrequest for linking the operator log, which also happens if the reconciliation fails.
+        self.reconcile_or_link_log(follow_up, now).await;
+    }
+
+    /// The first tick of a day reconciles the previous day's counts. The others add the operator log's new lines to its
+    /// hash chain. The reserve of subrequests is meant for one of the two.
+    async fn reconcile_or_link_log(&mut self, follow_up: &TickFollowUp, now: Millis) {
+        let (world, subrequests) = (self.world, &mut self.subrequests);
+        // This subrequest is for linking, which also happens if the reconciliation fails.
         if follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty() {
             subrequests.take(REQUEST);
         }
-        // The first tick of a day reconciles the previous day's counts.
         if follow_up.is_reconciliation_due {
             subrequests.take(RECONCILIATION);
             match reconcile(world.database(), now).await {
@@ -283,7 +290,6 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
             }
         }
-        // Add the new lines of the operator log to its hash chain.
         if let Err(error) = link_lines(world.database(), &follow_up.unlinked).await {
             world.log().warn(LogCode::LogNotLinked, error.code());
         }

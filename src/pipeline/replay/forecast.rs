@@ -5,11 +5,12 @@
 
 use serde::Serialize;
 
-use super::ReplayIntents;
 use crate::db::intake::record::NewIntent;
 use crate::db::replays::ReplayPrediction;
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::pipeline::intake::Deduplicated;
 
 /// The most examples that a dry run lists for each outcome.
 const SAMPLES_MAX: usize = 10;
@@ -66,26 +67,31 @@ pub struct OutsideWindow {
     pub not_yet_open: OutcomeGroup,
 }
 
-impl ReplayIntents {
-    /// Counts the outcomes of all intents. The database has made its `predictions` only for `self.unique`, the list
-    /// without exact repetitions.
-    pub(super) fn forecast(&self, mode: ReplayMode, predictions: &[ReplayPrediction]) -> Forecast {
-        let mut forecast = Forecast::default();
+impl Forecast {
+    /// Counts the outcomes of all intents. The database has made its `predictions` for the distinct ones.
+    pub(super) fn of(intents: &Deduplicated, mode: ReplayMode, predictions: &[ReplayPrediction], now: Millis) -> Self {
+        let mut forecast = Self::default();
         let mut new_mails: Vec<&NewIntent> = Vec::new();
-        for (position, intent) in self.all.iter().enumerate() {
-            let unique_index = self.unique_index(position);
-            let row = predictions.iter().find(|row| Some(row.position) == unique_index);
+        for (position, occurrence) in intents.occurrences.iter().enumerate() {
+            let Some(intent) = intents.distinct.get(occurrence.distinct_position) else {
+                continue;
+            };
+            let prediction = predictions
+                .iter()
+                .find(|row| row.position == occurrence.distinct_position);
             let sample = Sample {
                 position,
-                id: row.and_then(|row| row.id.clone()),
-                status: row.and_then(|row| row.status),
+                id: prediction.and_then(|row| row.id.clone()),
+                status: prediction.and_then(|row| row.status),
             };
-            if row.is_some_and(|row| row.changed) {
+            if prediction.is_some_and(|row| row.changed) {
                 forecast.changed.add(&sample);
                 continue;
             }
-            if sample.id.is_some()
-                || self.is_repetition(position)
+            let is_recorded = sample.id.is_some();
+            if is_recorded
+                || occurrence.is_copy
+                || intent.skips_insert
                 || new_mails.iter().any(|earlier| are_merged(earlier, intent))
             {
                 forecast.known.add(&sample);
@@ -95,31 +101,25 @@ impl ReplayIntents {
             forecast.new.add(&sample);
             // Windows and suppressions matter only to mails that are to be sent.
             if mode == ReplayMode::Send {
-                if intent.status == Status::Expired || intent.not_after.is_some_and(|at| at <= self.now.get()) {
+                if intent.status == Status::Expired || intent.not_after.is_some_and(|at| at <= now.get()) {
                     forecast.outside_window.closed.add(&sample);
-                } else if intent.not_before.is_some_and(|at| at > self.now.get()) {
+                } else if intent.not_before.is_some_and(|at| at > now.get()) {
                     forecast.outside_window.not_yet_open.add(&sample);
                 }
-                if row.is_some_and(|row| row.suppressed) {
+                if prediction.is_some_and(|row| row.suppressed) {
                     forecast.suppressed.add(&sample);
                 }
             }
         }
         forecast
     }
-
-    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted, for example
-    /// because an earlier one has its key.
-    fn is_repetition(&self, position: usize) -> bool {
-        let intent = self.unique_index(position).and_then(|at| self.unique.get(at));
-        self.first_of.get(position) != Some(&position) || intent.is_none_or(|intent| intent.skips_insert)
-    }
 }
 
 /// Whether two intents become one mail because the app gave them the same `send_id`. One that is recorded as already
-/// ended, for example as expired, has no `relay_at`, and is not merged with one that is still to be sent.
+/// ended, for example as expired, is not merged with one that is still to be sent.
 fn are_merged(one: &NewIntent, other: &NewIntent) -> bool {
-    one.send_id.is_some() && one.send_id == other.send_id && one.relay_at.is_none() == other.relay_at.is_none()
+    let has_ended = |intent: &NewIntent| intent.relay_at.is_none();
+    one.send_id.is_some() && one.send_id == other.send_id && has_ended(one) == has_ended(other)
 }
 
 impl OutcomeGroup {

@@ -15,7 +15,6 @@ use serde::Serialize;
 
 pub use self::forecast::Forecast;
 use crate::config::Config;
-use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::MailToPublish;
 use crate::db::replays::{predict_replay, record_replay};
 use crate::mail::codes::LogCode;
@@ -25,7 +24,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, build_response, distinct_intents, first_positions, mark_as_bulk, new_intents,
+    Accepted, Deduplicated, Families, IntakeError, build_response_with_copies, deduplicate, mark_as_bulk, new_intents,
     refuse_unless_duplicate,
 };
 use crate::ports::database::DatabaseError;
@@ -77,14 +76,14 @@ pub struct Item {
 
 /// The result of one request of a replay.
 #[derive(Debug)]
-pub struct Done {
+pub struct RecordedReplay {
     /// One for each intent, in the order of the request.
     pub items: Vec<Item>,
     /// To be published after the response.
     pub to_publish: Vec<MailToPublish>,
 }
 
-impl Done {
+impl RecordedReplay {
     /// Counts the intents with this result.
     pub fn count(&self, outcome: Outcome) -> usize {
         self.items.iter().filter(|item| item.outcome == outcome).count()
@@ -93,11 +92,11 @@ impl Done {
 
 /// The result of a replay request, which may be a dry run.
 #[derive(Debug)]
-pub enum Responded {
+pub enum ReplayResult {
     /// A dry run: nothing was written.
     Forecast(Box<Forecast>),
     /// The replay itself.
-    Done(Done),
+    Done(RecordedReplay),
 }
 
 /// Handles one request of a replay. Returns the replay's name, its mode and the result.
@@ -106,7 +105,7 @@ pub async fn replay(
     config: &Config,
     body: &[u8],
     uploads: &[Upload],
-) -> Result<(String, ReplayMode, Responded), IntakeError> {
+) -> Result<(String, ReplayMode, ReplayResult), IntakeError> {
     let ReplayRequest {
         batch,
         dry_run,
@@ -123,35 +122,58 @@ pub async fn replay(
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, backfill::rows(world, config, facts)),
     };
-    let first_of = first_positions(&new);
-    let unique = distinct_intents(&new, &first_of);
-    let intents = ReplayIntents {
-        all: new,
-        first_of,
-        unique,
-        now,
-    };
-    let responded = if dry_run {
-        let predictions = predict_replay(world.database(), &intents.unique, now).await?;
-        Responded::Forecast(Box::new(intents.forecast(mode, &predictions)))
+    let intents = deduplicate(&new);
+    let result = if dry_run {
+        let predictions = predict_replay(world.database(), &intents.distinct, now).await?;
+        ReplayResult::Forecast(Box::new(Forecast::of(&intents, mode, &predictions, now)))
     } else {
-        Responded::Done(record(world, config, &intents, &batch, mode).await?)
+        ReplayResult::Done(record(world, config, &intents, &batch, mode, now).await?)
     };
-    Ok((batch, mode, responded))
+    Ok((batch, mode, result))
 }
 
 async fn record(
     world: &impl World,
     config: &Config,
-    intents: &ReplayIntents,
+    intents: &Deduplicated,
     batch: &str,
     mode: ReplayMode,
-) -> Result<Done, IntakeError> {
+    now: Millis,
+) -> Result<RecordedReplay, IntakeError> {
     // Large attachments are stored before the rows that refer to them. Those of duplicates are deleted afterwards.
-    files::write(world, &intents.unique).await?;
-    let recorded = record_replay(world.database(), &intents.unique, intents.now, batch, mode).await?;
-    files::delete_duplicates(world, &intents.unique, &recorded).await;
-    let done = intents.results(config, &recorded).ok_or(DatabaseError::Shape)?;
+    files::write(world, &intents.distinct).await?;
+    let recorded = record_replay(world.database(), &intents.distinct, now, batch, mode).await?;
+    files::delete_duplicates(world, &intents.distinct, &recorded).await;
+    let Accepted { mails, to_publish } =
+        build_response_with_copies(&intents.distinct, &intents.occurrences, &recorded, config, now)
+            .ok_or(DatabaseError::Shape)?;
+    let items = mails.into_iter().zip(&intents.occurrences).map(|(mail, occurrence)| {
+        let is_changed = recorded
+            .iter()
+            .any(|row| row.changed && row.position == occurrence.distinct_position);
+        let (outcome, duplicate_of) = if is_changed {
+            (Outcome::Changed, None)
+        } else if mail.duplicate {
+            (Outcome::Known, mail.duplicate_of)
+        } else {
+            (Outcome::New, None)
+        };
+        Item {
+            outcome,
+            id: mail.id,
+            seq: mail.seq,
+            status: mail.status,
+            cause: mail.cause,
+            duplicate_of,
+            // Whether the mail's one-time codes and links are this request's (`stored`) or earlier ones (`reused`).
+            secret: mail.secret,
+        }
+    });
+    let done = RecordedReplay {
+        items: items.collect(),
+        to_publish,
+    };
+
     let count = |outcome| Field::count(done.count(outcome));
     let fields = [
         ("batch", Field::Id(batch)),
@@ -162,56 +184,4 @@ async fn record(
     ];
     world.log().write(Level::Info, LogCode::ReplayRecorded, &fields);
     Ok(done)
-}
-
-/// The intents of a request, and which of them repeat each other.
-struct ReplayIntents {
-    all: Vec<NewIntent>,
-    /// For each intent, the position of the first identical one.
-    first_of: Vec<usize>,
-    /// The intents without exact repetitions. Two different intents with one key both stay, so that each is compared
-    /// with the stored mail.
-    unique: Vec<NewIntent>,
-    now: Millis,
-}
-
-impl ReplayIntents {
-    /// Returns the index in `unique` of the intent at `position`.
-    fn unique_index(&self, position: usize) -> Option<usize> {
-        let first = self.all.get(*self.first_of.get(position)?)?;
-        self.unique.iter().position(|other| other.id == first.id)
-    }
-
-    /// Builds the result from the recorded rows; `None` if the database did not return a row for every intent.
-    fn results(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
-        let Accepted { mails, to_publish } =
-            build_response(&self.all, &self.unique, &self.first_of, recorded, config, self.now)?;
-        let items = mails.into_iter().enumerate().map(|(position, mail)| {
-            let unique_index = self.unique_index(position);
-            let is_changed = recorded
-                .iter()
-                .any(|row| row.changed && Some(row.position) == unique_index);
-            let (outcome, duplicate_of) = if is_changed {
-                (Outcome::Changed, None)
-            } else if mail.duplicate {
-                (Outcome::Known, mail.duplicate_of)
-            } else {
-                (Outcome::New, None)
-            };
-            Item {
-                outcome,
-                id: mail.id,
-                seq: mail.seq,
-                status: mail.status,
-                cause: mail.cause,
-                duplicate_of,
-                // Whether the mail's one-time codes and links are this request's (`stored`) or earlier ones (`reused`).
-                secret: mail.secret,
-            }
-        });
-        Some(Done {
-            items: items.collect(),
-            to_publish,
-        })
-    }
 }

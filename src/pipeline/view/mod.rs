@@ -4,6 +4,7 @@
 //! masked. If the mail's family (its kind) is marked `sensitive`, the content is *withheld* entirely, and only sender
 //! and recipients remain. A body is either `Ready` (the app's HTML and text) or `Data` for a template.
 
+mod masking;
 mod report;
 
 use std::borrow::Cow;
@@ -14,11 +15,11 @@ use serde_json::Value;
 use crate::config::Config;
 use crate::db::stored_mail::StoredMail;
 use crate::mail::message::address::{Address, without_needless_quotes};
-use crate::mail::message::content::{Body, MailContent, SECRET};
+use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::recipients::Role;
-use crate::mail::message::secrets::{HIDDEN_CODE, Secrets, hide_in_data, stand_in};
+use crate::mail::message::secrets::Secrets;
 use crate::mail::search::SearchText;
 use crate::mail::sorting::Gather;
 use crate::provider;
@@ -28,17 +29,15 @@ use crate::render::{Context, Parts};
 
 /// A mail with more secrets is withheld as a whole, because each costs a pass over every text.
 const SECRETS_MAX: usize = 64;
-/// In a mail with secrets, a longer HTML or text part is hidden entirely, because searching it needs twenty times its
-/// size in memory.
-const SEARCHED_BYTES_MAX: usize = 512 * 1024;
 
 /// A mail whose content is still stored. It has no `Debug`, because it holds personal data.
 pub(crate) struct MailView<'a> {
     mail: &'a StoredMail,
     config: &'a Config,
+    /// What may be shown once it is masked. For a withheld mail, that is only the sender and the recipients.
     content: Cow<'a, MailContent>,
     /// The real content of a withheld mail. It is never shown, only compared with texts from the provider.
-    withheld: Option<Cow<'a, MailContent>>,
+    real_content: Option<Cow<'a, MailContent>>,
     secrets: Secrets,
 }
 
@@ -76,14 +75,14 @@ impl<'a> MailView<'a> {
 
     fn new(mail: &'a StoredMail, content: Cow<'a, MailContent>, config: &'a Config) -> Self {
         let secrets = content.secrets();
-        let (content, withheld) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
+        let (content, real_content) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
             (Cow::Owned(content.without_content()), Some(content))
         } else {
             (content, None)
         };
         Self {
             secrets: Secrets::of(secrets.iter().map(String::as_str)),
-            withheld,
+            real_content,
             mail,
             config,
             content,
@@ -115,7 +114,7 @@ impl<'a> MailView<'a> {
         } = &*self.content;
         let family = self.config.policy.family(&self.mail.family);
         let (from, reply_to) = self.config.sender.mailboxes(family, head);
-        let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
+        let shown = |mailbox| self.mask_exact(&without_needless_quotes(mailbox));
         ShownHead {
             from: shown(from),
             reply_to: if self.is_withheld() {
@@ -126,7 +125,7 @@ impl<'a> MailView<'a> {
             headers: Vec::from_iter(
                 headers
                     .iter()
-                    .map(|(name, value)| (self.secrets.hide(name), self.hide(value))),
+                    .map(|(name, value)| (self.mask_exact(name), self.mask(value))),
             ),
         }
     }
@@ -142,7 +141,7 @@ impl<'a> MailView<'a> {
             .iter()
             .find(|(name, _)| name.eq_ignore_ascii_case(MESSAGE_ID))
         {
-            return Some(self.hide(app_message_id));
+            return Some(self.mask(app_message_id));
         }
         let (from, _) = sender.mailboxes(self.config.policy.family(&self.mail.family), head);
         sender.message_id.then(|| message_id(id, &sender.environment, &from))
@@ -197,11 +196,11 @@ impl<'a> MailView<'a> {
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
-    /// The app's tags. In their names only the exact secrets are masked, since masking similar values too, as `hide`
+    /// The app's tags. In their names only the exact secrets are masked, since masking similar values too, as `mask`
     /// may, could make two names collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.content.tags.iter();
-        tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
+        tags.map(|(name, value)| (self.mask_exact(name), self.mask(value)))
             .gather()
     }
 
@@ -218,11 +217,11 @@ impl<'a> MailView<'a> {
 
     /// Whether the whole content is hidden.
     pub(crate) const fn is_withheld(&self) -> bool {
-        self.withheld.is_some()
+        self.real_content.is_some()
     }
 
     fn unmasked_content(&self) -> &MailContent {
-        self.withheld.as_ref().unwrap_or(&self.content)
+        self.real_content.as_ref().unwrap_or(&self.content)
     }
 
     /// Whether the mail contains a secret. If so, its attachments are not shown, and it cannot be resent to another
@@ -239,10 +238,19 @@ impl<'a> MailView<'a> {
         sent_with.is_some_and(|(name, version)| self.config.policy.version_of(name) != Some(version))
     }
 
-    /// The subject alone, which spares the rendering of the rest.
+    /// The masked subject: the app's own, or else the template's.
     pub(crate) fn subject(&self) -> Option<String> {
         self.app_subject()
-            .or_else(|| Some(self.redacted(Parts::Subject)?.subject))
+            .or_else(|| Some(self.render_masked(Parts::Subject)?.subject))
+    }
+
+    /// The masked subject that the app gave, if it gave one.
+    pub(crate) fn app_subject(&self) -> Option<String> {
+        let subject = match &self.content.body {
+            Body::Ready(content) => &content.subject,
+            Body::Data(_) => self.content.subject.as_ref()?,
+        };
+        Some(self.mask(subject))
     }
 
     /// The unmasked subject as it was sent, only for comparison with a provider's record. `None` if it cannot be
@@ -267,23 +275,14 @@ impl<'a> MailView<'a> {
         SearchText::of(recipients, self.subject().as_deref())
     }
 
-    /// The subject that the app gave, if it gave one.
-    pub(crate) fn app_subject(&self) -> Option<String> {
-        let subject = match &self.content.body {
-            Body::Ready(content) => &content.subject,
-            Body::Data(_) => self.content.subject.as_ref()?,
-        };
-        Some(self.hide(subject))
-    }
-
     /// The subject, HTML and text, with secrets masked.
     pub(crate) fn wording(&self) -> Wording {
         let subject = self.app_subject();
         if let Body::Ready(content) = &self.content.body {
-            let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide_in_part(part.as_ref()?)));
+            let [html, text] = [&content.html, &content.text].map(|part| Some(self.mask_part(part.as_ref()?)));
             return Wording { subject, html, text };
         }
-        match self.redacted(Parts::All) {
+        match self.render_masked(Parts::All) {
             Some(rendered) => Wording {
                 subject: subject.or(Some(rendered.subject)),
                 html: Some(rendered.html).filter(|html| !html.is_empty()),
@@ -294,71 +293,6 @@ impl<'a> MailView<'a> {
                 ..Wording::default()
             },
         }
-    }
-
-    /// Masks the secrets in an HTML or text part. If markup splits a code, such as with a box for each digit, the whole
-    /// part is hidden.
-    fn hide_in_part(&self, part: &str) -> String {
-        if !self.has_secrets() {
-            return part.to_owned();
-        }
-        if part.len() <= SEARCHED_BYTES_MAX {
-            let masked = self.hide(part);
-            let text = without_html_tags(&masked);
-            if self.secrets.hide(&text) == text {
-                return masked;
-            }
-        }
-        HIDDEN_CODE.to_owned()
-    }
-
-    /// Hides the secrets in a text of the app, such as a file's name.
-    pub(crate) fn hide(&self, text: &str) -> String {
-        if self.is_withheld() {
-            return HIDDEN_CODE.to_owned();
-        }
-        let mut secrets = self.secrets.clone();
-        if self.mail.revision > 0 && self.mail.template.is_some() {
-            // A revision (a later version of a mail) may inherit the earlier version's secret. The one that the app
-            // sent with it is then not stored but may occur in the text, so mask anything of the same shape.
-            secrets.add_alike(text);
-        }
-        secrets.hide(text)
-    }
-
-    /// Renders the mail with placeholders for its secrets. Masking afterwards would miss a secret that a template
-    /// filter has transformed.
-    fn redacted(&self, parts: Parts) -> Option<Rendered> {
-        if !self.has_secrets() {
-            return self.render(&self.content, parts);
-        }
-        // `self.hide` may also mask values that merely look like a secret. That can hit a date or amount and break the
-        // template, in which case only the known secrets are masked.
-        self.render_hiding(&|text| self.hide(text), parts)
-            .or_else(|| self.render_hiding(&|text| self.secrets.hide(text), parts))
-    }
-
-    /// Renders a copy of the content in which secrets are replaced by placeholders, and `hide` is applied to all other
-    /// template data.
-    fn render_hiding(&self, hide: &dyn Fn(&str) -> String, parts: Parts) -> Option<Rendered> {
-        let mut content = MailContent::clone(&self.content);
-        for secret in content.secret.values_mut() {
-            *secret = stand_in(secret).to_owned();
-        }
-        if let Body::Data(data) = &mut content.body {
-            let secrets = self.content.secrets();
-            for (name, value) in data {
-                let hide = |text: &str| {
-                    if name == SECRET {
-                        stand_in(text).to_owned()
-                    } else {
-                        hide(text)
-                    }
-                };
-                hide_in_data(value, &secrets, &hide);
-            }
-        }
-        self.render(&content, parts)
     }
 
     fn render(&self, content: &MailContent, parts: Parts) -> Option<Rendered> {
@@ -372,14 +306,6 @@ impl<'a> MailView<'a> {
         };
         fill(self.mail.template.as_deref()?, &content.template_data(data), &context).ok()
     }
-}
-
-/// Replaces each tag with a space.
-fn without_html_tags(html: &str) -> String {
-    html.split('<')
-        .map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text))
-        .flat_map(|text| [text, " "])
-        .collect()
 }
 
 /// An address as people write it.

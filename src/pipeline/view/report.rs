@@ -2,7 +2,7 @@
 //! quote the mail, including its secrets (one-time codes and links).
 
 use super::MailView;
-use crate::mail::message::content::{Body, MailContent};
+use crate::mail::message::content::Body;
 use crate::mail::message::reason::without_quotes;
 use crate::mail::message::secrets::Secrets;
 use crate::mail::message::unsubscribe;
@@ -15,24 +15,23 @@ impl MailView<'_> {
     ///
     /// If the mail's whole content is withheld as sensitive, all quotations from it are removed.
     pub(crate) fn hide_in_report(&self, text: &str) -> String {
-        let hidden = match &self.withheld {
-            Some(content) => {
-                let recipients = Vec::from_iter(self.specified_recipients().map(|(_, address)| address.email.as_str()));
-                without_quotes(text, self.full_text(content).as_deref(), &recipients)
-            }
-            None => self.quoted_secrets(text).hide(text),
+        let hidden = if self.is_withheld() {
+            let recipients = Vec::from_iter(self.specified_recipients().map(|(_, address)| address.email.as_str()));
+            without_quotes(text, self.full_text().as_deref(), &recipients)
+        } else {
+            self.quoted_secrets(text).hide(text)
         };
         self.config.credentials.secrets.hide(&hidden)
     }
 
     /// The mail's entire text, for detecting quotations; `None` if it was not loaded or cannot be rendered.
-    fn full_text(&self, content: &MailContent) -> Option<String> {
-        let rendered = match &content.body {
-            // Ready-made HTML and text are part of the JSON below, so this only checks that they were loaded.
-            Body::Ready(ready) => ready.html.as_ref().or(ready.text.as_ref()).map(|_| String::new()),
-            Body::Data(_) => self.render(content, Parts::All).map(join_parts),
-        };
-        Some(rendered? + &content.to_json())
+    fn full_text(&self) -> Option<String> {
+        let content = self.unmasked_content();
+        match &content.body {
+            Body::Ready(ready) if ready.html.is_none() && ready.text.is_none() => None,
+            Body::Ready(_) => Some(content.to_json()),
+            Body::Data(_) => Some(join_parts(self.render(content, Parts::All)?) + &content.to_json()),
+        }
     }
 
     /// Collects the values to mask. Those derived from secrets are found by rendering the mail with its real secrets
@@ -44,13 +43,14 @@ impl MailView<'_> {
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
             let real = self.render(&self.content, Parts::All).map(join_parts);
-            let redacted = self.redacted(Parts::All).map(join_parts);
-            if let (Some(real), Some(redacted)) = (&real, &redacted) {
-                secrets.add_difference(real, redacted);
+            let masked = self.render_masked(Parts::All).map(join_parts);
+            if let (Some(real), Some(masked)) = (&real, &masked) {
+                secrets.add_difference(real, masked);
             }
-            if self.has_template_changed() || real.is_none() || redacted.is_none() {
-                // The original rendering cannot be reproduced, so any unrecognised link might contain a secret.
-                secrets.add_other_links(text, &redacted.unwrap_or_default());
+            let is_reproducible = !self.has_template_changed() && real.is_some() && masked.is_some();
+            if !is_reproducible {
+                // Any unrecognised link might then contain a secret.
+                secrets.add_other_links(text, &masked.unwrap_or_default());
             }
         }
         secrets

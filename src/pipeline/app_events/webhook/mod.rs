@@ -2,7 +2,7 @@
 //!
 //! A *delivery* is one event that still has to reach one endpoint. A *run* posts deliveries in a Worker invocation of
 //! its own, so that a slow endpoint delays no mail. A run starts after any work that may have written an event, and
-//! once a minute (each *tick*). Each endpoint goes through these steps independently (`run.rs`):
+//! once a minute (each *tick*). Each endpoint goes through these steps independently (`run/`):
 //!
 //! 1. *Lease* (one transaction): create deliveries for new events, and lease those that are due. After a crash the
 //!    lease expires, and a later run picks them up.
@@ -38,8 +38,13 @@ const POST_TIME_MAX: Duration = Duration::from_secs(10);
 /// A delivery that is ready to be settled.
 struct DeliveryResult {
     delivery: Rc<Delivery>,
-    /// `None` if it was not posted.
-    result: Option<Result<(), PostError>>,
+    outcome: PostOutcome,
+}
+
+enum PostOutcome {
+    Delivered,
+    Failed(PostError),
+    NotPosted,
 }
 
 /// Step 2: builds a delivery's event and posts it.
@@ -88,14 +93,14 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
     }
     let now = world.now();
     let (mut delivered, mut postponed) = (Vec::new(), Vec::new());
-    for DeliveryResult { delivery, result } in results {
+    for DeliveryResult { delivery, outcome } in results {
         let event = &delivery.event;
-        let (next_try_at, error) = match result {
-            Some(Ok(())) => {
+        let (next_try_at, error) = match outcome {
+            PostOutcome::Delivered => {
                 delivered.push(event.seq);
                 continue;
             }
-            Some(Err(error)) => {
+            PostOutcome::Failed(error) => {
                 // The next retry, with back-off; `None` gives the delivery up.
                 let at = next_try(
                     delivery.since,
@@ -106,8 +111,8 @@ async fn settle(world: &impl World, token: &str, results: Vec<DeliveryResult>) -
                 log_failure(world, &event.outbox_id, error, at);
                 (at.map(Millis::get), Some(error.to_string()))
             }
-            // Not posted in this run. A due time of 0 marks a delivery that has never been attempted.
-            None => (Some(if delivery.tries == 0 { 0 } else { now.get() }), None),
+            // A due time of 0 marks a delivery that has never been attempted.
+            PostOutcome::NotPosted => (Some(if delivery.tries == 0 { 0 } else { now.get() }), None),
         };
         postponed.push(PostponedDelivery {
             seq: event.seq,

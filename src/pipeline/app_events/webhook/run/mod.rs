@@ -12,6 +12,8 @@
 //! 3. If the run reaches its limits while A still has events, it starts the successor at once, and stays only to await
 //!    B's responses. The successor skips B meanwhile, and uses only the remaining connections.
 
+mod finish;
+
 use core::future::poll_fn;
 use core::pin::pin;
 use core::task::Poll;
@@ -19,11 +21,11 @@ use core::time::Duration;
 use std::rc::Rc;
 
 use futures_util::FutureExt as _;
-use futures_util::future::{LocalBoxFuture, join};
+use futures_util::future::LocalBoxFuture;
 
 use super::connections::{self, EndpointState, Speed};
 use super::run_state::RunState;
-use super::{DeliveryResult, POST_TIME_MAX, post, settle};
+use super::{DeliveryResult, PostOutcome, post, settle};
 use crate::config::Config;
 use crate::db::app_events::deliveries::{Delivery, LeaseRequest, Leased, lease};
 use crate::mail::app_event::AppEventType;
@@ -36,11 +38,6 @@ use crate::ports::{Clock as _, Log as _, World, random_number};
 
 /// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
-/// The most successors in one chain of runs, since the platform allows 32 invocations for each request. Any remaining
-/// events wait for the run that is scheduled every minute.
-const RUNS_MAX: usize = 16;
-/// The most connections that earlier runs keep when they start the next.
-const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
 /// How long deliveries stay leased: longer than any run can last.
 const LEASE: Duration = Duration::from_secs(45);
 /// The most events in one lease, so that the database's response fits even if every mail has the largest content.
@@ -75,6 +72,9 @@ struct OpenPost<'a> {
     response: LocalBoxFuture<'a, Result<(), PostError>>,
 }
 
+/// A database step has failed, and its error is logged.
+struct StepFailed;
+
 struct Run<'a, W> {
     world: &'a W,
     config: &'a Config,
@@ -90,8 +90,8 @@ struct Run<'a, W> {
     /// One for each endpoint of the settings.
     endpoint_states: Vec<EndpointState>,
     posts: Vec<OpenPost<'a>>,
-    /// The settle or lease that is running; it gives `None` if it fails.
-    database_step: Option<LocalBoxFuture<'a, Option<Leased>>>,
+    /// The settle or lease that is running.
+    database_step: Option<LocalBoxFuture<'a, Result<Leased, StepFailed>>>,
     /// Whether a database step has failed. The run then starts no successor.
     has_database_failed: bool,
     /// The results that are not stored yet.
@@ -229,8 +229,7 @@ impl<'a, W: World> Run<'a, W> {
         events_max.checked_div(competing.len()).unwrap_or(0).max(1)
     }
 
-    /// Starts a database step if one is needed, and returns whether it did. The step may settle the results so far, and
-    /// then leases deliveries for the endpoints that have none left.
+    /// Starts a database step if one is needed, and returns whether it did.
     fn begin_database_step(&mut self, now: Millis) -> bool {
         let endpoints = self.endpoints_where(EndpointState::needs_lease);
         let should_settle = self.should_settle(now);
@@ -246,15 +245,21 @@ impl<'a, W: World> Run<'a, W> {
         if !endpoints.is_empty() {
             self.subrequests.take(REQUEST);
         }
+        self.begin_settle_and_lease(results, endpoints, now);
+        true
+    }
+
+    /// Starts to store the `results`, and then to lease deliveries for the `endpoints`. Either list may be empty.
+    fn begin_settle_and_lease(&mut self, results: Vec<DeliveryResult>, endpoints: Vec<usize>, now: Millis) {
         let rows_max = self.events_per_endpoint(now);
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
         let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.lease_token), self.leased_until);
         let step = async move {
             if !settle(world, &token, results).await {
-                return None;
+                return Err(StepFailed);
             }
             if endpoints.is_empty() {
-                return Some(Leased::default());
+                return Ok(Leased::default());
             }
             let request = LeaseRequest {
                 endpoints: &endpoints,
@@ -267,10 +272,9 @@ impl<'a, W: World> Run<'a, W> {
             lease(world.database(), config, &request, world.now())
                 .await
                 .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
-                .ok()
+                .or(Err(StepFailed))
         };
         self.database_step = Some(step.boxed_local());
-        true
     }
 
     /// How long until the next endpoint counts as hanging. A single endpoint competes with no other, and needs no
@@ -315,14 +319,14 @@ impl<'a, W: World> Run<'a, W> {
         }
         self.results.push(DeliveryResult {
             delivery: post.delivery,
-            result: Some(result),
+            outcome: result.map_or_else(PostOutcome::Failed, |()| PostOutcome::Delivered),
         });
     }
 
-    /// Distributes the leased deliveries to their endpoints. After a database error (`None`), the run leases no more.
-    fn end_database_step(&mut self, leased: Option<Leased>) {
+    /// Distributes the leased deliveries to their endpoints. After a database error, the run leases no more.
+    fn end_database_step(&mut self, leased: Result<Leased, StepFailed>) {
         self.database_step = None;
-        let Some(leased) = leased else {
+        let Ok(leased) = leased else {
             self.has_database_failed = true;
             for state in &mut self.endpoint_states {
                 state.has_more = false;
@@ -338,7 +342,7 @@ impl<'a, W: World> Run<'a, W> {
                     match AppEventType::of_row(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push(DeliveryResult {
                             delivery,
-                            result: Some(Ok(())),
+                            outcome: PostOutcome::Delivered,
                         }),
                         _ => state.leased.push_back(delivery),
                     }
@@ -350,60 +354,5 @@ impl<'a, W: World> Run<'a, W> {
         if leased.has_more_events {
             self.assume_more_are_due();
         }
-    }
-
-    /// Settles all deliveries, and starts a successor if events may be left.
-    async fn finish(mut self, start_next: impl AsyncFnOnce(RunState)) {
-        let (world, token) = (self.world, Rc::clone(&self.lease_token));
-        let has_unposted_events = self.endpoint_states.iter().any(EndpointState::has_unposted_events);
-        let mut next = self.prepare_successor();
-        let may_have_more = has_unposted_events || !next.skipped_endpoints.is_empty();
-        let needs_successor = may_have_more && !self.has_database_failed && next.runs_before <= RUNS_MAX;
-
-        let mut results = core::mem::take(&mut self.results);
-        let unposted = self.endpoint_states.iter_mut().flat_map(|state| state.leased.drain(..));
-        results.extend(unposted.map(|delivery| DeliveryResult { delivery, result: None }));
-        let hand_over = async {
-            // Settling comes first, because it frees the unposted deliveries for the successor.
-            if settle(world, &token, results).await && needs_successor {
-                if !has_unposted_events {
-                    // Only the endpoints that the successor would skip may have events, so wait until it need not.
-                    let clock = world.clock();
-                    clock.sleep(Millis::new(next.busy_until).since(clock.now())).await;
-                    next.busy_until = 0;
-                }
-                start_next(next).await;
-            }
-        };
-        let last_responses = async {
-            while !self.posts.is_empty() {
-                self.await_next_response().await;
-            }
-        };
-        join(hand_over, last_responses).await;
-        // Store the results that arrived during the handover.
-        settle(world, &token, self.results).await;
-    }
-
-    /// Returns the state for the next run, and aborts enough open posts to leave it half of the connections.
-    ///
-    /// Until the remaining posts have ended, the next run skips their endpoints and all hanging ones.
-    fn prepare_successor(&mut self) -> RunState {
-        let now = self.world.now();
-        let mut next = self.earlier_runs.clone();
-        next.runs_before = next.runs_before.saturating_add(1);
-        if let Some(newest) = self.posts.last() {
-            // Forget the posts of earlier runs if they have ended by now.
-            next = next.at(now);
-            next.busy_until = next.busy_until.max(newest.began.plus(POST_TIME_MAX).get());
-            let slow = self.endpoints_where(|state| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
-            next.skipped_endpoints.extend(slow);
-            let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.busy_connections);
-            while self.posts.len() > posts_to_keep {
-                self.abort_post(posts_to_keep, now);
-            }
-            next.busy_connections = next.busy_connections.saturating_add(self.posts.len());
-        }
-        next
     }
 }

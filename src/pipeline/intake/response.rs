@@ -1,0 +1,115 @@
+//! Turns what the database has recorded for a request's intents (requested mails) into the result for the app, and
+//! chooses the mails that the request puts into the queue (*publishes*). The relay, a job that runs once in each `tick`
+//! of a minute, publishes the others later.
+
+use serde::Serialize;
+
+use super::duplicates::Occurrence;
+use crate::config::Config;
+use crate::db::intake::record::{NewIntent, RecordedIntent};
+use crate::db::publish::MailToPublish;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::pipeline::inline_send::inline_send;
+
+/// The result for one intent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct AcceptedIntent {
+    /// The id of its mail, new or known.
+    pub id: String,
+    /// Its place in the order of publication.
+    pub seq: i64,
+    /// Whether the mail was recorded before.
+    pub duplicate: bool,
+    /// For a duplicate: `key` if its idempotency key is recorded, `id` if only a mail with the same send `id` is
+    /// waiting. In the second case nothing is recorded, and the intent counts as new once no mail holds that `id`.
+    #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
+    pub duplicate_of: Option<&'static str>,
+    /// Its state.
+    pub status: Status,
+    /// `recipient_limit` if it is `suppressed` by its family's `max_per_recipient`. Nothing is wrong with the address
+    /// then. `app_limit` if it waits in `retry`, because the app has used up its `per_day`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
+    /// Why it does not go out now: `scheduled`, or a cause such as `paused`. With `recipient_suppressed` or
+    /// `recipient_not_allowed` it is about to end, unless that changes first.
+    #[serde(rename = "waitsFor", skip_serializing_if = "Option::is_none")]
+    pub waits_for: Option<String>,
+    /// Why it has ended without going out, such as `window_missed`.
+    #[serde(rename = "stoppedBy", skip_serializing_if = "Option::is_none")]
+    pub stopped_by: Option<String>,
+    /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret: Option<&'static str>,
+}
+
+/// The result of an intake: what to respond, and what to publish.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Accepted {
+    /// One for each intent, in the order of the request.
+    pub mails: Vec<AcceptedIntent>,
+    /// To be published after the response.
+    pub to_publish: Vec<MailToPublish>,
+}
+
+/// Builds the result for the `intents` that the database was given. Returns `None` if one has no `recorded` row.
+pub(crate) fn build_response(
+    intents: &[NewIntent],
+    recorded: &[RecordedIntent],
+    config: &Config,
+    now: Millis,
+) -> Option<Accepted> {
+    let each_once = (0..intents.len()).map(|distinct_position| Occurrence {
+        distinct_position,
+        is_copy: false,
+    });
+    build_response_with_copies(intents, &Vec::from_iter(each_once), recorded, config, now)
+}
+
+/// Like `build_response`, for a request in which an intent may occur several times. Each occurrence gets a result.
+pub(crate) fn build_response_with_copies(
+    distinct: &[NewIntent],
+    occurrences: &[Occurrence],
+    recorded: &[RecordedIntent],
+    config: &Config,
+    now: Millis,
+) -> Option<Accepted> {
+    let mut accepted = Accepted::default();
+    for occurrence in occurrences {
+        let intent = distinct.get(occurrence.distinct_position)?;
+        let row = recorded
+            .iter()
+            .find(|row| row.position == occurrence.distinct_position)?;
+        let duplicate = row.id != intent.id || occurrence.is_copy;
+        accepted.mails.push(AcceptedIntent {
+            id: row.id.clone(),
+            seq: row.seq,
+            duplicate,
+            duplicate_of: duplicate.then_some(if row.by_key { "key" } else { "id" }),
+            status: row.status,
+            cause: row.cause.clone(),
+            waits_for: None,
+            stopped_by: None,
+            secret: row
+                .secret
+                .as_deref()
+                .map(|origin| if origin == "stored" { "stored" } else { "reused" }),
+        });
+        let due_at = intent.not_before.unwrap_or(0);
+        let is_due_soon = Millis::new(due_at) < now.plus(config.timing.tick);
+        let is_held_by_limit = row.cause.is_some();
+        if !duplicate && intent.is_queued_by_request() && is_due_soon && !is_held_by_limit {
+            accepted.to_publish.push(MailToPublish {
+                id: row.id.clone(),
+                publish_count: 1,
+                claim_count: 0,
+                due_at,
+                // This is true only for bulk mail that the relay lets into the queue.
+                admitted: false,
+                inline_send: inline_send(intent, occurrences.len(), config, now),
+            });
+        }
+    }
+    Some(accepted)
+}

@@ -1,0 +1,82 @@
+//! Computes from when and until when a requested mail (an intent) may be sent. The app may give a period (the *window*)
+//! and a delay, and the mail's *family* (its kind) may have quiet hours and a default deadline.
+
+use std::collections::BTreeMap;
+
+use crate::config::Config;
+use crate::mail::family::Family;
+use crate::mail::intent::Intent;
+use crate::mail::time::Millis;
+use crate::pipeline::quiet_hours::QuietHours;
+use crate::ports::Zones;
+
+/// When a new mail may be sent.
+#[derive(Clone, Copy)]
+pub(super) struct SendTimes {
+    /// The time for which the app asked, regardless of quiet hours and of any delay in recording the mail.
+    pub due: Millis,
+    /// The earliest sending time: the start of the period that the app allows (the window) or the end of its delay,
+    /// moved past any quiet hours.
+    pub not_before: Option<Millis>,
+    /// Whether the mail expires before it may be sent.
+    pub expires_first: bool,
+    /// The end of its window, or else its family's default deadline.
+    pub not_after: Option<Millis>,
+}
+
+/// Combines window, delay, quiet hours and the default deadline.
+///
+/// Suppose a mail is requested at 22:00 with a delay of an hour. Its family is quiet from 21:00 to 07:00, and lets
+/// mails expire after two hours. The mail is then `due` at 23:00, and is sent not before 07:00 and not after 09:00.
+pub(super) fn send_times(
+    zones: &impl Zones,
+    config: &Config,
+    intent: &Intent,
+    requested_at: Millis,
+    now: Millis,
+) -> SendTimes {
+    let family = config.policy.family(&intent.family);
+    let zone = intent.content.time_zone.as_deref();
+    let after_quiet_hours = |at| family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
+
+    let asked_start = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
+    let possible_start = asked_start.unwrap_or(now).max(now);
+    let permitted_start = after_quiet_hours(possible_start);
+    let not_before = if permitted_start > possible_start {
+        Some(permitted_start)
+    } else {
+        asked_start
+    };
+
+    // Recording a mail late must not extend its deadline, so this counts from `requested_at` instead of `now`.
+    let due = asked_start.unwrap_or(requested_at).max(requested_at);
+    let not_after = intent
+        .window
+        .closes
+        .or_else(|| family?.default_deadline(after_quiet_hours(due)));
+    let expires_first = not_after.is_some_and(|end| permitted_start >= end);
+    SendTimes {
+        due,
+        // The database requires `not_before < not_after`, so a mail that is never sent keeps its window's start.
+        not_before: if expires_first { intent.window.opens } else { not_before },
+        expires_first,
+        not_after,
+    }
+}
+
+/// The first time from `at` on that is outside the family's quiet hours. If the time zone is invalid, it returns `at`;
+/// the queue consumer later sets such a mail aside for an operator.
+fn outside_quiet_hours(zones: &impl Zones, family: &Family, zone: Option<&str>, at: Millis) -> Millis {
+    QuietHours::of(family, zone)
+        .and_then(|hours| hours.earliest_call_at(zones, at))
+        .unwrap_or(at)
+}
+
+/// By family, the default deadline (Unix ms) of a mail that is scheduled for `at` and names no time zone.
+pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis) -> BTreeMap<&'static str, i64> {
+    let deadlines = config.policy.families().filter_map(|family| {
+        let deadline = family.default_deadline(outside_quiet_hours(zones, family, None, at))?;
+        Some((family.name, deadline.get()))
+    });
+    deadlines.collect()
+}
