@@ -24,7 +24,7 @@ mod unsubscribe;
 mod unsubscribe_page;
 mod uploads;
 
-pub use backup::{file_key, secret_proof};
+pub use backup::{authorise_file_transfer, secret_proof};
 pub use bodies::{Body, BodyReader};
 pub use endpoints::{Access, ROUTES, Route};
 pub use routes::{not_configured, respond};

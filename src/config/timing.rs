@@ -16,7 +16,7 @@ use super::policy::Policy;
 use super::read::{Lookup, SettingError, number};
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
-use crate::ports::subrequests::{CONSUMER, Subrequests};
+use crate::ports::subrequests::{CONSUMER_COST, Subrequests};
 
 /// Cloudflare's limit on messages in a queue batch. It also limits how many mails are claimed or queued at once.
 pub const BATCH_MAX: usize = 100;
@@ -130,8 +130,12 @@ impl Timing {
                 length: ms("PROVIDER_WINDOW_MS", DAY_MS, (0, 7 * DAY_MS))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", HOUR_MS, (0, DAY_MS))?,
             },
-            // `CONSUMER` is a consumer's fixed overhead in subrequests. One more is needed to send a mail.
-            subrequest_budget: count("SUBREQUEST_BUDGET", 50, (CONSUMER.saturating_as::<u64>() + 1, 10_000))?,
+            // `CONSUMER_COST` is a consumer's fixed overhead in subrequests. One more is needed to send a mail.
+            subrequest_budget: count(
+                "SUBREQUEST_BUDGET",
+                50,
+                (CONSUMER_COST.saturating_as::<u64>() + 1, 10_000),
+            )?,
             isolated_crashes_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
             enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, DAY_MS))?,
@@ -228,7 +232,7 @@ impl Timing {
 
     /// The most mails that one invocation claims: one for each subrequest that is left after the consumer's overhead.
     pub fn rows_per_invocation(&self) -> usize {
-        self.subrequests().beyond(CONSUMER).min(BATCH_MAX)
+        self.subrequests().left_after(CONSUMER_COST).min(BATCH_MAX)
     }
 
     /// Time between the slots of two ordinary calls to the provider, in ms; 0 for no limit.

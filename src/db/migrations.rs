@@ -18,7 +18,7 @@ use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::Clock;
-use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement, Transaction, TransactionKind};
 
 /// One step of the schema's history.
 #[derive(Clone, Copy, Debug)]
@@ -189,9 +189,9 @@ pub async fn migrate<T: Transport, C: Clock>(
         if !is_applied(database, migration).await? {
             // Keeping space for a backup is pointless until the schema allows one.
             let kind = if i64::from(migration.version) <= BACKUP_SCHEMA_MIN {
-                Kind::Backup
+                TransactionKind::Backup
             } else {
-                Kind::Migration
+                TransactionKind::Migration
             };
             match database.run_script(&migration.transaction(now), kind).await {
                 Ok(()) => migrated.applied.push(migration.name),

@@ -23,7 +23,7 @@ use crate::mail::facts::Pause;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 use crate::ports::World;
-use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, TransactionKind};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -87,7 +87,7 @@ pub async fn mark_published(
 ) -> Result<(), DatabaseError> {
     let mark = async |list: &[MailToPublish], now: Millis| {
         let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-        transaction.set_kind(Kind::PreparesSending);
+        transaction.set_kind(TransactionKind::PreparesSending);
         transaction.add(query!(
             "publish/mark_published",
             reservations = json(&list),

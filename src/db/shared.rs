@@ -63,7 +63,7 @@ pub(super) async fn run_batched<T: Item, R: 'static>(
 ) -> Result<Shared<R>, DatabaseError> {
     let call = lane.map(|lane| Call {
         lane,
-        touches: items.iter().flat_map(T::touches).collect(),
+        conflict_keys: items.iter().flat_map(T::touches).collect(),
         bytes: items.iter().map(|item| item.bytes().max(ITEM_BYTES_MIN)).sum(),
         is_in_background: T::IS_IN_BACKGROUND,
         part: Rc::new(Part {

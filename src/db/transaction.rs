@@ -7,7 +7,9 @@ use core::marker::PhantomData;
 
 use super::guard::{SCHEMA, classify_schema_error, schema_guard};
 use super::row::FromRow;
-use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{
+    Database, DatabaseError, Guard, Mode, Repeat, Rows, Statement, Transaction, TransactionKind,
+};
 
 /// A transaction that has not been sent yet.
 pub(super) struct TransactionBuilder {
@@ -61,8 +63,8 @@ impl TransactionBuilder {
         }
     }
 
-    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is [`Kind::Other`].
-    pub(super) const fn set_kind(&mut self, kind: Kind) {
+    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is [`TransactionKind::Other`].
+    pub(super) const fn set_kind(&mut self, kind: TransactionKind) {
         self.transaction.kind = kind;
     }
 

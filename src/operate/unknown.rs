@@ -20,7 +20,7 @@ use crate::mail::id::{UUID, is_provider_message_id, outbox_id, parse_message_id_
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::World;
-use crate::ports::subrequests::CONSUMER;
+use crate::ports::subrequests::CONSUMER_COST;
 
 /// The time limit of a look-up. It allows for waiting on the rate limit, and for a few calls that time out.
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
@@ -247,7 +247,7 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<LookedU
     let attribution = context.attribution(None)?;
     // Cloudflare limits the subrequests of one invocation. Reserve as many for database work as a queue consumer needs,
     // and allow the rest for calls to the provider.
-    let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
+    let calls = az::saturating_cast(config.timing.subrequests().left_after(CONSUMER_COST));
     let look_up_request = LookUpRequest {
         attribution: Some(&attribution),
         // A dry run makes no calls, because calls and their use of the rate limit cannot be rolled back.

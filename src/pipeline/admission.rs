@@ -112,7 +112,11 @@ impl<'a> Planner<'a> {
         let demands = Vec::from_iter(mails.iter().map(|mail| {
             let costs = self.costs(&mail.family, mail.domain_hash.as_deref(), mail.goes_alone);
             // A bucket that nothing occupies yet is free from time 0.
-            Vec::from_iter(costs.into_iter().map(|(name, time)| (buckets.named(name, 0), time)))
+            Vec::from_iter(
+                costs
+                    .into_iter()
+                    .map(|(name, time)| (buckets.find_or_add(name, 0), time)),
+            )
         }));
         let slots = buckets.start_times(&demands).into_iter();
         slots
@@ -148,7 +152,7 @@ impl<'a> Planner<'a> {
         }
         let mut buckets = Buckets::default();
         for (name, time) in occupied_for {
-            buckets.named(name, time);
+            buckets.find_or_add(name, time);
         }
         buckets
     }

@@ -13,7 +13,7 @@ use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
 use crate::mail::rates::Tolerance;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{ALARMS, Subrequests};
+use crate::ports::subrequests::{ALARMS_COST, Subrequests};
 use crate::ports::{AlarmSink as _, Field, Level, Log as _, World};
 use crate::provider::lowest_tolerance;
 
@@ -42,7 +42,7 @@ pub(crate) fn log(world: &impl World, alarms: &[ActiveAlarm]) {
 /// relay's next run posts them.
 pub(crate) async fn post(world: &impl World, config: &Config, subrequests: &mut Subrequests, alarms: &[ActiveAlarm]) {
     let Some(url) = &config.alarm_url else { return };
-    if alarms.is_empty() || !subrequests.try_take(ALARMS) {
+    if alarms.is_empty() || !subrequests.try_take(ALARMS_COST) {
         return;
     }
     let body = body(url, config, alarms);

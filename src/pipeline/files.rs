@@ -19,7 +19,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
 use crate::ports::file_store::{FileStore, StoreError};
-use crate::ports::subrequests::{FILE_SWEEP, REQUEST, Subrequests};
+use crate::ports::subrequests::{FILE_SWEEP_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
@@ -84,10 +84,10 @@ pub(crate) async fn delete_unreferenced(world: &impl World, keys: &[String]) -> 
 }
 
 /// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
-/// of outgoing requests. The sweep is skipped unless `FILE_SWEEP` of them are left.
+/// of outgoing requests. The sweep is skipped unless `FILE_SWEEP_COST` of them are left.
 pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut Subrequests) {
     let Some(store) = world.file_store() else { return };
-    if !subrequests.has(FILE_SWEEP) {
+    if !subrequests.has(FILE_SWEEP_COST) {
         return;
     }
     let prefix = format!("{}/", config.sender.environment);
@@ -104,7 +104,7 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
             match list_after(&position).await {
                 Ok(later_page) => page = later_page,
                 // Only reading the position is charged, since requests to the store do not count.
-                Err(_) => return subrequests.take(REQUEST),
+                Err(_) => return subrequests.take(REQUEST_COST),
             }
         }
     }
@@ -120,7 +120,7 @@ pub(crate) async fn sweep(world: &impl World, config: &Config, subrequests: &mut
         .filter(|object| object.written_at <= written_until);
     let keys: Vec<String> = old.map(|object| object.key).collect();
     if !keys.is_empty() || tracks_position {
-        subrequests.take(FILE_SWEEP);
+        subrequests.take(FILE_SWEEP_COST);
         save_position_and_delete(world, &keys, tracks_position.then_some(&next_position)).await;
     }
 }

@@ -8,7 +8,7 @@ use crate::db::intake::record::NewIntent;
 use crate::db::publish::{InlineSend, MailToPublish};
 use crate::mail::time::Millis;
 use crate::ports::World;
-use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
+use crate::ports::subrequests::{CONSUMER_COST, INTAKE_COST, REQUEST_COST};
 
 /// The largest mail to send inline, with its files (1 MiB), because work after a response has little time.
 const BYTES_MAX: usize = 1024 * 1024;
@@ -45,7 +45,7 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
     // Cloudflare's limit on subrequests must cover recording the mail, running the consumer, and one provider call.
-    let has_subrequests = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
+    let has_subrequests = timing.subrequests().has(INTAKE_COST + CONSUMER_COST + REQUEST_COST);
     if !(is_urgent || is_single) || !is_due || intent.content_bytes > BYTES_MAX {
         InlineSend::None
     } else if !has_time || !has_subrequests {

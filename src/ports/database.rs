@@ -119,7 +119,7 @@ pub enum Mode {
 /// The part that a transaction plays in sending mail. A nearly full Durable Object refuses the steps that lead to a
 /// provider call, so that no mail is sent whose outcome cannot be stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum TransactionKind {
     /// Queues mails, or leases them to a queue consumer. If it is refused, the mails keep waiting.
     PreparesSending,
     /// Opens attempts for this many mails, which permits their provider calls.
@@ -133,7 +133,7 @@ pub enum Kind {
     Other,
 }
 
-impl Kind {
+impl TransactionKind {
     /// How many bytes must still be free after the transaction. With fewer, the Durable Object rolls it back.
     pub const fn free_bytes_min(self) -> usize {
         /// Enough for a running backup's change tracking, and for other consumers to store their results.
@@ -159,7 +159,7 @@ pub struct Transaction {
     /// Whether it is retried after a lost response.
     pub repeat: Repeat,
     /// Decides how much free space it must leave.
-    pub kind: Kind,
+    pub kind: TransactionKind,
     /// In the order in which they run. Each runs only if all before it succeeded.
     pub statements: Vec<Statement>,
 }
@@ -318,7 +318,7 @@ impl Transaction {
         Self {
             mode,
             repeat,
-            kind: Kind::Other,
+            kind: TransactionKind::Other,
             statements,
         }
     }

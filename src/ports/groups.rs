@@ -63,7 +63,7 @@ pub struct Call {
     /// The name of its lane.
     pub lane: String,
     /// Keys and ids of what it reads or writes. No two members of a group have one in common.
-    pub touches: Vec<String>,
+    pub conflict_keys: Vec<String>,
     /// Its size.
     pub bytes: usize,
     /// Whether the invocation has already sent its HTTP response, so that no client is waiting.
@@ -99,8 +99,8 @@ impl Group {
     }
 
     fn overlaps(&self, call: &Call) -> bool {
-        let mut touched = self.calls.iter().flat_map(|member| &member.touches);
-        touched.any(|name| call.touches.contains(name))
+        let mut touched = self.calls.iter().flat_map(|member| &member.conflict_keys);
+        touched.any(|name| call.conflict_keys.contains(name))
     }
 
     fn wake(&mut self) {

@@ -1,17 +1,17 @@
 //! The callbacks from the SMTP client to the queue consumer during a conversation with a mail server (a *dialogue*).
 //!
-//! `begin` is called just before the last step, the only one at which the server can accept the mail. `waited` helps
-//! when the server defers some recipients, for example by greylisting: the client must choose between retrying later
-//! for all of them, and sending to the others now.
+//! The server can accept the mail only at the dialogue's last step. Before that it may defer some recipients, for
+//! example by greylisting. The client then chooses, by the `RetryStage`, between retrying later for all of them and
+//! sending to the others now.
 
 use core::time::Duration;
 
 /// The number of deferrals that reaches [`RetryStage::SeveralAttempts`], which takes about a minute.
-const TRIES: u32 = 3;
+const SEVERAL_ATTEMPTS: u32 = 3;
 /// The waits that reach [`RetryStage::PastGreylisting`] and [`RetryStage::LastChance`], in multiples of
 /// `BACKOFF_BASE_MS`: by default 8 and 80 minutes.
-const MINUTES_BACKOFFS: u32 = 48;
-const END_BACKOFFS: u32 = 480;
+const PAST_GREYLISTING_BACKOFFS: u32 = 48;
+const LAST_CHANCE_BACKOFFS: u32 = 480;
 
 /// How long a mail has been delayed because the server defers some of its recipients.
 ///
@@ -34,11 +34,11 @@ impl RetryStage {
         // Back-offs double, so the next one is at most this long. The mail must not expire during it.
         let next_wait_max = time.saturating_mul(2).saturating_add(backoff_base);
         let would_expire = tries > 0 && left.is_some_and(|left| left <= next_wait_max);
-        if would_expire || time >= backoff_base.saturating_mul(END_BACKOFFS) {
+        if would_expire || time >= backoff_base.saturating_mul(LAST_CHANCE_BACKOFFS) {
             Self::LastChance
-        } else if is_last_try || time >= backoff_base.saturating_mul(MINUTES_BACKOFFS) {
+        } else if is_last_try || time >= backoff_base.saturating_mul(PAST_GREYLISTING_BACKOFFS) {
             Self::PastGreylisting
-        } else if tries >= TRIES {
+        } else if tries >= SEVERAL_ATTEMPTS {
             Self::SeveralAttempts
         } else {
             Self::JustStarted
@@ -49,13 +49,13 @@ impl RetryStage {
 /// The consumer's side of one dialogue.
 pub trait Handover {
     /// How long the mail has waited for all its recipients.
-    fn waited(&self) -> RetryStage;
+    fn retry_stage(&self) -> RetryStage;
 
     /// Records that the server may accept the mail from now on, and returns the timeout for its final reply.
     ///
     /// On `None`, the client must abort before the last step. The future has its own timeout, and must not be dropped
     /// early.
-    async fn begin(&self) -> Option<Duration>;
+    async fn before_last_step(&self) -> Option<Duration>;
 }
 
 #[cfg(test)]

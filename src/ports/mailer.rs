@@ -78,7 +78,7 @@ pub trait Mailer {
     /// `handover.begin` must be called just before the server can accept the mail. It records that moment in the
     /// database, and returns `None` if the call has to be aborted.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
-        match handover.begin().await {
+        match handover.before_last_step().await {
             Some(_) => self.send(request).await,
             None => CallResult::Disconnected,
         }

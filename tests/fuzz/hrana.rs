@@ -15,7 +15,7 @@
 use libsql::Value as Sql;
 use proptest::prelude::*;
 use sealpost::db::hrana::{Hrana, Reply, TransportError, WireError, read_response};
-use sealpost::ports::database::{Database as _, DatabaseError, Kind, Statement, Transaction};
+use sealpost::ports::database::{Database as _, DatabaseError, Statement, Transaction, TransactionKind};
 use sealpost_testkit::{CannedTransport, TestClock};
 use serde_json::{Value, json};
 
@@ -225,7 +225,7 @@ proptest! {
         let body = apply_mutations(&good, &mutations);
         let transport = transport_replying_once(status, body.clone());
         let database = Hrana::new(&transport, TestClock::new());
-        let outcome = block_on(database.run_script("BEGIN; COMMIT;", Kind::Migration));
+        let outcome = block_on(database.run_script("BEGIN; COMMIT;", TransactionKind::Migration));
         if outcome.is_ok() {
             let (kind, response) = first_result(&body).unwrap();
             prop_assert_eq!(status, 200);
@@ -336,7 +336,7 @@ fn a_response_of_another_type_leaves_a_script_ambiguous() {
             .into_bytes();
         let transport = transport_replying_once(200, body);
         let database = Hrana::new(&transport, TestClock::new());
-        let outcome = block_on(database.run_script("BEGIN; COMMIT;", Kind::Migration));
+        let outcome = block_on(database.run_script("BEGIN; COMMIT;", TransactionKind::Migration));
         assert_eq!(outcome, Err(DatabaseError::Ambiguous), "{response}");
     }
 }

@@ -25,7 +25,7 @@ use sealpost::db::guard::SCHEMA_VERSION;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{MIGRATIONS, MigrateError, migrate};
 use sealpost::mail::codes::LogCode;
-use sealpost::ports::database::{DatabaseError, DatabaseObject, Kind, SpaceReport};
+use sealpost::ports::database::{DatabaseError, DatabaseObject, SpaceReport, TransactionKind};
 use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
@@ -94,12 +94,12 @@ impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         match self {
             Self::Server(server) => server.post(base_url, path, body).await,
-            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Other).await,
+            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, TransactionKind::Other).await,
         }
     }
 
-    /// `kind` determines how much space must still be free after the transaction; `Kind::Other` requires none.
-    async fn post_transaction(&self, body: String, kind: Kind) -> Result<Reply, TransportError> {
+    /// `kind` determines how much space must still be free after the transaction; `TransactionKind::Other` requires none.
+    async fn post_transaction(&self, body: String, kind: TransactionKind) -> Result<Reply, TransportError> {
         match self {
             Self::Server(server) => server.post_transaction(body, kind).await,
             Self::Object(object) => call_migrating(object, &body, kind).await,
@@ -112,9 +112,9 @@ impl Transport for DatabaseTransport {
 }
 
 /// Runs a transaction in the object. If its schema is too old, this migrates it and calls again.
-async fn call_migrating(object: &Rc<Object>, body: &str, kind: Kind) -> Result<Reply, TransportError> {
+async fn call_migrating(object: &Rc<Object>, body: &str, kind: TransactionKind) -> Result<Reply, TransportError> {
     let offer = object.offer.borrow().clone();
-    let version = if kind == Kind::Backup {
+    let version = if kind == TransactionKind::Backup {
         BACKUP_SCHEMA_MIN
     } else {
         SCHEMA_VERSION
@@ -124,7 +124,7 @@ async fn call_migrating(object: &Rc<Object>, body: &str, kind: Kind) -> Result<R
     if let CallOutcome::SchemaBehind = outcome {
         let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
         // A backup needs only the earlier migrations, so it may run even if a later one has failed.
-        if migrated.is_ok() || kind == Kind::Backup {
+        if migrated.is_ok() || kind == TransactionKind::Backup {
             outcome = call().await?;
         }
         if let (CallOutcome::SchemaBehind, Err(error)) = (&outcome, migrated) {
@@ -180,7 +180,7 @@ impl Object {
     async fn call(
         &self,
         body: &str,
-        kind: Kind,
+        kind: TransactionKind,
         version: i64,
         offer: Option<&Offer>,
     ) -> Result<CallOutcome, TransportError> {

@@ -12,7 +12,7 @@ use super::charset::in_utf8;
 use super::stream::{Chunks, RequestBody};
 use super::world::EdgeWorld;
 use super::{script, settings, webhook};
-use sealpost::api::{Body, file_key, not_configured, respond, with_body};
+use sealpost::api::{Body, authorise_file_transfer, not_configured, respond, with_body};
 use sealpost::http::{RawBody, Request, Response};
 use sealpost::mail::message::attachment::FileContent;
 use sealpost::pipeline::after_intake::publish_and_send;
@@ -61,7 +61,7 @@ pub(super) async fn handle(
     // The world bundles the database, providers and clock for the core.
     let world = EdgeWorld::new(&config, &env).with_group_commit(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
-    match file_key(&world, &config, &core_request).await {
+    match authorise_file_transfer(&world, &config, &core_request).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return to_platform(&refusal),
         None => {} // Not a file transfer.

@@ -201,7 +201,11 @@ pub(super) async fn respond<W: World>(
 
 /// Authorises a request to read (GET) or restore (HEAD, PUT) an attachment, and returns its key in the store. Returns
 /// `None` for any other request.
-pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Option<Result<String, Response>> {
+pub async fn authorise_file_transfer<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+) -> Option<Result<String, Response>> {
     if request.path != FILE_PATH || !matches!(request.method, "GET" | "HEAD" | "PUT") {
         return None;
     }

@@ -27,7 +27,7 @@ use crate::db::relay::delete::create_deletion_index;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Guard, Kind, Statement};
+use crate::ports::database::{Database, DatabaseError, Guard, Statement, TransactionKind};
 
 /// Aborts a transaction that would replace the data of an open database.
 pub const IN_USE: Guard = Guard("database_in_use");
@@ -54,7 +54,7 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
         sql: String,
     }
     let triggers: Vec<Trigger> = read_all(database, query!("backup/triggers", tables = table_names())).await?;
-    let mut transaction = while_unchanged(state, Kind::Other);
+    let mut transaction = while_unchanged(state, TransactionKind::Other);
     transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     transaction.add(serve_from(CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
@@ -266,7 +266,7 @@ pub async fn open(
     result: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state, Kind::Backup);
+    let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.add(serve_from(OPEN));
     transaction.add(query!("backup/opened", restored = json(&outdated)));
     transaction.add(log_entry(by, "restored", backup, result));

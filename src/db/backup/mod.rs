@@ -5,7 +5,7 @@
 //! raises that number to a million, so that every Worker fails the check.
 //!
 //! The transactions here must run while the database is closed, so they omit the check, and their caller compares the
-//! versions. Those marked `Kind::Backup` also run on an older schema, so that a Durable Object that is too full to be
+//! versions. Those marked `TransactionKind::Backup` also run on an older schema, so that a Durable Object that is too full to be
 //! migrated can still be backed up.
 
 pub mod load;
@@ -19,7 +19,7 @@ use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{FromRow, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
-use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Statement};
+use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat, Statement, TransactionKind};
 
 /// A closed database has this `serves_from`, the lowest schema version that may write to it. No release is that high.
 pub const CLOSED: i64 = 1_000_000;
@@ -91,7 +91,7 @@ async fn read_as_stored<T: FromRow>(
     statement: Statement,
 ) -> Result<Option<T>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    transaction.set_kind(Kind::Backup);
+    transaction.set_kind(TransactionKind::Backup);
     let rows = transaction.fetch(statement);
     transaction.run(database).await?.first(&rows)
 }
@@ -116,13 +116,17 @@ pub async fn has_file(
 fn while_running(job: Job, backup: &str) -> TransactionBuilder {
     let is_restore = job == Job::Restore;
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    transaction.set_kind(if is_restore { Kind::Other } else { Kind::Backup });
+    transaction.set_kind(if is_restore {
+        TransactionKind::Other
+    } else {
+        TransactionKind::Backup
+    });
     transaction.guard(REPLACED, query!("backup/is_running", backup, loads = is_restore));
     transaction
 }
 
 /// Begins a transaction that aborts if another backup, restore or move has changed `state` since it was read.
-fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
+fn while_unchanged(state: &State, kind: TransactionKind) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Never);
     transaction.set_kind(kind);
     transaction.guard(

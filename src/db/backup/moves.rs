@@ -9,7 +9,7 @@ use super::{CLOSED, State, close_database, store_marker, while_unchanged};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::json_lists;
-use crate::ports::database::{Database, DatabaseError, Kind};
+use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// A database records which backup closed it or is being restored. This value replaces the backup's id when a move has
 /// closed the database, or has aborted the restore.
@@ -44,7 +44,7 @@ pub async fn retire(
     marker: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state, Kind::Backup);
+    let mut transaction = while_unchanged(state, TransactionKind::Backup);
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
@@ -63,7 +63,7 @@ pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Re
     if moves.len() == state.moves.len() {
         return Ok(());
     }
-    let mut transaction = while_unchanged(state, Kind::Backup);
+    let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
     transaction.run(database).await.map(drop)
 }

@@ -20,7 +20,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_rows};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Kind, Rows, Statement};
+use crate::ports::database::{Database, DatabaseError, Rows, Statement, TransactionKind};
 
 /// A page ends with the row that takes its long texts beyond this many bytes (1 MiB).
 const PAGE_BYTES_MAX: usize = 1024 * 1024;
@@ -46,7 +46,7 @@ pub async fn begin(
     marker: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state, Kind::Backup);
+    let mut transaction = while_unchanged(state, TransactionKind::Backup);
     store_marker(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup, now = by.now));
@@ -238,7 +238,7 @@ pub async fn close(
     backup: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state, Kind::Backup);
+    let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.guard(REPLACED, query!("backup/is_running", backup, loads = false));
     close_database(&mut transaction, backup, by);
     transaction.run(database).await.map(drop)

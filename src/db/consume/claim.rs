@@ -20,7 +20,7 @@ use crate::mail::pause_changes::Streak;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
-use crate::ports::database::{Database, DatabaseError, Kind};
+use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// The most mails in one claim, because their outcomes are written in one transaction. The first provider request is
 /// claimed whole even if it has more.
@@ -159,7 +159,7 @@ pub async fn claim<'a>(
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = settings.providers.configured().flat_map(buckets_of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.set_kind(Kind::PreparesSending);
+    transaction.set_kind(TransactionKind::PreparesSending);
     transaction.add(query!(
         "consume/claim",
         ids = json(&ids),

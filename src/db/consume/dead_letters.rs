@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Kind};
+use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// Puts waiting mails back to `retry`, because a failed queue message must not end a mail. The SQL leaves finished
 /// mails alone, and a mail that a Worker is sending keeps its lease.
@@ -18,7 +18,7 @@ pub async fn return_to_retry(
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::repeatable_write();
     // This kind declares that the database may refuse the transaction without harm: the mails then keep waiting.
-    transaction.set_kind(Kind::PreparesSending);
+    transaction.set_kind(TransactionKind::PreparesSending);
     transaction.add(query!("consume/return_to_retry", ids = &ids, now, next_attempt_at));
     let existing_ids = transaction.fetch(query!("consume/known_ids", ids));
     transaction.run(database).await?.all(&existing_ids)

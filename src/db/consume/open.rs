@@ -24,7 +24,7 @@ use crate::mail::daily::{DailyLimit, QuotaPosition};
 use crate::mail::pause_changes::PauseChanges;
 use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
-use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, TransactionKind};
 
 /// A request to the provider, for one mail or a batch, that is about to be sent.
 pub struct Opening<'a> {
@@ -230,7 +230,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let (mails, slots) = (request.mails_as_json(), request.slots_as_json());
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
+    transaction.set_kind(TransactionKind::OpensAttempts(mail_ids.len()));
     let mut outcomes = SettleStatements::add(&mut transaction, token, now, changes, pause_changes);
     transaction.add(query!("consume/freeze", mails = &mails, token, now, provider_scope));
     for bodies in bodies {

@@ -11,7 +11,7 @@ use super::request::{close_request, sequence_request, transaction_request};
 use super::response::{LeakedStream, WireError, read_response, read_sequence};
 use crate::db::guard::SCHEMA;
 use crate::ports::Clock;
-use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction, TransactionKind};
 
 /// How often a transaction is retried after it failed to get the write lock. The server itself already waits for
 /// seconds.
@@ -60,7 +60,11 @@ pub trait Transport {
     ///
     /// # Errors
     /// As [`Transport::post`].
-    fn post_transaction(&self, body: String, _kind: Kind) -> impl Future<Output = Result<Reply, TransportError>> {
+    fn post_transaction(
+        &self,
+        body: String,
+        _kind: TransactionKind,
+    ) -> impl Future<Output = Result<Reply, TransportError>> {
         self.post(None, PIPELINE, body)
     }
 }
@@ -108,7 +112,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
     ///
     /// # Errors
     /// As [`Database::run`]; the script must open and commit its own transaction.
-    pub async fn run_script(&self, script: &str, kind: Kind) -> Result<(), DatabaseError> {
+    pub async fn run_script(&self, script: &str, kind: TransactionKind) -> Result<(), DatabaseError> {
         let mut lock_failures = 0u32;
         loop {
             let reply = self

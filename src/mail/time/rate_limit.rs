@@ -38,7 +38,7 @@ pub type CallCost = Vec<(usize, i64)>;
 
 impl Buckets {
     /// Returns the index of the bucket of this name. A new one is free from `free_at` on.
-    pub fn named(&mut self, name: String, free_at: i64) -> usize {
+    pub fn find_or_add(&mut self, name: String, free_at: i64) -> usize {
         let next = self.free_at.len();
         let bucket = *self.names.entry(name).or_insert(next);
         if bucket == next {
@@ -95,12 +95,12 @@ mod tests {
     fn start_times(free_at: &[(&str, i64)], calls: &[&[(&str, i64)]]) -> Vec<i64> {
         let mut buckets = Buckets::default();
         for (name, at) in free_at {
-            buckets.named((*name).to_owned(), *at);
+            buckets.find_or_add((*name).to_owned(), *at);
         }
         let cost = calls.iter().map(|cost| {
             let cost = cost
                 .iter()
-                .map(|(name, ms)| (buckets.named((*name).to_owned(), 0), *ms));
+                .map(|(name, ms)| (buckets.find_or_add((*name).to_owned(), 0), *ms));
             cost.collect()
         });
         let cost: Vec<CallCost> = cost.collect();

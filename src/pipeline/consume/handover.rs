@@ -63,7 +63,7 @@ pub(super) struct Dialogue<'a, W> {
 impl<W: World> Handover for Dialogue<'_, W> {
     /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
     /// uses this to decide when to send without them.
-    fn waited(&self) -> RetryStage {
+    fn retry_stage(&self) -> RetryStage {
         let mail = &self.claimed.mail;
         let now = self.world.now();
         let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
@@ -84,7 +84,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
     }
 
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
-    async fn begin(&self) -> Option<Duration> {
+    async fn before_last_step(&self) -> Option<Duration> {
         let is_recorded = self.record_with_group().await;
         let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(self.world.now());
         let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;

@@ -12,7 +12,7 @@ use crate::config::Config;
 use crate::db::publish::{InlineSend, MailToPublish};
 use crate::pipeline::inline_send::CLAIM_TIME_MAX;
 use crate::ports::World;
-use crate::ports::subrequests::INTAKE;
+use crate::ports::subrequests::INTAKE_COST;
 
 /// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
 const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
@@ -37,8 +37,8 @@ pub(in crate::pipeline) async fn send_inline(
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();
-    // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used (`INTAKE`).
-    subrequests.take(INTAKE);
+    // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used (`INTAKE_COST`).
+    subrequests.take(INTAKE_COST);
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.
     (run.claim_time, run.last_reply_time) = (run.claim_time.min(CLAIM_TIME_MAX), Duration::ZERO);

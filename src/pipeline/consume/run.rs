@@ -6,7 +6,7 @@
 //! C are sent and settled first, and only then is B claimed.
 //!
 //! Cloudflare limits an invocation's subrequests. Each database transaction and each provider call costs one, so a run
-//! claims only what it can afford. The imported `CONSUMER`, `REQUEST` and `POISON_MESSAGE` are such costs.
+//! claims only what it can afford. The imported `CONSUMER_COST`, `REQUEST_COST` and `POISON_MESSAGE_COST` are such costs.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,9 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REQUEST, REQUEST_WITH_RETRY, Subrequests};
+use crate::ports::subrequests::{
+    CONSUMER_COST, POISON_MESSAGE_COST, REQUEST_COST, REQUEST_WITH_RETRY_COST, Subrequests,
+};
 use crate::ports::{Level, Log as _, World};
 use crate::provider::{self, Provider};
 
@@ -94,9 +96,11 @@ impl<'a, W: World> Run<'a, W> {
         };
         // Subtract the consumer's fixed overhead, and one subrequest for each SMTP connection. An SMTP call itself is
         // free, but needs a transaction (`handover.rs`), so it counts like an HTTP call.
-        let calls_max = subrequests.beyond(CONSUMER.saturating_add(smtp_connections)).max(1);
+        let calls_max = subrequests
+            .left_after(CONSUMER_COST.saturating_add(smtp_connections))
+            .max(1);
         // Reserve one subrequest for quarantining messages, and one to spare.
-        subrequests.take(REQUEST_WITH_RETRY);
+        subrequests.take(REQUEST_WITH_RETRY_COST);
         Self {
             world,
             config,
@@ -115,16 +119,16 @@ impl<'a, W: World> Run<'a, W> {
         };
         let poison_ids = self.set_first_outcomes(ids, &claimed);
         // Keep enough subrequests for one poison message, or ordinary mails could starve it.
-        let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
+        let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE_COST };
         let calls = self
             .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
             .await;
         // If no call was made, one poison message fits even the limit of Cloudflare's smallest plan.
         let at_least = usize::from(calls == 0);
-        let affordable = self.calls_max.saturating_sub(calls) / POISON_MESSAGE;
+        let affordable = self.calls_max.saturating_sub(calls) / POISON_MESSAGE_COST;
         for id in poison_ids.iter().take(affordable.clamp(at_least, POISON_MESSAGES_MAX)) {
             // Extra transactions may have used up the subrequests that were planned for this message.
-            if self.subrequests.has(POISON_MESSAGE)
+            if self.subrequests.has(POISON_MESSAGE_COST)
                 && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
             {
                 self.set_first_outcomes(&[id], &claimed);
@@ -159,14 +163,14 @@ impl<'a, W: World> Run<'a, W> {
             relay_at: lease.expires_at.plus(timing.skew),
             calls_max,
             // The smaller number of calls that applies if one of `ids` is a poison message.
-            calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
+            calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE_COST).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone: kind == ClaimKind::Isolated,
             slot_by,
             daily_limits: &self.config.daily_limits,
             batch_families: &self.config.batch_families(),
         };
-        self.subrequests.take(REQUEST);
+        self.subrequests.take(REQUEST_COST);
         match claim(self.world.database(), &request, self.config.send_settings()).await {
             Ok(claimed) => {
                 lease.round_trip = self.world.now().since(now).min(ROUND_TRIP_LEAD_MAX);

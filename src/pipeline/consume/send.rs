@@ -34,7 +34,7 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
-use crate::ports::subrequests::REQUEST;
+use crate::ports::subrequests::REQUEST_COST;
 use crate::ports::{Log as _, World};
 
 /// How long mails wait when the database is too full to send them. The cleanup job runs once in that time.
@@ -138,7 +138,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let now = self.run.world.now();
         let planned = self.plan_slots(&round, now);
         // The transaction counts against Cloudflare's limit on an invocation's subrequests.
-        self.run.subrequests.take(REQUEST);
+        self.run.subrequests.take(REQUEST_COST);
         let probed = Vec::from_iter(planned.iter().flat_map(|call| call.request.probes(&self.breaker)));
         let opened = self.open_attempts(&planned, &probed, now).await;
         if matches!(opened, Err(DatabaseError::Full)) {

@@ -13,7 +13,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
-use crate::ports::subrequests::REQUEST;
+use crate::ports::subrequests::REQUEST_COST;
 use crate::ports::{Field, Level, Log as _, World};
 use crate::provider;
 
@@ -48,7 +48,7 @@ impl<W: World> Run<'_, W> {
         while let Some((mut changes, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.now();
-            self.subrequests.take(REQUEST);
+            self.subrequests.take(REQUEST_COST);
             // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
             // them until one succeeds.
             match settle(self.world.database(), &claim.token, now, &changes, &pause_changes).await {
@@ -58,7 +58,8 @@ impl<W: World> Run<'_, W> {
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
-                    let may_split = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
+                    let may_split =
+                        may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST_COST);
                     if may_split && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));

@@ -53,7 +53,8 @@ impl RateLimits {
                 ms,
             }));
             // The scheduler, `Buckets`, needs each call as a list of `(bucket index, ms)`.
-            let to_demand = |slot: &SlotReservation| (buckets.named(slot.bucket.clone(), slot.begins_at), slot.ms);
+            let to_demand =
+                |slot: &SlotReservation| (buckets.find_or_add(slot.bucket.clone(), slot.begins_at), slot.ms);
             demands.push(slots.iter().map(to_demand).collect());
             planned.push(PlannedCall {
                 request,

@@ -9,7 +9,7 @@ use crate::mail::envelope::NOT_TEXT_MARK;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::ports::World;
-use crate::ports::subrequests::EVENT;
+use crate::ports::subrequests::EVENT_COST;
 use crate::provider::Provider;
 
 /// The retry delay of the events that remain once the invocation has used up Cloudflare's limit on subrequests.
@@ -29,7 +29,7 @@ pub async fn consume_events(
     let mut subrequests = config.timing.subrequests();
     let mut decisions = Vec::with_capacity(messages.len());
     for message in messages {
-        decisions.push(if subrequests.try_take(EVENT) {
+        decisions.push(if subrequests.try_take(EVENT_COST) {
             record_message(world, config, provider, message).await
         } else {
             AckOrRetry::Retry {

@@ -3,35 +3,37 @@
 
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
-use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, REQUEST, Subrequests, TICK_END};
+use crate::ports::subrequests::{
+    ADOPTION_COST, HEALTH_CHECKS_COST, PAGE_COST, REQUEST_COST, Subrequests, TICK_END_COST,
+};
 
 /// Reading the queue's backlog, and recording the tick.
-const RECORDING_COST: usize = 2 * REQUEST;
+const RECORDING_COST: usize = 2 * REQUEST_COST;
 /// The work after the tick is recorded, such as posting alarms. It is held back while mails are queued.
-pub(super) const FOLLOW_UP_COST: usize = TICK_END - RECORDING_COST;
+pub(super) const FOLLOW_UP_COST: usize = TICK_END_COST - RECORDING_COST;
 
 /// The subrequests for queueing mails: all but the reserves for the end of the tick and for the health checks of
 /// providers. Even the smallest budget gets one page.
 pub(super) fn for_publishing(config: &Config) -> Subrequests {
-    let left = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    let left = config.timing.subrequests().left_after(TICK_END_COST).max(PAGE_COST);
     let mut subrequests = Subrequests { left };
     if config.providers.fallback.is_some() {
         // Health checks are rare, so their reserve never cuts into the cost of one page and of reading the mails that
         // apps have inserted into the database.
-        let spare = subrequests.beyond(PAGE + ADOPTION);
-        subrequests.take(HEALTH_CHECKS.min(spare));
+        let spare = subrequests.left_after(PAGE_COST + ADOPTION_COST);
+        subrequests.take(HEALTH_CHECKS_COST.min(spare));
     }
     subrequests
 }
 
-/// The most mails that a page can queue, after `PAGE` has been deducted. That pays for the first batch of mails, and
+/// The most mails that a page can queue, after `PAGE_COST` has been deducted. That pays for the first batch of mails, and
 /// each remaining subrequest for another.
 pub(super) const fn affordable_mails(subrequests: &Subrequests) -> usize {
     let batches = subrequests.left.saturating_add(1);
     batches.saturating_mul(BATCH_MAX)
 }
 
-/// What a page of this many mails costs on top of `PAGE`: one request for each batch after the first.
+/// What a page of this many mails costs on top of `PAGE_COST`: one request for each batch after the first.
 pub(super) const fn extra_queue_requests(mail_count: usize) -> usize {
     mail_count.div_ceil(BATCH_MAX).saturating_sub(1)
 }

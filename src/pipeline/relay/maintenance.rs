@@ -13,7 +13,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
 use crate::ports::database::{DatabaseError, SpaceReport};
-use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
+use crate::ports::subrequests::{LOOK_UP_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most provider calls of a tick's look-up: enough for five list pages and one mail.
@@ -45,7 +45,7 @@ pub(super) async fn look_up_unknown_mail(
     ends_at: Millis,
 ) {
     let now = world.now();
-    let calls_max = subrequests.beyond(LOOK_UP).min(LOOK_UP_CALLS_MAX);
+    let calls_max = subrequests.left_after(LOOK_UP_COST).min(LOOK_UP_CALLS_MAX);
     // The providers for which we have an API key with read access.
     let readable = config.credentials.readable();
     if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
@@ -62,11 +62,11 @@ pub(super) async fn look_up_unknown_mail(
         .as_deref()
     {
         // There is none, so only this query is deducted.
-        Ok([]) => return subrequests.take(REQUEST),
+        Ok([]) => return subrequests.take(REQUEST_COST),
         Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
         Err(error) => Err(error.clone()),
     };
-    subrequests.take(LOOK_UP.saturating_add(calls_max));
+    subrequests.take(LOOK_UP_COST.saturating_add(calls_max));
     if let Err(error) = looked_up {
         world.log().warn(LogCode::LookUpFailed, error.code());
     }
@@ -152,7 +152,7 @@ impl Pacer<'_> {
     /// Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
     async fn wait_for_turn(&mut self, world: &impl World) -> Option<Millis> {
         let rest = world.now().since(self.last_turn_at).saturating_mul(REST_FACTOR);
-        if world.now().plus(rest) >= self.ends_at || !self.subrequests.try_take(REQUEST) {
+        if world.now().plus(rest) >= self.ends_at || !self.subrequests.try_take(REQUEST_COST) {
             return None;
         }
         if !rest.is_zero() {

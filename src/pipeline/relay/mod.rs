@@ -42,7 +42,7 @@ use crate::pipeline::consume::check_paused_providers;
 use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
 use crate::pipeline::publish::{Published, Publisher, publish};
 use crate::pipeline::{alarms, files};
-use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, REQUEST, Subrequests};
+use crate::ports::subrequests::{ADOPTION_COST, PAGE_COST, RECONCILIATION_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Broker, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick. 100 pages of 100 mails exceed what usual rate limits allow in two ticks. Any remainder
@@ -139,7 +139,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let clock = world.clock();
         let began = clock.now();
         for number in 0..PAGES_MAX {
-            if !self.subrequests.has(PAGE) {
+            if !self.subrequests.has(PAGE_COST) {
                 break;
             }
             let now = clock.now();
@@ -147,7 +147,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 return Err("tick_time_over");
             }
 
-            self.subrequests.take(PAGE);
+            self.subrequests.take(PAGE_COST);
             let mails_max = BULK_ROWS_MAX.min(budget::affordable_mails(&self.subrequests));
             let bulk_rows_max = bulk_page_size(config, mails_max);
             let page = reserve_page(world.database(), config, now, bulk_rows_max, number == 0)
@@ -160,7 +160,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             self.subrequests.take(budget::extra_queue_requests(mails.len()));
             self.tick.moved += page.retried_dead_letters;
 
-            let adopts = page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION);
+            let adopts =
+                page.has_letterbox_rows && !self.is_letterbox_stuck && self.subrequests.try_take(ADOPTION_COST);
             let has_work = adopts || !mails.is_empty() || page.retried_dead_letters > 0 || bulk.waits_for_capacity;
             if !has_work {
                 let leaves_letterbox_rows = page.has_letterbox_rows || self.is_letterbox_stuck;
@@ -200,7 +201,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
     async fn adopt_and_publish(&mut self) {
         // An adoption may need an extra read, to check whether a refused row is a duplicate. That is rare, so it is
         // counted but not required: the reserve for steps 2 and 3 has a subrequest to spare.
-        self.subrequests.take(REQUEST);
+        self.subrequests.take(REQUEST_COST);
         match adopt_letterbox_rows(self.world, self.config, RowSelection::Waiting).await {
             Ok(adopted) => {
                 self.publish(&adopted.to_publish).await;
@@ -265,7 +266,7 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         alarms::post(world, self.config, subrequests, &follow_up.alarms).await;
         // End a backup that was started and abandoned, because its change tracking slows every write.
         if let Some(id) = &follow_up.abandoned_backup
-            && subrequests.try_take(REQUEST)
+            && subrequests.try_take(REQUEST_COST)
             && let Err(error) = backup::read::end(world.database(), id, None).await
         {
             world.log().warn(LogCode::DatabaseFailed, error.code());
@@ -279,10 +280,10 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let (world, subrequests) = (self.world, &mut self.subrequests);
         // This subrequest is for linking, which also happens if the reconciliation fails.
         if follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty() {
-            subrequests.take(REQUEST);
+            subrequests.take(REQUEST_COST);
         }
         if follow_up.is_reconciliation_due {
-            subrequests.take(RECONCILIATION);
+            subrequests.take(RECONCILIATION_COST);
             match reconcile(world.database(), now).await {
                 Ok(()) => return,
                 // Every tick retries the reconciliation, so a lasting failure must not keep the operator log from being

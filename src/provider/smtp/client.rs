@@ -46,11 +46,11 @@ type Lease<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 struct NoopHandover(Duration);
 
 impl Handover for NoopHandover {
-    fn waited(&self) -> RetryStage {
+    fn retry_stage(&self) -> RetryStage {
         RetryStage::JustStarted
     }
 
-    async fn begin(&self) -> Option<Duration> {
+    async fn before_last_step(&self) -> Option<Duration> {
         Some(self.0)
     }
 }
@@ -91,7 +91,7 @@ impl<S: Sockets> Client<S> {
                 let (_, connection) = lease.insert(self.start_mail(server, mail, clock, &mut report).await?);
                 // `waited` is how long the mail has been retried, which decides whether refused recipients are skipped.
                 connection
-                    .send_until_final_dot(mail, handover.waited(), &mut report)
+                    .send_until_final_dot(mail, handover.retry_stage(), &mut report)
                     .await
             };
             let Some(sent) = run_until(clock.sleep(timeout), send_message).await else {
@@ -102,7 +102,7 @@ impl<S: Sockets> Client<S> {
             let last_chunk = sent?;
 
             // If the handover cancels the mail, the connection is dropped below, and the server discards the message.
-            let reply_timeout = handover.begin().await.ok_or(Stop::Broken)?;
+            let reply_timeout = handover.before_last_step().await.ok_or(Stop::Broken)?;
 
             let (_, connection) = lease.as_mut().ok_or(Stop::Broken)?;
             report.step = Step::End;

@@ -345,13 +345,13 @@ struct ObservedHandover<'a, H> {
 }
 
 impl<H: Handover> Handover for ObservedHandover<'_, H> {
-    fn waited(&self) -> RetryStage {
-        self.handover.waited()
+    fn retry_stage(&self) -> RetryStage {
+        self.handover.retry_stage()
     }
 
-    async fn begin(&self) -> Option<Duration> {
+    async fn before_last_step(&self) -> Option<Duration> {
         self.dialogue.mailer.sim.oracle.record_handover(self.dialogue.call?);
-        self.handover.begin().await
+        self.handover.before_last_step().await
     }
 }
 
@@ -359,11 +359,11 @@ impl<H: Handover> Handover for ObservedHandover<'_, H> {
 pub(super) enum NoHandover {}
 
 impl Handover for NoHandover {
-    fn waited(&self) -> RetryStage {
+    fn retry_stage(&self) -> RetryStage {
         match *self {}
     }
 
-    async fn begin(&self) -> Option<Duration> {
+    async fn before_last_step(&self) -> Option<Duration> {
         match *self {}
     }
 }

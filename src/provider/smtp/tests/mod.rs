@@ -88,11 +88,11 @@ struct MockHandover {
 }
 
 impl Handover for MockHandover {
-    fn waited(&self) -> RetryStage {
+    fn retry_stage(&self) -> RetryStage {
         self.waited
     }
 
-    async fn begin(&self) -> Option<Duration> {
+    async fn before_last_step(&self) -> Option<Duration> {
         *self.script.transcript.borrow_mut() += "[handover]";
         self.final_reply_timeout
     }

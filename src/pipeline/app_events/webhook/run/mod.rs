@@ -32,7 +32,7 @@ use crate::mail::app_event::AppEventType;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
-use crate::ports::subrequests::{REQUEST, REQUEST_WITH_RETRY, Subrequests, WEBHOOK_END};
+use crate::ports::subrequests::{REQUEST_COST, REQUEST_WITH_RETRY_COST, Subrequests, WEBHOOK_END_COST};
 use crate::ports::webhook::PostError;
 use crate::ports::{Clock as _, Log as _, World, random_number};
 
@@ -119,7 +119,7 @@ impl<'a, W: World> Run<'a, W> {
             has_quick_results: false,
         };
         // Set aside the subrequests for the final settles and for starting a successor.
-        run.subrequests.take(WEBHOOK_END);
+        run.subrequests.take(WEBHOOK_END_COST);
         run.assume_more_are_due();
         run
     }
@@ -133,7 +133,7 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_out_of_budget(&self) -> bool {
-        let needed = REQUEST + usize::from(self.endpoint_states.iter().any(EndpointState::needs_lease));
+        let needed = REQUEST_COST + usize::from(self.endpoint_states.iter().any(EndpointState::needs_lease));
         !self.subrequests.has(needed) || self.world.now() >= self.ends_at
     }
 
@@ -191,7 +191,7 @@ impl<'a, W: World> Run<'a, W> {
         let index = connections::next_to_post(&self.endpoint_states, connections, now)?;
         let endpoint = self.config.app_endpoints.get(index)?;
         let delivery = self.endpoint_states.get_mut(index)?.begin(now)?;
-        self.subrequests.take(REQUEST);
+        self.subrequests.take(REQUEST_COST);
         self.posts.push(OpenPost {
             endpoint: index,
             began: now,
@@ -218,7 +218,7 @@ impl<'a, W: World> Run<'a, W> {
             connections::fastest(&self.endpoint_states, now).is_some_and(|speed| speed != Speed::Quick);
         let is_worthwhile = self.results.len() >= LEASE_EVENTS_MAX || (self.has_quick_results && only_slower_have_work);
         // The subrequests must cover the settle with one retry, then a lease and a post.
-        is_worthwhile && self.subrequests.has(REQUEST_WITH_RETRY + 2 * REQUEST)
+        is_worthwhile && self.subrequests.has(REQUEST_WITH_RETRY_COST + 2 * REQUEST_COST)
     }
 
     /// Divides a lease's events evenly among the endpoints that need some now, and the quick ones that soon will.
@@ -238,12 +238,12 @@ impl<'a, W: World> Run<'a, W> {
         }
         let mut results = Vec::new();
         if should_settle {
-            self.subrequests.take(REQUEST_WITH_RETRY);
+            self.subrequests.take(REQUEST_WITH_RETRY_COST);
             self.has_quick_results = false;
             results.append(&mut self.results);
         }
         if !endpoints.is_empty() {
-            self.subrequests.take(REQUEST);
+            self.subrequests.take(REQUEST_COST);
         }
         self.begin_settle_and_lease(results, endpoints, now);
         true
