@@ -130,7 +130,7 @@ impl Timing {
                 length: ms("PROVIDER_WINDOW_MS", DAY_MS, (0, 7 * DAY_MS))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", HOUR_MS, (0, DAY_MS))?,
             },
-            // `CONSUMER_COST` is a consumer's fixed overhead in subrequests. One more is needed to send a mail.
+            // One more subrequest is needed to send a mail.
             subrequest_budget: count(
                 "SUBREQUEST_BUDGET",
                 50,

@@ -63,7 +63,7 @@ impl TransactionBuilder {
         }
     }
 
-    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is [`TransactionKind::Other`].
+    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is `Other`.
     pub(super) const fn set_kind(&mut self, kind: TransactionKind) {
         self.transaction.kind = kind;
     }

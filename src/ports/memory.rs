@@ -247,13 +247,12 @@ impl Memory {
     /// How it is used now.
     pub fn usage(&self, now: Millis) -> Usage {
         let ledger = self.0.borrow();
-        let alive = || ledger.entries.iter().filter(|entry| entry.is_alive(now));
-        let waiting = || alive().filter(|entry| !entry.is_granted);
-        let granted = alive().filter(|entry| entry.is_granted);
+        let alive = ledger.entries.iter().filter(|entry| entry.is_alive(now));
+        let (granted, waiting): (Vec<_>, Vec<_>) = alive.partition(|entry| entry.is_granted);
         Usage {
-            reserved_bytes: granted.map(|entry| entry.bytes).sum(),
-            waiting: waiting().count(),
-            waiting_since: waiting().map(|entry| entry.asked_at).min(),
+            reserved_bytes: granted.iter().map(|entry| entry.bytes).sum(),
+            waiting: waiting.len(),
+            waiting_since: waiting.iter().map(|entry| entry.asked_at).min(),
             stalled: ledger.stalled,
             refused_at: ledger.refused_at,
         }

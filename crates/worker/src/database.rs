@@ -98,7 +98,7 @@ impl Transport for DatabaseTransport {
         }
     }
 
-    /// `kind` determines how much space must still be free after the transaction; `TransactionKind::Other` requires none.
+    /// `kind` determines how much space must still be free after the transaction; `Other` requires none.
     async fn post_transaction(&self, body: String, kind: TransactionKind) -> Result<Reply, TransportError> {
         match self {
             Self::Server(server) => server.post_transaction(body, kind).await,

@@ -5,8 +5,8 @@
 //! raises that number to a million, so that every Worker fails the check.
 //!
 //! The transactions here must run while the database is closed, so they omit the check, and their caller compares the
-//! versions. Those marked `TransactionKind::Backup` also run on an older schema, so that a Durable Object that is too full to be
-//! migrated can still be backed up.
+//! versions. Those marked `TransactionKind::Backup` also run on an older schema, so that a Durable Object that is too
+//! full to be migrated can still be backed up.
 
 pub mod load;
 pub mod moves;

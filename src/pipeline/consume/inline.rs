@@ -37,7 +37,7 @@ pub(in crate::pipeline) async fn send_inline(
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();
-    // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used (`INTAKE_COST`).
+    // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used.
     subrequests.take(INTAKE_COST);
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.

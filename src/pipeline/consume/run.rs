@@ -6,7 +6,7 @@
 //! C are sent and settled first, and only then is B claimed.
 //!
 //! Cloudflare limits an invocation's subrequests. Each database transaction and each provider call costs one, so a run
-//! claims only what it can afford. The imported `CONSUMER_COST`, `REQUEST_COST` and `POISON_MESSAGE_COST` are such costs.
+//! claims only what it can afford.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};

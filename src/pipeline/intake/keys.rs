@@ -153,13 +153,10 @@ fn spaces_to_store_in(spaces: &KeySpaces) -> impl Iterator<Item = &str> {
 /// A key of several fields is hashed in the order that its family declares. If the family no longer declares these
 /// fields, that order is unknown, and this returns the permutations to try.
 fn possible_field_orders(identity: &Identity, family: Option<&Family>) -> Vec<Identity> {
-    let Identity::Tuple(fields) = identity else {
-        return Vec::new();
-    };
-    let is_declared = family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields));
-    if is_declared {
-        Vec::new()
-    } else {
-        identity.permutations()
+    if let Identity::Tuple(fields) = identity
+        && family.is_none_or(|family| fields.iter().map(|(name, _)| name).ne(family.key_fields))
+    {
+        return identity.permutations();
     }
+    Vec::new()
 }

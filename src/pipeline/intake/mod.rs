@@ -82,7 +82,12 @@ pub(crate) async fn record_parsed(
     let now = world.now();
     let new_rows = new_intents(world, config, intents, now);
     refuse_unless_duplicate(world, intents, &new_rows).await?;
-    refuse_two_fingerprints(&new_rows)?;
+    let conflicts_in_request = conflict_problem(&new_rows, |row| {
+        first_with_same_key(&new_rows, row).fingerprint != row.fingerprint
+    });
+    if !conflicts_in_request.errors.is_empty() {
+        return Err(conflicts_in_request.into());
+    }
     let Deduplicated { distinct, occurrences } = deduplicate(&new_rows);
 
     files::write(world, &distinct).await?;
@@ -165,18 +170,6 @@ pub(crate) async fn refuse_unless_duplicate(
 ) -> Result<(), IntakeError> {
     let refusals = refusals(world, intents, new_rows).await?;
     joined(refusals.into_iter().flatten()).map_or(Ok(()), |problem| Err(IntakeError::Request(problem)))
-}
-
-/// Refuses a request that has one idempotency key twice with different fingerprints.
-fn refuse_two_fingerprints(new_rows: &[NewIntent]) -> Result<(), Problem> {
-    let problem = conflict_problem(new_rows, |intent| {
-        first_with_same_key(new_rows, intent).fingerprint != intent.fingerprint
-    });
-    if problem.errors.is_empty() {
-        Ok(())
-    } else {
-        Err(problem)
-    }
 }
 
 /// Finds out which intents conflict with recorded mails, since the failed transaction does not report that.

@@ -74,9 +74,12 @@ fn outside_quiet_hours(zones: &impl Zones, family: &Family, zone: Option<&str>, 
 
 /// By family, the default deadline (Unix ms) of a mail that is scheduled for `at` and names no time zone.
 pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis) -> BTreeMap<&'static str, i64> {
-    let deadlines = config.policy.families().filter_map(|family| {
-        let deadline = family.default_deadline(outside_quiet_hours(zones, family, None, at))?;
-        Some((family.name, deadline.get()))
-    });
-    deadlines.collect()
+    config
+        .policy
+        .families()
+        .filter_map(|family| {
+            let deadline = family.default_deadline(outside_quiet_hours(zones, family, None, at))?;
+            Some((family.name, deadline.get()))
+        })
+        .collect()
 }

@@ -290,7 +290,7 @@ impl<'a, W: World> Search<'a, W> {
         let clock = self.world.clock();
         let slot = Millis::new(self.plan.slot_after(self.calls));
         let begins = slot.max(clock.now());
-        if self.calls >= self.calls_granted || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
+        if self.calls_left() == 0 || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
             return Err(SearchStop::OutOfCallsOrTime);
         }
         let wait = slot.since(clock.now());

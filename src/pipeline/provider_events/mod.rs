@@ -27,7 +27,6 @@ use crate::db::provider_events::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
 use crate::mail::proof::keys::recipient_hash;
-use crate::mail::time::Millis;
 use crate::pipeline::unreadable::quarantine_provider_event;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
@@ -172,7 +171,9 @@ async fn match_and_store(
             MailMatch::Undecidable => {}
         }
     }
-    let new = NewProviderEvent {
+
+    // Step 1.
+    let row = NewProviderEvent {
         event_id: event.event_id.as_deref().unwrap_or(envelope_id).to_owned(),
         event_type: event.event_type.as_str(),
         detail: event.bounce.map(BounceKind::as_str),
@@ -188,19 +189,9 @@ async fn match_and_store(
         details: provider.event_details(body, event.event_type),
         is_ordinary: !event.event_type.is_failure(),
     };
-    store(world, &event, new, now).await
-}
-
-/// Step 1: stores the event's `row`, and logs what it has caused.
-async fn store(
-    world: &impl World,
-    event: &DeliveryEvent,
-    row: NewProviderEvent,
-    now: Millis,
-) -> Result<EventOutcome, DatabaseError> {
     match store_event(world, row, now).await {
         Ok(recorded) => {
-            log_event(world, event, &recorded);
+            log_event(world, &event, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {
                 (true, Some(_)) => EventOutcome::Known,
                 (true, None) => EventOutcome::StillUnmatched,

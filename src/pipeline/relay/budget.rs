@@ -26,8 +26,8 @@ pub(super) fn for_publishing(config: &Config) -> Subrequests {
     subrequests
 }
 
-/// The most mails that a page can queue, after `PAGE_COST` has been deducted. That pays for the first batch of mails, and
-/// each remaining subrequest for another.
+/// The most mails that a page can queue, after `PAGE_COST` has been deducted. That pays for the first batch of mails,
+/// and each remaining subrequest for another.
 pub(super) const fn affordable_mails(subrequests: &Subrequests) -> usize {
     let batches = subrequests.left.saturating_add(1);
     batches.saturating_mul(BATCH_MAX)

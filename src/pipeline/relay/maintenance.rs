@@ -87,18 +87,27 @@ pub(super) async fn clean_up(
     subrequests.take(usize::from(!config.app_endpoints.is_empty()));
     let budget = i64::from(config.timing.subrequest_budget);
     let mails_per_transaction = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
-    let mut pacer = Pacer {
-        subrequests,
-        ends_at,
-        last_turn_at: world.now(),
+    let mut last_turn_at = world.now();
+    // Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
+    let mut wait_for_turn = async || {
+        let rest = world.now().since(last_turn_at).saturating_mul(REST_FACTOR);
+        if world.now().plus(rest) >= ends_at || !subrequests.try_take(REQUEST_COST) {
+            return None;
+        }
+        if !rest.is_zero() {
+            world.clock().sleep(rest).await;
+        }
+        last_turn_at = world.now();
+        Some(last_turn_at)
     };
+
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
     pending_work.deletes &= config.timing.delete_after.is_some();
     while pending_work.deletes || pending_work.mails_to_prune.is_some() {
         if pending_work.deletes
             && let Some(age) = config.timing.delete_after
         {
-            let Some(now) = pacer.wait_for_turn(world).await else {
+            let Some(now) = wait_for_turn().await else {
                 return;
             };
             let has_more = delete_page(world.database(), now, age, mails_per_transaction)
@@ -108,7 +117,7 @@ pub(super) async fn clean_up(
         }
         // `mails_to_prune` is how many mails the next transaction may prune, and `None` once none is left.
         if let Some(mails_max) = pending_work.mails_to_prune {
-            let Some(now) = pacer.wait_for_turn(world).await else {
+            let Some(now) = wait_for_turn().await else {
                 return;
             };
             let next = prune(
@@ -126,7 +135,7 @@ pub(super) async fn clean_up(
         .database_object()
         .and_then(|object| shortened_retention(object.space()))
     {
-        let Some(now) = pacer.wait_for_turn(world).await else {
+        let Some(now) = wait_for_turn().await else {
             return;
         };
         // Stop on an error, or when no mail was pruned.
@@ -138,28 +147,6 @@ pub(super) async fn clean_up(
         };
         let fields = [("mails", Field::Number(az::saturating_cast(mails)))];
         world.log().write(Level::Warn, LogCode::PrunedEarly, &fields);
-    }
-}
-
-/// Spaces out the clean-up's transactions, and keeps them within the tick's limits.
-struct Pacer<'a> {
-    subrequests: &'a mut Subrequests,
-    ends_at: Millis,
-    last_turn_at: Millis,
-}
-
-impl Pacer<'_> {
-    /// Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
-    async fn wait_for_turn(&mut self, world: &impl World) -> Option<Millis> {
-        let rest = world.now().since(self.last_turn_at).saturating_mul(REST_FACTOR);
-        if world.now().plus(rest) >= self.ends_at || !self.subrequests.try_take(REQUEST_COST) {
-            return None;
-        }
-        if !rest.is_zero() {
-            world.clock().sleep(rest).await;
-        }
-        self.last_turn_at = world.now();
-        Some(self.last_turn_at)
     }
 }
 

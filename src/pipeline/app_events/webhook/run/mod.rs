@@ -271,8 +271,10 @@ impl<'a, W: World> Run<'a, W> {
             };
             lease(world.database(), config, &request, world.now())
                 .await
-                .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
-                .or(Err(StepFailed))
+                .map_err(|error| {
+                    world.log().warn(LogCode::DatabaseFailed, error.code());
+                    StepFailed
+                })
         };
         self.database_step = Some(step.boxed_local());
     }
