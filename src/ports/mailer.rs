@@ -75,7 +75,7 @@ pub trait Mailer {
 
     /// Like `send`, for a conversation of several steps (SMTP).
     ///
-    /// `handover.begin` must be called just before the server can accept the mail. It records that moment in the
+    /// `before_last_step` must be called just before the server can accept the mail. It records that moment in the
     /// database, and returns `None` if the call has to be aborted.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         match handover.before_last_step().await {

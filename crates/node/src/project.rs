@@ -157,7 +157,7 @@ const LINE_CHARS_MAX: usize = 160;
 
 /// Explains why a sample failed to render.
 fn describe(invalid: &InvalidData, template: &str, is_placeholder: bool, folder: &Folder<'_>) -> String {
-    let value = Some(invalid.place.join("."))
+    let value = Some(invalid.path.join("."))
         .filter(|place| !place.is_empty())
         .unwrap_or("a value".to_owned());
     let sample_path = format!("templates/{template}/sample.json");
