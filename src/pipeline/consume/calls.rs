@@ -19,7 +19,7 @@ use super::decide::History;
 use super::handover::{Dialogue, Handovers};
 use super::next_state::{NotCalled, after_response, release};
 use super::request::ProviderRequest;
-use super::run::Claim;
+use super::run::Lease;
 use super::send_or_wait::changes_if_withheld;
 use crate::config::Config;
 use crate::db::consume::change::Change;
@@ -36,12 +36,12 @@ const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// The state that the calls of one round share, so that a response that triggers a pause or cooldown stops the later
 /// calls.
-struct CallRound<'a, 'claim, W> {
+struct CallRound<'a, 'lease, W> {
     world: &'a W,
     config: &'a Config,
     /// The consumer's lease on the mails. A call must end before the lease does.
-    claim: &'a Claim,
-    breaker: RefCell<&'a mut Breaker<'claim>>,
+    lease: &'a Lease,
+    breaker: RefCell<&'a mut Breaker<'lease>>,
     /// Lets concurrent SMTP calls share the transaction that each needs before it submits its mail.
     handovers: Handovers,
     /// The earliest time of the next call, by provider and `Lane` (the urgent or the ordinary share of its rate limit).
@@ -54,14 +54,14 @@ struct CallRound<'a, 'claim, W> {
 pub(super) async fn call_all(
     world: &impl World,
     config: &Config,
-    claim: &Claim,
+    lease: &Lease,
     breaker: &mut Breaker<'_>,
     round: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> Vec<Change> {
     let shared = CallRound {
         world,
         config,
-        claim,
+        lease,
         breaker: RefCell::new(breaker),
         handovers: Handovers::default(),
         next_call_at: RefCell::default(),
@@ -73,7 +73,7 @@ pub(super) async fn call_all(
             changes.extend(running.next().await.unwrap_or_default());
         }
         // A response that arrives during the wait may delay this call further.
-        while let Some(wait) = shared.wait_for_turn(request, lane, planned_at) {
+        while let Some(wait) = shared.time_until_turn(request, lane, planned_at) {
             let turn = pin!(world.clock().sleep(wait));
             if running.is_empty() {
                 turn.await;
@@ -98,7 +98,7 @@ pub(super) async fn call_all(
 impl<W: World> CallRound<'_, '_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
     /// of a short rate limit. `None` means that it may start.
-    fn wait_for_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
+    fn time_until_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.now();
         let turn = match self.blocked_by(request, now) {
             None => planned_at,
@@ -115,21 +115,21 @@ impl<W: World> CallRound<'_, '_, W> {
         let breaker = self.breaker.borrow();
         let cooldown = breaker.cooldowns.get(request.provider).filter(|until| now < **until);
         request
-            .stopped_by(&breaker)
+            .blocked_by_new_pause(&breaker)
             .or(cooldown.copied().map(NotCalled::CoolingDown))
     }
 
     /// Makes one call unless a last check prevents it, and reports the response to the circuit breaker.
     async fn call(&self, request: &ProviderRequest) -> Vec<Change> {
         let Self {
-            world, config, claim, ..
+            world, config, lease, ..
         } = *self;
         let timing = &config.timing_of(request.provider);
         // `history` has the current time and the request's earlier attempts. The provider remembers an idempotency key
         // only for a limited time, which for a first call starts now.
         let history = request.history(world);
         // The call must time out before the claim ends, allowing for the difference between clocks (`skew`).
-        let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > claim.ends;
+        let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > lease.calls_end_by;
         let blocked_by = self.blocked_by(request, history.now);
         if let Some(reason) = blocked_by.or(is_late.then_some(NotCalled::LeaseTooShort)) {
             return release(request, reason, &history, config);
@@ -153,7 +153,7 @@ impl<W: World> CallRound<'_, '_, W> {
         let dialogue = Dialogue {
             world,
             timing,
-            claim,
+            lease,
             shared: &self.handovers,
             claimed,
             is_aborted: Cell::new(false),
@@ -178,7 +178,7 @@ impl<W: World> CallRound<'_, '_, W> {
             && Cause::ProviderRateLimited == limit.reason
         {
             // `first` is the initial length of the wait.
-            let wait = [("waitMs", Field::Number(whole_ms(limit.first)))];
+            let wait = [("waitMs", Field::Number(whole_ms(limit.initial_length)))];
             world.log().write(Level::Info, LogCode::ProviderRateLimited, &wait);
         }
         // The provider has already seen this idempotency key with a different body.

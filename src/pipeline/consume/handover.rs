@@ -16,7 +16,7 @@ use std::rc::Rc;
 use futures_util::lock::Mutex;
 
 use super::request::ClaimedMail;
-use super::run::Claim;
+use super::run::Lease;
 use crate::config::Timing;
 use crate::db::consume::change::Change;
 use crate::db::consume::open::hand_over;
@@ -53,7 +53,7 @@ pub(super) struct Group {
 pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,
-    pub(super) claim: &'a Claim,
+    pub(super) lease: &'a Lease,
     pub(super) shared: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
@@ -86,7 +86,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
     async fn before_last_step(&self) -> Option<Duration> {
         let is_recorded = self.record_with_group().await;
-        let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(self.world.now());
+        let claim_time_left = self.lease.expires_at.minus(self.timing.skew).since(self.world.now());
         let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
@@ -109,7 +109,7 @@ impl<W: World> Dialogue<'_, W> {
             let group = shared.next.take();
             let result = hand_over(
                 world.database(),
-                &self.claim.token,
+                &self.lease.token,
                 world.now(),
                 &group.attempts,
                 &group.finished,

@@ -53,16 +53,16 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
     // Collects the pauses to renew (`pauses`), to end (`ended`), and to free for another probe (`probed`).
     let mut pause_changes = PauseChanges::default();
     for (HealthCheck { scope, can_end_pause }, signal) in checks.into_iter().zip(signals) {
-        if let Some(Signal::Fails(mut failure)) = signal {
+        if let Some(Signal::Fails(mut plan)) = signal {
             // With each renewal, a pause's length doubles from `first` up to `max`. A fault that ends by itself, such
             // as an outage, stays at `first`, so that every run rechecks it. Other faults back off, since repeating a
             // wrong password could lock the account.
-            if ends_by_itself(failure.reason) {
-                failure.max = failure.first;
+            if ends_by_itself(plan.reason) {
+                plan.max_length = plan.initial_length;
             }
             // The two `None`s mean that no mail caused this pause, and that no real mail needs to probe it: checks
             // detect this fault, so they will also detect its end.
-            pause_changes.pauses.push(failure.pause(vec![scope], None, None));
+            pause_changes.pauses.push(plan.pause(vec![scope], None, None));
         } else {
             // `can_end_pause` is false if a check might miss the fault that caused the pause. Passing then ends
             // nothing.
@@ -78,10 +78,13 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
     Ok(())
 }
 
-/// Whether the check passed. A request without a recipient is expected to be refused, so refusals (`Works`,
+/// Whether the check passed. A request without a recipient is expected to be refused, so refusals (`MailRefused`,
 /// `Unexplained`) pass unless they point to a fault of the provider or account.
 const fn passes(signal: Option<Signal>) -> bool {
-    matches!(signal, Some(Signal::Accepted | Signal::Works | Signal::Unexplained(_)))
+    matches!(
+        signal,
+        Some(Signal::Accepted | Signal::MailRefused | Signal::Unexplained(_))
+    )
 }
 
 /// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.

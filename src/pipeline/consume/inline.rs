@@ -42,11 +42,11 @@ pub(in crate::pipeline) async fn send_inline(
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.
     (run.claim_time, run.last_reply_time) = (run.claim_time.min(CLAIM_TIME_MAX), Duration::ZERO);
-    let Some((claimed, claim)) = run.claim(&ids, kind).await else {
+    let Some((claimed, lease)) = run.claim(&ids, kind).await else {
         return Vec::new();
     };
     let claimed_ids: Vec<String> = claimed.mails.iter().map(|mail| mail.id.clone()).collect();
-    run.send(claimed, &claim, run.calls_max).await;
+    run.send(claimed, &lease, run.calls_max).await;
     let retried = claimed_ids.into_iter().filter_map(|id| match run.outcomes.get(&id) {
         Some(MessageOutcome::Decided(AckOrRetry::Retry { delay_seconds })) => Some((id, *delay_seconds)),
         _ => None,

@@ -44,7 +44,7 @@ pub(super) enum NotCalled {
     /// The mail waits for this cause until this time.
     Waits(Wait, Millis),
     /// Like `Waits`, but for a pause that another call of this claim has just triggered.
-    Stopped(Wait, Millis),
+    JustPaused(Wait, Millis),
     /// The frozen request is out of date and is discarded. The next claim renders a new one.
     RequestOutdated,
     /// The request is in doubt, but the family's `at_least_once` allows discarding it and sending a second copy.
@@ -99,10 +99,10 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     let decision = match reason {
         NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
         // The provider has just been paused. A new request can go to the other provider.
-        NotCalled::Stopped(Wait::ProviderDown, _) if !history.is_in_doubt => {
+        NotCalled::JustPaused(Wait::ProviderDown, _) if !history.is_in_doubt => {
             with_new_request(Cause::ProviderDown, DiscardReason::Outdated)
         }
-        NotCalled::Waits(wait, until) | NotCalled::Stopped(wait, until) => {
+        NotCalled::Waits(wait, until) | NotCalled::JustPaused(wait, until) => {
             waits(wait.entry().cause, until.since(history.now))
         }
         NotCalled::RequestOutdated => with_new_request(Cause::FrozenAnew, DiscardReason::Outdated),
@@ -171,7 +171,7 @@ pub(super) fn after_response(
     }
     // `Accepted` wins if any mail was accepted. Otherwise the first mail's signal is used.
     let signal = signals.into_iter().min_by_key(|signal| *signal != Signal::Accepted);
-    (changes, signal.unwrap_or(Signal::Nothing))
+    (changes, signal.unwrap_or(Signal::NoEvidence))
 }
 
 /// Gathers the inputs of `decide` for one mail. `sent` is parsed from the actual request, since `REDIRECT_TO` can add

@@ -221,7 +221,7 @@ impl ProviderRequest {
 
     /// The scopes (all mail, a family or a provider) of the pauses for which this call tests whether sending works
     /// again.
-    pub(super) fn probes(&self, breaker: &Breaker<'_>) -> Vec<String> {
+    pub(super) fn probed_scopes(&self, breaker: &Breaker<'_>) -> Vec<String> {
         let pauses = self
             .mails
             .first()
@@ -230,9 +230,9 @@ impl ProviderRequest {
     }
 
     /// Returns the pause that blocks this request, if an earlier call of the same claim has triggered one.
-    pub(super) fn stopped_by(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
-        let (wait, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
-        Some(NotCalled::Stopped(wait, until))
+    pub(super) fn blocked_by_new_pause(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
+        let (wait, until) = breaker.new_pause_for(&self.mails.first()?.mail, self.provider)?;
+        Some(NotCalled::JustPaused(wait, until))
     }
 }
 

@@ -33,7 +33,7 @@ use crate::provider::{self, Provider};
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
-/// The cap on `Claim::round_trip`. A rate-limited call is delayed by up to that estimate, because a database
+/// The cap on `Lease::round_trip`. A rate-limited call is delayed by up to that estimate, because a database
 /// transaction has to finish before the call can start.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
@@ -57,11 +57,11 @@ pub(super) enum ClaimKind {
 }
 
 /// A lease on some mails. Only the holder of its token may change them, until it ends.
-pub(super) struct Claim {
+pub(super) struct Lease {
     pub(super) kind: ClaimKind,
     pub(super) token: String,
     /// When its calls must have ended.
-    pub(super) ends: Millis,
+    pub(super) calls_end_by: Millis,
     /// When the lease expires. This is later than `ends` if time is reserved for an SMTP server's final reply.
     pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
@@ -114,14 +114,14 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Claims, sends and settles these mails. If the claim fails, they get no outcome, and their messages are retried.
     pub(super) async fn process(&mut self, ids: &[&str]) {
-        let Some((claimed, claim)) = self.claim(ids, ClaimKind::Ordinary).await else {
+        let Some((claimed, lease)) = self.claim(ids, ClaimKind::Ordinary).await else {
             return;
         };
         let poison_ids = self.set_first_outcomes(ids, &claimed);
         // Keep enough subrequests for one poison message, or ordinary mails could starve it.
         let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE_COST };
         let calls = self
-            .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
+            .send(claimed, &lease, self.calls_max.saturating_sub(reserved).max(1))
             .await;
         // If no call was made, one poison message fits even the limit of Cloudflare's smallest plan.
         let at_least = usize::from(calls == 0);
@@ -129,22 +129,22 @@ impl<'a, W: World> Run<'a, W> {
         for id in poison_ids.iter().take(affordable.clamp(at_least, POISON_MESSAGES_MAX)) {
             // Extra transactions may have used up the subrequests that were planned for this message.
             if self.subrequests.has(POISON_MESSAGE_COST)
-                && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
+                && let Some((claimed, lease)) = self.claim(&[id], ClaimKind::Isolated).await
             {
                 self.set_first_outcomes(&[id], &claimed);
-                self.send(claimed, &claim, self.calls_max).await;
+                self.send(claimed, &lease, self.calls_max).await;
             }
         }
     }
 
     /// Leases the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
-    pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Claim)> {
+    pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Lease)> {
         let timing = &self.config.timing;
         let now = self.world.now();
-        let mut lease = Claim {
+        let mut lease = Lease {
             kind,
             token: claim_token(self.world.random()),
-            ends: now.plus(self.claim_time).minus(self.last_reply_time),
+            calls_end_by: now.plus(self.claim_time).minus(self.last_reply_time),
             expires_at: now.plus(self.claim_time),
             round_trip: Duration::ZERO,
         };

@@ -21,7 +21,7 @@ use super::next_state::{NotCalled, release};
 use super::render::route_and_render;
 use super::request::{ClaimedMail, ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
-use super::run::{Claim, ClaimKind, Run};
+use super::run::{ClaimKind, Lease, Run};
 use super::send_or_wait::{changes_if_withheld, release_each};
 use super::slots::{PlannedCall, RateLimits};
 use crate::db::consume::change::Change;
@@ -43,7 +43,7 @@ const FULL_DATABASE_WAIT: Duration = Duration::from_secs(60);
 impl<W: World> Run<'_, W> {
     /// Sends the claimed mails in at most `calls_max` calls, and stores each result. Returns an upper bound on the
     /// calls made.
-    pub(super) async fn send(&mut self, mut claimed: Claimed<'_>, claim: &Claim, calls_max: usize) -> usize {
+    pub(super) async fn send(&mut self, mut claimed: Claimed<'_>, lease: &Lease, calls_max: usize) -> usize {
         let (world, config) = (self.world, self.config);
         let now = world.now();
         let requests = group_by_request(&mut claimed, world, config);
@@ -69,7 +69,7 @@ impl<W: World> Run<'_, W> {
             }
         }
         // A mail that is suspected of crashing the Worker is claimed in isolation, and joins no batch.
-        if claim.kind != ClaimKind::Isolated {
+        if lease.kind != ClaimKind::Isolated {
             ready = merge_into_batches(ready, world, config, now);
         }
         // The attachments' memory stays reserved until the calls have ended.
@@ -82,11 +82,11 @@ impl<W: World> Run<'_, W> {
         // they may hang until their timeout and would delay other mails.
         let (probes, others): (Vec<_>, Vec<_>) = ready
             .into_iter()
-            .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));
+            .partition(|request| request.probed_scopes(&breaker).contains(&pause_scope(request.provider)));
         let plan = rounds::plan_with_probes_last(others, probes, calls_max, now, self);
         let mut dispatch = Dispatch {
             run: self,
-            claim,
+            lease,
             breaker,
             rate_limit: RateLimits(claimed.free_at),
             changes,
@@ -96,7 +96,7 @@ impl<W: World> Run<'_, W> {
         // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
         dispatch
             .run
-            .settle_halving(claim, dispatch.changes, dispatch.breaker.pause_changes)
+            .settle_halving(lease, dispatch.changes, dispatch.breaker.pause_changes)
             .await;
         calls
     }
@@ -105,7 +105,7 @@ impl<W: World> Run<'_, W> {
 /// The state that the rounds of one claim share.
 struct Dispatch<'a, 'run, W> {
     run: &'a mut Run<'run, W>,
-    claim: &'a Claim,
+    lease: &'a Lease,
     breaker: Breaker<'a>,
     rate_limit: RateLimits,
     /// The changes that are not stored yet. The next round's transaction writes them, or else the final settle does.
@@ -128,7 +128,7 @@ impl<W: World> Dispatch<'_, '_, W> {
 
     /// Steps 2 and 3 for one round.
     async fn run_round(&mut self, round: Vec<ProviderRequest>) -> Result<(), DatabaseError> {
-        let is_stopped = |request: &ProviderRequest| request.stopped_by(&self.breaker).is_some();
+        let is_stopped = |request: &ProviderRequest| request.blocked_by_new_pause(&self.breaker).is_some();
         let (stopped, round): (Vec<_>, Vec<_>) = round.into_iter().partition(is_stopped);
         let are_all_stopped = round.is_empty() && !stopped.is_empty();
         self.release_uncalled(stopped);
@@ -139,7 +139,11 @@ impl<W: World> Dispatch<'_, '_, W> {
         let planned = self.plan_slots(&round, now);
         // The transaction counts against Cloudflare's limit on an invocation's subrequests.
         self.run.subrequests.take(REQUEST_COST);
-        let probed = Vec::from_iter(planned.iter().flat_map(|call| call.request.probes(&self.breaker)));
+        let probed = Vec::from_iter(
+            planned
+                .iter()
+                .flat_map(|call| call.request.probed_scopes(&self.breaker)),
+        );
         let opened = self.open_attempts(&planned, &probed, now).await;
         if matches!(opened, Err(DatabaseError::Full)) {
             // No attempt was opened. Release the mails for a minute, because an expired claim counts as a crash.
@@ -154,7 +158,8 @@ impl<W: World> Dispatch<'_, '_, W> {
         let changes = core::mem::take(&mut self.changes);
         let pause_changes = core::mem::take(&mut self.breaker.pause_changes);
         self.breaker.pause_changes.probed = probed;
-        self.run.report(&opened.settled, &changes, &pause_changes, now);
+        self.run
+            .log_and_decide_messages(&opened.settled, &changes, &pause_changes, now);
         self.run.report_lost_claims(&opened.states);
         self.call_provider(&planned, &opened, now).await;
         Ok(())
@@ -166,7 +171,11 @@ impl<W: World> Dispatch<'_, '_, W> {
     /// slot.
     fn latest_slot(&self, now: Millis) -> Millis {
         let timing = &self.run.config.timing;
-        let last_call = self.claim.ends.minus(timing.provider_timeout).minus(timing.skew);
+        let last_call = self
+            .lease
+            .calls_end_by
+            .minus(timing.provider_timeout)
+            .minus(timing.skew);
         now.plus(timing.rate_limit_wait).min(last_call)
     }
 
@@ -178,7 +187,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         // close to the first call of the next queue batch.
         let is_rate_limited = |request: &ProviderRequest| config.timing_of(request.provider).call_interval_ms() > 0;
         let lead = if round.iter().any(is_rate_limited) {
-            self.claim.round_trip.min(config.timing.rate_limit_wait)
+            self.lease.round_trip.min(config.timing.rate_limit_wait)
         } else {
             Duration::ZERO
         };
@@ -202,7 +211,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let openings: Vec<_> = planned.iter().filter_map(PlannedCall::opening).collect();
         let probes = planned
             .iter()
-            .filter(|call| !call.request.probes(&self.breaker).is_empty());
+            .filter(|call| !call.request.probed_scopes(&self.breaker).is_empty());
         // Other Workers must not probe the same pauses until the last of our probes would have timed out. An SMTP call
         // (`uses_smtp`) gets extra time for the server's final reply.
         let responded_at = probes.map(|call| {
@@ -211,7 +220,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             timed_out.plus(last_reply.unwrap_or_default())
         });
         let request = OpenRequest {
-            token: &self.claim.token,
+            token: &self.lease.token,
             now,
             probe_ends: responded_at.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
@@ -240,7 +249,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
         self.run.subrequests.take(calls.len());
-        let changes = call_all(world, config, self.claim, &mut self.breaker, calls).await;
+        let changes = call_all(world, config, self.lease, &mut self.breaker, calls).await;
         self.changes.extend(changes);
     }
 
@@ -249,7 +258,9 @@ impl<W: World> Dispatch<'_, '_, W> {
         for request in requests {
             self.release(
                 &request,
-                request.stopped_by(&self.breaker).unwrap_or(NotCalled::InvocationFull),
+                request
+                    .blocked_by_new_pause(&self.breaker)
+                    .unwrap_or(NotCalled::InvocationFull),
             );
         }
     }

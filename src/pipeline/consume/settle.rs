@@ -1,7 +1,7 @@
 //! Step 4 of the consumer: *settles* the claimed (leased) mails by storing their new states. It then logs the results,
 //! and decides whether each queue message is acknowledged or retried.
 
-use super::run::{Claim, Run};
+use super::run::{Lease, Run};
 use crate::db::consume::change::Change;
 use crate::db::consume::mail_states::MailState;
 use crate::db::consume::settle::{Settled, settle};
@@ -38,7 +38,7 @@ impl<W: World> Run<'_, W> {
     /// provider call has the same bytes and idempotency key.
     pub(super) async fn settle_halving(
         &mut self,
-        claim: &Claim,
+        lease: &Lease,
         changes: Vec<Change>,
         mut pause_changes: PauseChanges,
     ) {
@@ -51,9 +51,9 @@ impl<W: World> Run<'_, W> {
             self.subrequests.take(REQUEST_COST);
             // The circuit breaker's findings (such as new pauses) affect other mails, so every transaction includes
             // them until one succeeds.
-            match settle(self.world.database(), &claim.token, now, &changes, &pause_changes).await {
+            match settle(self.world.database(), &lease.token, now, &changes, &pause_changes).await {
                 Ok(settled) => {
-                    self.report(&settled, &changes, &core::mem::take(&mut pause_changes), now);
+                    self.log_and_decide_messages(&settled, &changes, &core::mem::take(&mut pause_changes), now);
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
@@ -73,7 +73,13 @@ impl<W: World> Run<'_, W> {
     }
 
     /// Logs what a transaction has written at the time `at`, and decides about the messages of its mails.
-    pub(super) fn report(&mut self, settled: &Settled, changes: &[Change], pause_changes: &PauseChanges, at: Millis) {
+    pub(super) fn log_and_decide_messages(
+        &mut self,
+        settled: &Settled,
+        changes: &[Change],
+        pause_changes: &PauseChanges,
+        at: Millis,
+    ) {
         let (now, log) = (self.world.now(), self.world.log());
         let mut sent = 0;
         for change in changes {

@@ -38,66 +38,70 @@ const PARTIAL_PAUSE: Wait = Wait::ProviderRefuses;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Signal {
     /// The response is no evidence either way.
-    Nothing,
+    NoEvidence,
     Accepted,
     /// The provider refused this particular mail, which shows that the API key and account work.
-    Works,
+    MailRefused,
     /// A refusal with no clear cause, which adds to the streak.
     Unexplained(UnexplainedRefusal),
     /// A failure of the provider or account, which starts a pause.
-    Fails(Failure),
+    Fails(PausePlan),
     /// An error that starts no pause, but renews an existing one if the call was its probe.
-    StillFails(Failure),
+    StillFails(PausePlan),
     /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the failure's `first`
     /// duration.
-    SlowDown(Failure),
+    SlowDown(PausePlan),
 }
 
 /// A refusal for which either the recipient or our account may be at fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct UnexplainedRefusal {
     /// The partial pause that a long enough streak starts.
-    pub(super) failure: Failure,
+    pub(super) plan: PausePlan,
     /// Whether this is the provider's first refusal of the mail.
-    pub(super) is_new: bool,
+    pub(super) is_first_refusal: bool,
     /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long streak
     /// starts this full pause.
-    pub(super) outage: Option<Failure>,
+    pub(super) outage: Option<PausePlan>,
 }
 
 /// Why a provider is paused, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Failure {
+pub(super) struct PausePlan {
     pub(super) reason: &'static str,
     /// The initial length of the pause. It doubles with each failed probe, up to `max`.
-    pub(super) first: Duration,
-    pub(super) max: Duration,
+    pub(super) initial_length: Duration,
+    pub(super) max_length: Duration,
     /// Set if a health check (a request without a recipient) might miss the fault. After this time a real mail has to
     /// probe.
     pub(super) mail_probes_after: Option<Duration>,
 }
 
-impl Failure {
+impl PausePlan {
     /// A fault of the account, for which the provider clearly refuses all mail. Real mails may probe it early, since a
     /// refusal delays them by only a second.
-    pub(super) fn of_account(reason: &'static str, first: Duration, max: Duration, timing: &Timing) -> Self {
-        let mail_probes_after = Some(first.saturating_add(timing.tick.saturating_mul(HEALTH_CHECK_TICKS)));
+    pub(super) fn of_account(
+        reason: &'static str,
+        initial_length: Duration,
+        max_length: Duration,
+        timing: &Timing,
+    ) -> Self {
+        let mail_probes_after = Some(initial_length.saturating_add(timing.tick.saturating_mul(HEALTH_CHECK_TICKS)));
         Self {
             reason,
-            first,
-            max,
+            initial_length,
+            max_length,
             mail_probes_after,
         }
     }
 
     /// Builds the pause for this failure. `mail` is the mail whose call failed.
     pub(super) fn pause(self, scopes: Vec<String>, mail: Option<&Mail>, mail_probes_at: Option<i64>) -> NewPause {
-        let Self { reason, first, max, .. } = self;
         NewPause {
             scopes,
-            reason,
-            first,
-            max,
+            reason: self.reason,
+            first: self.initial_length,
+            max: self.max_length,
             mail: mail.map(|mail| mail.id.clone()),
             mail_probes_at,
         }
@@ -112,7 +116,7 @@ pub(super) struct Breaker<'a> {
     /// The scopes for which the claim has chosen a probe.
     probes: Vec<String>,
     /// The scopes that this claim has paused, each with the cause and the end of the wait.
-    stopped: BTreeMap<String, (Wait, Millis)>,
+    newly_paused: BTreeMap<String, (Wait, Millis)>,
     /// Until when each provider has asked for no further call.
     pub(super) cooldowns: BTreeMap<&'static str, Millis>,
     /// The changes to pauses and streaks that are not stored yet.
@@ -121,13 +125,13 @@ pub(super) struct Breaker<'a> {
 
 impl<'a> Breaker<'a> {
     pub(super) fn new(config: &'a Config, conditions: &'a Conditions<'a>, streaks: Vec<Streak>) -> Self {
-        let (probes, stopped, cooldowns, pause_changes) = Default::default();
+        let (probes, newly_paused, cooldowns, pause_changes) = Default::default();
         Self {
             config,
             conditions,
             streaks,
             probes,
-            stopped,
+            newly_paused,
             cooldowns,
             pause_changes,
         }
@@ -160,9 +164,9 @@ impl<'a> Breaker<'a> {
 
     /// If a pause that this claim has started blocks the mail at this provider, returns the cause and the end of the
     /// wait.
-    pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
+    pub(super) fn new_pause_for(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let is_exempt = self.conditions.settings.passes_partial_pause(mail, provider);
-        let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
+        let stops = scopes_of(mail, provider).map(|scope| self.newly_paused.get(&scope).copied());
         stops
             .into_iter()
             .flatten()
@@ -184,19 +188,19 @@ impl<'a> Breaker<'a> {
     /// Updates pauses, streaks and cooldowns with the signal from one call.
     pub(super) fn observe(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
         match signal {
-            Signal::Nothing => {}
-            Signal::Works => {
+            Signal::NoEvidence => {}
+            Signal::MailRefused => {
                 let probed = self.probed_by(mail, provider);
                 self.pause_changes.ended.extend(probed.map(|pause| pause.scope.clone()));
             }
             Signal::Accepted => self.observe_acceptance(mail, provider),
             Signal::Unexplained(refusal) => self.observe_unexplained(refusal, mail, provider, now),
-            Signal::Fails(failure) => self.observe_failure(failure, mail, provider, now),
-            Signal::StillFails(failure) => self.renew_probed_pauses(failure, mail, provider),
-            Signal::SlowDown(failure) => {
+            Signal::Fails(plan) => self.observe_failure(plan, mail, provider, now),
+            Signal::StillFails(plan) => self.renew_probed_pauses(plan, mail, provider),
+            Signal::SlowDown(plan) => {
                 let until = self.cooldowns.entry(provider).or_insert(now);
-                *until = now.plus(failure.first).max(*until);
-                self.renew_probed_pauses(failure, mail, provider);
+                *until = now.plus(plan.initial_length).max(*until);
+                self.renew_probed_pauses(plan, mail, provider);
             }
         }
     }
@@ -204,8 +208,8 @@ impl<'a> Breaker<'a> {
     /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough.
     fn observe_unexplained(&mut self, refusal: UnexplainedRefusal, mail: &Mail, provider: &'static str, now: Millis) {
         let UnexplainedRefusal {
-            failure,
-            is_new,
+            plan,
+            is_first_refusal,
             outage,
         } = refusal;
         let mut streak = self.streak(provider).cloned().unwrap_or_else(|| Streak {
@@ -214,18 +218,18 @@ impl<'a> Breaker<'a> {
             mails: 0,
             recipients: Vec::new(),
         });
-        if is_new && !streak.recipients.contains(&mail.recipient_hash) {
+        if is_first_refusal && !streak.recipients.contains(&mail.recipient_hash) {
             streak.recipients.push(mail.recipient_hash.clone());
         }
         streak.recipients.truncate(STREAK_RECIPIENTS);
         // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
         // keep renewing the pause before any other mail could probe.
-        if !is_new && self.conditions.settings.passes_partial_pause(mail, provider) {
+        if !is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider) {
             return self.set_streak(provider, Some(streak));
         }
         // A retry counts only if its previous refusal was before this streak, so that each mail counts once.
         let others_accepted_since = self.has_accepted_others_since(mail, provider);
-        if is_new || others_accepted_since {
+        if is_first_refusal || others_accepted_since {
             streak.mails = streak.mails.saturating_add(1);
         }
         let has_several_recipients = streak.recipients.len() >= STREAK_RECIPIENTS;
@@ -238,11 +242,11 @@ impl<'a> Breaker<'a> {
         {
             self.observe_failure(outage, mail, provider, now);
         } else if has_several_recipients {
-            self.start_pause(failure, mail, provider, now);
+            self.start_pause(plan, mail, provider, now);
         } else if has_many_mails {
             // A few invalid addresses could explain this, so the pause gets a reason that raises no alarm.
             let reason = Cause::ProviderRefuses.as_str();
-            self.start_pause(Failure { reason, ..failure }, mail, provider, now);
+            self.start_pause(PausePlan { reason, ..plan }, mail, provider, now);
         } else if others_accepted_since {
             // The mail itself is at fault, so a partial pause that it has probed can end.
             let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
@@ -254,24 +258,24 @@ impl<'a> Breaker<'a> {
 
     /// Starts a pause. A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as
     /// such an outage lasts.
-    fn observe_failure(&mut self, mut failure: Failure, mail: &Mail, provider: &str, now: Millis) {
+    fn observe_failure(&mut self, mut plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
         if let Some(pause) = self.conditions.pause(&pause_scope(provider))
             && self.config.providers.is_for_ambiguous_failure(pause)
-            && let Some(interval) = &mut failure.mail_probes_after
+            && let Some(interval) = &mut plan.mail_probes_after
         {
             *interval = probe_interval(*interval, now.since(Millis::new(pause.created_at)));
         }
-        self.start_pause(failure, mail, provider, now);
+        self.start_pause(plan, mail, provider, now);
     }
 
     /// Renews the full pauses that this call has probed.
-    fn renew_probed_pauses(&mut self, failure: Failure, mail: &Mail, provider: &str) {
+    fn renew_probed_pauses(&mut self, plan: PausePlan, mail: &Mail, provider: &str) {
         for pause in self.probed_by(mail, provider) {
             // While all mail is paused, the family's pause is not renewed. Its back-off would grow, and would still
             // block the family after the global pause is lifted.
             let is_covered = pause.scope == mail.family && self.conditions.pause("*").is_some();
             if !pause.is_partial() && !is_covered {
-                let renewed = failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
+                let renewed = plan.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
                 self.pause_changes.pauses.push(renewed);
             }
         }
@@ -290,9 +294,9 @@ impl<'a> Breaker<'a> {
             self.set_streak(provider, None);
         }
         for scope in scopes_of(mail, provider) {
-            let has_new_partial_pause = matches!(self.stopped.get(&scope), Some((PARTIAL_PAUSE, _)));
+            let has_new_partial_pause = matches!(self.newly_paused.get(&scope), Some((PARTIAL_PAUSE, _)));
             if has_new_partial_pause {
-                self.stopped.remove(&scope);
+                self.newly_paused.remove(&scope);
                 self.pause_changes.pauses.retain(|pause| !pause.scopes.contains(&scope));
             }
             if has_new_partial_pause || self.conditions.pause(&scope).is_some() {
@@ -303,8 +307,8 @@ impl<'a> Breaker<'a> {
 
     /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
     /// the strictest wins.
-    fn start_pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
-        let is_partial = Code::is_partial_pause(failure.reason);
+    fn start_pause(&mut self, plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
+        let is_partial = Code::is_partial_pause(plan.reason);
         let has_own_sender = self
             .config
             .policy
@@ -314,8 +318,8 @@ impl<'a> Breaker<'a> {
             // Pause only the provider, so that its mails can switch to the other one.
             (vec![pause_scope(provider)], Wait::ProviderDown)
         } else if is_partial
-            || Code::UnclearDelivery == failure.reason
-            || (has_own_sender && Code::DomainNotVerified == failure.reason)
+            || Code::UnclearDelivery == plan.reason
+            || (has_own_sender && Code::DomainNotVerified == plan.reason)
         {
             // The fault may be in what one family sends. Each other family is paused by its own first refusal.
             (vec![mail.family.clone()], Wait::Paused)
@@ -327,12 +331,12 @@ impl<'a> Breaker<'a> {
         let stop = if is_partial {
             (PARTIAL_PAUSE, now)
         } else {
-            (wait, now.plus(failure.first))
+            (wait, now.plus(plan.initial_length))
         };
-        let new = failure.pause(
+        let new = plan.pause(
             scopes,
             Some(mail),
-            failure.mail_probes_after.map(|time| now.plus(time).get()),
+            plan.mail_probes_after.map(|time| now.plus(time).get()),
         );
         // A full pause outranks a partial one, and then a longer pause a shorter one. Drop the weaker pauses, and add
         // the new one unless a remaining pause covers all its scopes.
@@ -341,7 +345,7 @@ impl<'a> Breaker<'a> {
         pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
         let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
         if !pauses.iter().any(covers_new) {
-            self.stopped
+            self.newly_paused
                 .extend(new.scopes.iter().map(|scope| (scope.clone(), stop)));
             pauses.push(new);
         }

@@ -10,10 +10,10 @@ use crate::mail::attempt::Refusal;
 
 const NOW: Millis = Millis::new(100_000);
 /// A failure that pauses sending for 5 s, growing to 9 s.
-const FAILURE: Failure = Failure {
+const PLAN: PausePlan = PausePlan {
     reason: "why",
-    first: Duration::from_secs(5),
-    max: Duration::from_secs(9),
+    initial_length: Duration::from_secs(5),
+    max_length: Duration::from_secs(9),
     mail_probes_after: None,
 };
 
@@ -82,22 +82,22 @@ fn refused_mail(ago: i64) -> Mail {
 /// - `?`: a batch is refused.
 /// - a letter: a new mail to the recipient of that name is refused.
 fn respond(breaker: &mut Breaker<'_>, responses: &str) {
-    let failure = Failure {
+    let plan = PausePlan {
         reason: "refusal_unexplained",
-        first: Duration::from_secs(60),
-        ..FAILURE
+        initial_length: Duration::from_secs(60),
+        ..PLAN
     };
-    let refusal = |is_new| {
+    let refusal = |is_first_refusal| {
         Signal::Unexplained(UnexplainedRefusal {
-            failure,
-            is_new,
+            plan,
+            is_first_refusal,
             outage: None,
         })
     };
     for response in responses.chars() {
         let (signal, mail) = match response {
             '+' => (Signal::Accepted, mail("a")),
-            '!' => (Signal::Fails(FAILURE), mail("a")),
+            '!' => (Signal::Fails(PLAN), mail("a")),
             '-' => (refusal(false), refused_mail(0)),
             '<' => (refusal(false), refused_mail(1)),
             '?' => (refusal(false), mail("a")),
@@ -159,7 +159,7 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, responses);
-        let stops = [mail("d"), refused_mail(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
+        let stops = [mail("d"), refused_mail(0)].map(|mail| Some(breaker.new_pause_for(&mail, "resend")?.0));
         assert_eq!(
             (stops, !breaker.pause_changes.ended.is_empty()),
             (expected, has_ended),
@@ -178,7 +178,7 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     // The first attempt passes, so only the retry is a probe. Its unrelated failure does not renew a partial pause.
     breaker.register_call(&mail("a"), "resend");
     breaker.register_call(&refused_mail(0), "resend");
-    breaker.observe(Signal::StillFails(FAILURE), &refused_mail(0), "resend", NOW);
+    breaker.observe(Signal::StillFails(PLAN), &refused_mail(0), "resend", NOW);
     assert_eq!([breaker.probes.join(" "), paused_scopes(&breaker)], ["notice", ""]);
 }
 
@@ -233,17 +233,17 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     // After these 18 refusals, the 19th leaves only the family paused, and the 20th also pauses all mail.
     respond(&mut breaker, &"abc".repeat(6));
-    let failure = Failure {
+    let plan = PausePlan {
         reason: "refusal_unexplained",
-        ..FAILURE
+        ..PLAN
     };
     for expected in ["notice", "notice *"] {
         breaker.observe(
             Signal::Unexplained(UnexplainedRefusal {
-                failure,
+                plan,
                 // `outage` is set if the mail may have been delivered despite the error, and so is "in doubt".
-                is_new: true,
-                outage: Some(FAILURE),
+                is_first_refusal: true,
+                outage: Some(PLAN),
             }),
             &mail("d"),
             "resend",
@@ -255,26 +255,26 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
 
 #[test]
 fn a_failure_pauses_all_mail_or_only_its_provider_and_the_longest_pause_wins() {
-    let longer = Failure {
-        first: Duration::from_secs(7),
-        ..FAILURE
+    let longer = PausePlan {
+        initial_length: Duration::from_secs(7),
+        ..PLAN
     };
     for (fallback, scope, cause) in [("", "*", Wait::Paused), ("smtp", "provider:resend", Wait::ProviderDown)] {
         let config = config(fallback);
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        for failure in [FAILURE, longer, FAILURE] {
-            breaker.observe(Signal::Fails(failure), &mail("a"), "resend", NOW);
+        for plan in [PLAN, longer, PLAN] {
+            breaker.observe(Signal::Fails(plan), &mail("a"), "resend", NOW);
         }
         assert_eq!(
             breaker.pause_changes.pauses,
             [longer.pause(vec![scope.to_owned()], Some(&mail("a")), None)]
         );
         assert_eq!(
-            breaker.stops(&mail("b"), "resend"),
-            Some((cause, NOW.plus(longer.first)))
+            breaker.new_pause_for(&mail("b"), "resend"),
+            Some((cause, NOW.plus(longer.initial_length)))
         );
-        assert_eq!(breaker.stops(&mail("b"), "smtp").is_some(), scope == "*");
+        assert_eq!(breaker.new_pause_for(&mail("b"), "smtp").is_some(), scope == "*");
     }
 }
 
@@ -284,14 +284,14 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
     );
-    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change. `Works` is a refusal of
-    // that one mail, which shows that the account works. `Nothing` is no evidence, and `SlowDown` a short rate limit.
+    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change. `MailRefused` is a refusal of
+    // that one mail, which shows that the account works. `NoEvidence` is no evidence, and `SlowDown` a short rate limit.
     for (signal, ended, renewed, cools_down) in [
         (Signal::Accepted, "notice provider:resend", "", false),
-        (Signal::Works, "notice provider:resend", "", false),
-        (Signal::Nothing, "", "", false),
-        (Signal::StillFails(FAILURE), "", "notice provider:resend", false),
-        (Signal::SlowDown(FAILURE), "", "notice provider:resend", true),
+        (Signal::MailRefused, "notice provider:resend", "", false),
+        (Signal::NoEvidence, "", "", false),
+        (Signal::StillFails(PLAN), "", "notice provider:resend", false),
+        (Signal::SlowDown(PLAN), "", "notice provider:resend", true),
     ] {
         let conditions = conditions(&config, &pauses);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
@@ -305,7 +305,7 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         );
         assert_eq!(
             breaker.cooldowns.get("resend").copied(),
-            cools_down.then(|| NOW.plus(FAILURE.first))
+            cools_down.then(|| NOW.plus(PLAN.initial_length))
         );
         assert!(breaker.pause_changes.streaks.is_empty());
     }
@@ -316,7 +316,7 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
     let config = config("");
     let conditions = conditions(&config, &[pause("*", 0), pause("notice", 0)]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-    breaker.observe(Signal::StillFails(FAILURE), &mail("a"), "resend", NOW);
+    breaker.observe(Signal::StillFails(PLAN), &mail("a"), "resend", NOW);
     assert_eq!(paused_scopes(&breaker), "*");
 }
 
@@ -326,7 +326,7 @@ fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
     // wait before a probe grows from `first` to the age of the pause (100 s), but at most eightfold, which gives
     // `expected`. Both are in seconds. The faults of the last three rows certainly deliver nothing, so their wait does
     // not grow.
-    for (provider, reason, first, expected) in [
+    for (provider, reason, initial_length, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),
         ("smtp", "timed_out", 10, 80),
@@ -343,11 +343,11 @@ fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
         );
         let conditions = conditions(&config, &pauses);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        let mail_probes_after = Some(Duration::from_secs(first));
+        let mail_probes_after = Some(Duration::from_secs(initial_length));
         breaker.observe(
-            Signal::Fails(Failure {
+            Signal::Fails(PausePlan {
                 mail_probes_after,
-                ..FAILURE
+                ..PLAN
             }),
             &mail("a"),
             provider,
@@ -374,7 +374,7 @@ fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        breaker.observe(Signal::Fails(Failure { reason, ..FAILURE }), &mail("a"), "resend", NOW);
+        breaker.observe(Signal::Fails(PausePlan { reason, ..PLAN }), &mail("a"), "resend", NOW);
         assert_eq!(paused_scopes(&breaker), expected, "{from:?} {reason}");
     }
 }

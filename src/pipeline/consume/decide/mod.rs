@@ -11,7 +11,7 @@
 //! request and waits for the primary provider.
 //!
 //! The mail and the provider are judged separately. An invalid address fails the mail, but signals that the provider
-//! `Works`. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause. When the pause's time is
+//! `MailRefused`. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause. When the pause's time is
 //! up, one mail is sent as a test (a *probe*). `StillFails`, as after a timeout, only renews a probed pause and never
 //! starts one.
 
@@ -20,7 +20,7 @@ mod case;
 use core::time::Duration;
 
 pub(super) use self::case::{Case, History, Recipients, Role, Sender};
-use super::breaker::{Failure, Signal, UnexplainedRefusal};
+use super::breaker::{PausePlan, Signal, UnexplainedRefusal};
 use crate::config::Timing;
 use crate::mail::attempt::{DiscardReason, Outcome, RATE_LIMITS_PER_REFUSAL, Refusal};
 use crate::mail::codes::Cause;
@@ -131,7 +131,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     decision.proves_unsent = proves_unsent;
     // A provider that is no longer configured for this mail must not start or end pauses.
     if case.role == Role::Former {
-        signal = Signal::Nothing;
+        signal = Signal::NoEvidence;
     }
     (decision, signal)
 }
@@ -143,14 +143,14 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
     match *response {
         ProviderResponse::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
-            (after_permanent_refusal(code, case), Signal::Works)
+            (after_permanent_refusal(code, case), Signal::MailRefused)
         }
         // The provider objects to this particular mail, but may accept it later.
         ProviderResponse::Declined { code } => {
             let is_mail_at_fault = true;
             (
                 after_temporary_refusal(code, is_mail_at_fault, case, timing),
-                Signal::Works,
+                Signal::MailRefused,
             )
         }
         // The fault may be the mail's or the account's. Blame the mail only if others were accepted since its last
@@ -166,24 +166,24 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
             after_unverified_sender(code, case, timing)
         }
         ProviderResponse::Misconfigured { code } => {
-            let failure = Failure::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing);
-            after_provider_failure(Outcome::NotSent, failure, case, timing)
+            let plan = PausePlan::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing);
+            after_provider_failure(Outcome::NotSent, plan, case, timing)
         }
         ProviderResponse::Unavailable { code } => {
-            after_provider_failure(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE), case, timing)
+            after_provider_failure(Outcome::NotSent, outage_plan(code.as_str(), OUTAGE_PAUSE), case, timing)
         }
         ProviderResponse::Throttled { kind, wait } => after_throttling(kind, wait, case, timing),
         ProviderResponse::InProgress { wait } => {
             let next = case.history.retry_while_key_is_valid(wait, timing);
             (
                 Decision::new(next, Outcome::InProgress, Cause::ProviderInProgress.as_str()),
-                Signal::Nothing,
+                Signal::NoEvidence,
             )
         }
         // The provider has already seen this idempotency key with another body, and may have sent that.
         ProviderResponse::PayloadConflict => (
             ends(Status::Unknown, Outcome::PayloadConflict, Cause::PayloadConflict),
-            Signal::Works,
+            Signal::MailRefused,
         ),
         ProviderResponse::Ambiguous { code, wait } => {
             after_ambiguous_result(code.as_str(), wait.unwrap_or_default(), case, timing)
@@ -198,17 +198,17 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
         let cause = Cause::SenderChanged.as_str();
         (
             Decision::with_new_request(DiscardReason::Outdated, Outcome::NotSent, cause),
-            Signal::Nothing,
+            Signal::NoEvidence,
         )
     } else if case.sender == Sender::CustomDomain && !case.may_fall_back {
         // The app chose a sender in an unverified domain, and no other provider can send the mail.
-        (after_permanent_refusal(code, case), Signal::Works)
+        (after_permanent_refusal(code, case), Signal::MailRefused)
     } else {
         // An operator can still verify the sender.
         let is_mail_at_fault = false;
         (
             after_temporary_refusal(code, is_mail_at_fault, case, timing),
-            Signal::Nothing,
+            Signal::NoEvidence,
         )
     }
 }
@@ -220,8 +220,8 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
         if case.role.has_fallback() {
             wait = wait.min(PAUSE_MAX);
         }
-        let failure = Failure::of_account(kind.cause().as_str(), wait, wait, timing);
-        return after_provider_failure(Outcome::Throttled, failure, case, timing);
+        let plan = PausePlan::of_account(kind.cause().as_str(), wait, wait, timing);
+        return after_provider_failure(Outcome::Throttled, plan, case, timing);
     }
     let code = Cause::ProviderRateLimited.as_str();
     // A mail that will switch to its other provider after a few rate limits needs no back-off.
@@ -231,7 +231,7 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
         case.history.throttled_wait(wait, timing)
     };
     let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code).with_refusal(Refusal::RateLimit);
-    (decision, Signal::SlowDown(outage(code, wait)))
+    (decision, Signal::SlowDown(outage_plan(code, wait)))
 }
 
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
@@ -239,19 +239,19 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
 ///
 /// A long series of such refusals starts a *partial* pause, which blocks only bulk mail and retries of refused mails.
 /// If the mail may have been delivered despite the error, `outage` is the full pause to start instead.
-fn unexplained_signal(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
+fn unexplained_signal(code: Code, outage: Option<PausePlan>, case: &Case, timing: &Timing) -> Signal {
     // A pause's reason determines whether it is partial, so replace a code that would make it a full pause.
     let reason = if Code::is_partial_pause(code.as_str()) {
         code
     } else {
         Code::RefusalUnexplained
     };
-    let mut failure = Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing);
-    failure.mail_probes_after = outage.map_or(failure.mail_probes_after, |outage| outage.mail_probes_after);
+    let mut plan = PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing);
+    plan.mail_probes_after = outage.map_or(plan.mail_probes_after, |outage| outage.mail_probes_after);
     Signal::Unexplained(UnexplainedRefusal {
-        failure,
+        plan,
         outage,
-        is_new: !case.was_refused && !case.history.is_a_batch,
+        is_first_refusal: !case.was_refused && !case.history.is_a_batch,
     })
 }
 
@@ -340,19 +340,19 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
 }
 
 /// Decides about a mail whose provider accepts nothing at present and is being paused.
-fn after_provider_failure(outcome: Outcome, failure: Failure, case: &Case, timing: &Timing) -> (Decision, Signal) {
-    let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
+fn after_provider_failure(outcome: Outcome, plan: PausePlan, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    let waits = |wait| Decision::new(Next::Waits(wait), outcome, plan.reason);
     let decision = match case.role {
-        Role::Only => waits(failure.first).with_cause(Cause::Paused),
-        Role::Former => waits(case.history.throttled_wait(failure.first, timing)),
+        Role::Only => waits(plan.initial_length).with_cause(Cause::Paused),
+        Role::Former => waits(case.history.throttled_wait(plan.initial_length, timing)),
         Role::Primary | Role::Fallback if case.history.is_in_doubt => {
-            waits(failure.first).with_cause(Cause::ProviderDown)
+            waits(plan.initial_length).with_cause(Cause::ProviderDown)
         }
         Role::Primary | Role::Fallback => {
-            Decision::with_new_request(DiscardReason::Outdated, outcome, failure.reason).with_cause(Cause::ProviderDown)
+            Decision::with_new_request(DiscardReason::Outdated, outcome, plan.reason).with_cause(Cause::ProviderDown)
         }
     };
-    (decision, Signal::Fails(failure))
+    (decision, Signal::Fails(plan))
 }
 
 /// Decides after an ambiguous result, such as a timeout. `requested_wait` is the provider's, or zero.
@@ -376,36 +376,36 @@ fn after_ambiguous_result(
 
 /// An ambiguous result starts a pause only if further mails would be harmed by the same result.
 fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
-    let mut failure = outage(code, OUTAGE_PAUSE);
+    let mut plan = outage_plan(code, OUTAGE_PAUSE);
     if case.role.has_fallback() && !case.history.is_in_doubt {
         // Each further mail would be left in doubt, and so lose its fallback. Only a request's first ambiguous result
         // counts, since repeated ones may be caused by the request itself. Health checks might miss this fault, so a
         // real mail has to probe eventually.
-        failure.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
+        plan.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
     } else if timing.key_lifetime.usable().is_zero() {
         // This provider has no idempotency keys, so each further mail would become `unknown`.
-        failure.max = PAUSE_MAX;
+        plan.max_length = PAUSE_MAX;
     } else {
-        return Signal::StillFails(Failure {
-            first: PROBE_PAUSE,
-            max: PROBE_PAUSE_MAX,
-            ..failure
+        return Signal::StillFails(PausePlan {
+            initial_length: PROBE_PAUSE,
+            max_length: PROBE_PAUSE_MAX,
+            ..plan
         });
     }
     // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
     if Code::UnclearDelivery == code {
-        unexplained_signal(Code::UnclearDelivery, Some(failure), case, timing)
+        unexplained_signal(Code::UnclearDelivery, Some(plan), case, timing)
     } else {
-        Signal::Fails(failure)
+        Signal::Fails(plan)
     }
 }
 
 /// Describes the pause for an outage, whose end a health check can detect. `first` is its initial length.
-const fn outage(reason: &'static str, first: Duration) -> Failure {
-    Failure {
+const fn outage_plan(reason: &'static str, initial_length: Duration) -> PausePlan {
+    PausePlan {
         reason,
-        first,
-        max: OUTAGE_WAIT_MAX,
+        initial_length,
+        max_length: OUTAGE_WAIT_MAX,
         mail_probes_after: None,
     }
 }

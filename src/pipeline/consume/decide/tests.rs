@@ -14,7 +14,7 @@
 //!
 //! The signals are:
 //!
-//! - `Works` or `Accepted`: the provider is healthy. `Nothing` is no evidence either way.
+//! - `MailRefused` or `Accepted`: the provider is healthy. `NoEvidence` is no evidence either way.
 //! - `Fails 5s..300s`: sending pauses for 5 s, growing to 300 s. With `mail_probe=180s`, health checks might miss the
 //!   fault, so a real mail tests the provider after 180 s.
 //! - `StillFails` only renews a pause, and `SlowDown` is a short rate limit.
@@ -90,13 +90,13 @@ fn describe((decision, signal): (Decision, Signal)) -> String {
         refusal,
         proves_unsent,
     } = decision;
-    let format_failure = |name, failure| {
-        let Failure {
+    let format_plan = |name, plan| {
+        let PausePlan {
             reason,
-            first,
-            max,
+            initial_length,
+            max_length,
             mail_probes_after,
-        } = failure;
+        } = plan;
         // The table omits the reason of the pause, so check it here. It is the mail's error, except that most
         // unexplained refusals share one reason.
         let is_partial = matches!(name, "Unexplained" | "UnexplainedAgain") && error != Some("testing_recipient");
@@ -105,20 +105,27 @@ fn describe((decision, signal): (Decision, Signal)) -> String {
             if is_partial { Some("refusal_unexplained") } else { error }
         );
         format!(
-            "{name} {first:?}..{max:?}{}",
+            "{name} {initial_length:?}..{max_length:?}{}",
             mail_probes_after
                 .map(|time| format!(" mail_probe={time:?}"))
                 .unwrap_or_default()
         )
     };
     let signal = match signal {
-        Signal::Nothing | Signal::Accepted | Signal::Works => format!("{signal:?}"),
-        Signal::Unexplained(UnexplainedRefusal { failure, is_new, .. }) => {
-            format_failure(if is_new { "Unexplained" } else { "UnexplainedAgain" }, failure)
-        }
-        Signal::Fails(failure) => format_failure("Fails", failure),
-        Signal::StillFails(failure) => format_failure("StillFails", failure),
-        Signal::SlowDown(failure) => format_failure("SlowDown", failure),
+        Signal::NoEvidence | Signal::Accepted | Signal::MailRefused => format!("{signal:?}"),
+        Signal::Unexplained(UnexplainedRefusal {
+            plan, is_first_refusal, ..
+        }) => format_plan(
+            if is_first_refusal {
+                "Unexplained"
+            } else {
+                "UnexplainedAgain"
+            },
+            plan,
+        ),
+        Signal::Fails(plan) => format_plan("Fails", plan),
+        Signal::StillFails(plan) => format_plan("StillFails", plan),
+        Signal::SlowDown(plan) => format_plan("SlowDown", plan),
     };
     let parts = [
         Some(format!("{}: {next:?} {cause}", outcome.as_str())),
@@ -137,44 +144,44 @@ fn each_response_has_one_decision() {
     let table: &[(ProviderResponse, &[(&str, &str)])] = &[
         (ProviderResponse::Accepted { message_id: "a".to_owned() }, &[
             ("", "accepted: Ends(Sent) accepted counted; Accepted"),
-            ("former_provider", "accepted: Ends(Sent) accepted counted; Nothing"),
+            ("former_provider", "accepted: Ends(Sent) accepted counted; NoEvidence"),
         ]),
         (ProviderResponse::Refused { code: Code::BadRequest }, &[
-            ("primary other_free copies", "refused: Ends(Failed) bad_request counted; Works"),
-            ("batch", "refused: Waits(1s) bad_request discard=Refused; Works"),
-            ("fallback", "refused: Waits(1s) fallback_refused discard=Outdated refusal=ForGood; Works"),
-            ("fallback batch in_doubt", "refused: Ends(Failed) bad_request counted; Works"),
+            ("primary other_free copies", "refused: Ends(Failed) bad_request counted; MailRefused"),
+            ("batch", "refused: Waits(1s) bad_request discard=Refused; MailRefused"),
+            ("fallback", "refused: Waits(1s) fallback_refused discard=Outdated refusal=ForGood; MailRefused"),
+            ("fallback batch in_doubt", "refused: Ends(Failed) bad_request counted; MailRefused"),
         ]),
         (ProviderResponse::Refused { code: Code::RecipientUnknown }, &[
-            ("fallback", "refused: Ends(Failed) recipient_unknown counted; Works"),
+            ("fallback", "refused: Ends(Failed) recipient_unknown counted; MailRefused"),
         ]),
         (ProviderResponse::Refused { code: Code::SuppressedByProvider }, &[
-            ("", "refused: Ends(Failed) suppressed_by_provider counted; Works"),
-            ("copies", "refused: Waits(1s) copies_left_out discard=Copies; Works"),
-            ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear counted discard=Outdated; Works"),
+            ("", "refused: Ends(Failed) suppressed_by_provider counted; MailRefused"),
+            ("copies", "refused: Waits(1s) copies_left_out discard=Copies; MailRefused"),
+            ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear counted discard=Outdated; MailRefused"),
         ]),
         (ProviderResponse::Malformed { code: Code::BadRequest }, &[
-            ("", "refused: Ends(Failed) bad_request counted; Works"),
-            ("batch in_doubt", "refused: Waits(1s) bad_request discard=Refused proven_unsent; Works"),
-            ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; Nothing"),
-            ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; Works"),
+            ("", "refused: Ends(Failed) bad_request counted; MailRefused"),
+            ("batch in_doubt", "refused: Waits(1s) bad_request discard=Refused proven_unsent; MailRefused"),
+            ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; NoEvidence"),
+            ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; MailRefused"),
         ]),
         (ProviderResponse::Declined { code: Code::SecurityError }, &[
-            ("", "refused: Waits(5s) security_error counted refusal=ForNow; Works"),
-            ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; Works"),
-            ("last_attempt", "refused: Ends(DeadLetter) security_error counted refusal=ForNow; Works"),
-            ("last_attempt in_doubt", "refused: Waits(5s) security_error counted; Works"),
+            ("", "refused: Waits(5s) security_error counted refusal=ForNow; MailRefused"),
+            ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; MailRefused"),
+            ("last_attempt", "refused: Ends(DeadLetter) security_error counted refusal=ForNow; MailRefused"),
+            ("last_attempt in_doubt", "refused: Waits(5s) security_error counted; MailRefused"),
             ("last_attempt primary other_free",
-             "refused: Waits(1s) security_error counted discard=Outdated refusal=ForNow; Works"),
-            ("last_attempt fallback", "refused: Waits(5s) security_error discard=Outdated refusal=ForNow; Works"),
+             "refused: Waits(1s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
+            ("last_attempt fallback", "refused: Waits(5s) security_error discard=Outdated refusal=ForNow; MailRefused"),
             ("refused_before primary other_free",
-             "refused: Waits(5s) security_error counted discard=Outdated refusal=ForNow; Works"),
+             "refused: Waits(5s) security_error counted discard=Outdated refusal=ForNow; MailRefused"),
             ("refused_before fallback other_paused",
-             "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; Works"),
+             "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; MailRefused"),
         ]),
         (ProviderResponse::Declined { code: Code::DeferredByServer }, &[
             ("refused_before primary other_paused",
-             "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; Works"),
+             "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; MailRefused"),
         ]),
         (ProviderResponse::Unexplained { code: Code::RefusalUnexplained }, &[
             ("last_attempt",
@@ -196,18 +203,18 @@ fn each_response_has_one_decision() {
             ("", "not_sent: Waits(60s) paused; Fails 60s..900s mail_probe=180s"),
             ("primary", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 60s..900s mail_probe=180s"),
             ("primary in_doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s mail_probe=180s"),
-            ("former_provider", "not_sent: Waits(60s) domain_not_verified; Nothing"),
-            ("former_sender", "not_sent: Waits(1s) sender_changed discard=Outdated; Nothing"),
-            ("former_sender in_doubt", "refused: Waits(5s) domain_not_verified counted; Nothing"),
-            ("custom_domain", "refused: Ends(Failed) domain_not_verified counted; Works"),
+            ("former_provider", "not_sent: Waits(60s) domain_not_verified; NoEvidence"),
+            ("former_sender", "not_sent: Waits(1s) sender_changed discard=Outdated; NoEvidence"),
+            ("former_sender in_doubt", "refused: Waits(5s) domain_not_verified counted; NoEvidence"),
+            ("custom_domain", "refused: Ends(Failed) domain_not_verified counted; MailRefused"),
             ("custom_domain primary other_free",
-             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_domain primary",
-             "refused: Waits(5s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+             "refused: Waits(5s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_address last_attempt",
-             "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+             "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
             ("custom_address primary other_free",
-             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; NoEvidence"),
         ]),
         (ProviderResponse::Misconfigured { code: Code::TestingRecipient }, &[
             ("8_uncounted",
@@ -240,13 +247,13 @@ fn each_response_has_one_decision() {
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s mail_probe=7320s"),
             ("primary", "throttled: Waits(1s) provider_down discard=Outdated; Fails 900s..900s mail_probe=1020s"),
         ]),
-        (ProviderResponse::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
+        (ProviderResponse::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; NoEvidence")]),
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
             ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),
             ("no_idempotency primary",
              "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
         ]),
-        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict counted; Works")]),
+        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict counted; MailRefused")]),
         (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
             ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
             ("probe", "ambiguous: Waits(2s) timed_out counted; StillFails 2s..45s"),
