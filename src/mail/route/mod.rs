@@ -3,20 +3,14 @@
 //! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. It takes the first that
 //! is not blocked by a *pause*, a circuit breaker for all mail, one family or one provider.
 //!
-//! The hard part is finding out whether a paused provider works again. When the pause expires, one real mail, the
-//! *probe*, can test it. But if that call times out, the mail is *in doubt*: it may have been accepted, so sending it
-//! through the other provider could duplicate it. Health checks, which send no mail, are therefore preferred. With
-//! Resend as the provider and SMTP as the fallback:
-//!
-//! | Resend's pause                                 | SMTP    | A new mail                          |
-//! |------------------------------------------------|---------|-------------------------------------|
-//! | in force                                       | working | goes by SMTP                        |
-//! | in force                                       | paused  | waits for the pause that ends first |
-//! | expired, and left to health checks             | working | goes by SMTP                        |
-//! | expired, and due for a test with a real mail   | working | probes Resend                       |
+//! When a pause expires, one real mail, the *probe*, may test whether sending works again. `probe.rs` decides whether a
+//! mail should take that risk. A mail is *in doubt* if a provider may have accepted it, as after a timeout.
+
+mod probe;
 
 use core::time::Duration;
 
+pub use self::probe::probe_interval;
 use super::attempt::RATE_LIMITS_PER_REFUSAL;
 use super::codes::provider::ProviderCode;
 use super::facts::{Conditions, Mail, Pause};
@@ -31,31 +25,15 @@ use super::wait::{Wait, Waiting};
 const PROBE_POLL: Duration = Duration::from_secs(2);
 /// The polling interval of a mail that waits for a health check's result.
 const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
-/// For this many claims (pick-ups by a consumer), a mail retries a provider that refused it temporarily, instead of
-/// probing one that could leave it in doubt.
-const CLAIMS_BEFORE_RISKY_PROBE: u32 = 3;
 /// The longest time for which a refused mail lets other mails probe first, in multiples of `PAUSE_MS`.
 const YIELDED_PAUSES_MAX: u32 = 2;
-/// The largest factor by which the interval between risky probes grows during a long outage.
-const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
-/// How long failing health checks are believed, in multiples of `PAUSE_MS`. After that a mail probes the provider,
-/// because only the health check may be broken.
-const TRUSTED_CHECK_PAUSES: u32 = 45;
 
-/// The end of the wait for a provider that is passed over for a safer one. Any real wait ends sooner, and so wins.
-const PASSED_OVER: Millis = Millis::new(i64::MAX);
-
-/// The risk of an attempt at a provider, from lowest to highest.
-#[derive(PartialEq, PartialOrd)]
-enum Risk {
-    NotPaused,
-    /// It has refused several mails, perhaps only for bad addresses. Such a *partial* pause blocks just bulk mail, and
-    /// retries of refused mails that are not urgent.
-    PartiallyPaused,
-    /// Its pause has expired, and a real mail should probe it from this time on (Unix ms). Sooner is safer.
-    AwaitsProbe(i64),
-    /// Its pause blocks the mail, or its health checks fail.
-    Down,
+/// Whether a mail goes through one particular provider.
+enum Verdict<'a> {
+    Use,
+    /// The mail's other provider is safer, so that one's verdict decides.
+    PassOver,
+    Wait(Waiting<'a>),
 }
 
 /// The inputs for routing one mail.
@@ -77,13 +55,14 @@ pub struct Route<'m, 'a> {
 /// The reason for waiting, if no provider is available.
 pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Result<&'static str, Waiting<'a>> {
     // A mail in doubt may not switch providers, since the other one could not deduplicate it.
+    let may_switch = !mail.may_have_been_accepted();
     Route {
         mail,
         conditions,
         probes: &[],
         now,
     }
-    .choose(!mail.may_have_been_accepted())
+    .choose(may_switch)
 }
 
 /// Returns the providers that the mail may use, in order of preference.
@@ -91,26 +70,21 @@ pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Re
 /// The family's provider comes first until it has failed this mail. If both providers have, they alternate. A fallback
 /// that has refused the mail permanently is left out.
 pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
-    let is_ruled_out = |provider: &&str| {
-        let for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
-        for_good && providers.is_fallback_of(&mail.family, provider)
-    };
-    let mut candidates = Vec::from_iter(
-        providers
-            .candidates_for(&mail.family)
-            .filter(|provider| !is_ruled_out(provider)),
-    );
-    // `mail.refusals` has the provider that refused most recently last. One that has not failed gets the key `None`,
-    // which sorts first.
-    let refusal_order = |provider: &str| mail.refusals.iter().position(|entry| entry.provider == provider);
-    candidates.order_by_key(|provider| has_failed(mail, provider).then(|| refusal_order(provider)));
-    candidates
-}
-
-/// Returns the interval until the next risky probe. It starts at `first` and grows with the `age` of the pause, so that
-/// a long outage leaves few mails in doubt.
-pub fn probe_interval(first: Duration, age: Duration) -> Duration {
-    age.clamp(first, first.saturating_mul(PROBE_INTERVAL_GROWTH_MAX))
+    let (mut preferred, mut failed) = (Vec::new(), Vec::new());
+    for provider in providers.candidates_for(&mail.family) {
+        let has_refused_for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
+        if has_refused_for_good && providers.is_fallback_of(&mail.family, provider) {
+            continue;
+        }
+        if has_failed(mail, provider) {
+            failed.push(provider);
+        } else {
+            preferred.push(provider);
+        }
+    }
+    // `mail.refusals` has the provider that refused most recently last.
+    failed.order_by_key(|provider| mail.refusals.iter().position(|entry| entry.provider == *provider));
+    [preferred, failed].concat()
 }
 
 impl<'a> Route<'_, 'a> {
@@ -129,18 +103,28 @@ impl<'a> Route<'_, 'a> {
         };
         let mut waits = Vec::new();
         for provider in &providers {
-            match self
-                .family_wait(provider)
-                .or_else(|| self.provider_wait(provider, &providers))
-            {
-                None => return Ok(provider),
-                Some(waiting) => waits.push(waiting),
+            match self.verdict(provider, &providers) {
+                Verdict::Use => return Ok(provider),
+                Verdict::PassOver => {}
+                Verdict::Wait(waiting) => waits.push(waiting),
             }
         }
-        waits
-            .into_iter()
-            .min_by_key(|waiting| waiting.until)
-            .map_or(Ok(current_provider), Err)
+        let shortest_wait = waits.into_iter().min_by_key(|waiting| waiting.until);
+        shortest_wait.map_or(Ok(current_provider), Err)
+    }
+
+    /// Judges one of the mail's `candidates`.
+    fn verdict(&self, provider: &str, candidates: &[&str]) -> Verdict<'a> {
+        if let Some(waiting) = self.family_wait(provider) {
+            return Verdict::Wait(waiting);
+        }
+        let Some(pause) = self.conditions.pause(&pause_scope(provider)) else {
+            return Verdict::Use;
+        };
+        match self.pause_wait(Wait::ProviderDown, pause, provider) {
+            Some(waiting) => Verdict::Wait(waiting),
+            None => self.probe_verdict(pause, provider, candidates),
+        }
     }
 
     /// Returns how soon the mail could switch away from `provider`: zero if its other provider is available now, and
@@ -202,69 +186,11 @@ impl<'a> Route<'_, 'a> {
         // although the provider works. Such a mail lets others probe first, for one `PAUSE_MS` per refusal.
         let may_have_bad_address =
             pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
-        let extra_wait = settings
-            .pause
-            .saturating_mul(mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX));
-        let may_probe_at = Millis::new(pause.until).plus(extra_wait);
-        (may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now).then_some(Waiting::for_pause(
-            Wait::ProviderRefuses,
-            pause,
-            may_probe_at,
-        ))
-    }
-
-    /// Returns the wait caused by the pause of `provider`. `providers` are all candidates for this mail.
-    fn provider_wait(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
-        let pause = self.conditions.pause(&pause_scope(provider))?;
-        if let Some(waiting) = self.pause_wait(Wait::ProviderDown, pause, provider) {
-            return Some(waiting);
-        }
-        // The pause would let this mail through, so the question is whether the mail should risk being its probe.
-        let is_safer = |other: &&str| !has_failed(self.mail, other) && self.risk(other) < self.risk(provider);
-        let until = if providers.iter().any(is_safer) {
-            // Some mail has to probe, but each volunteers only the first time that a consumer picks it up. Probes are
-            // sent last and may miss their turn, so a mail that always volunteered might never be sent.
-            if self.needs_mail_as_probe(pause) && self.mail.claim_count <= 1 {
-                return None;
-            }
-            PASSED_OVER
-        } else if providers.len() > 1 && self.is_probe_too_risky(pause) {
-            self.now.plus(HEALTH_CHECK_POLL)
-        } else {
-            return None;
-        };
-        Some(Waiting::for_pause(Wait::ProviderDown, pause, until))
-    }
-
-    /// Whether it is time to test a paused provider with a real mail instead of health checks.
-    fn needs_mail_as_probe(&self, pause: &Pause) -> bool {
-        // This time is set if health checks cannot detect the fault.
-        if let Some(at) = pause.mail_probes_at {
-            return at <= self.now.get();
-        }
-        let failed_at = Millis::new(pause.mail_failed_at);
-        let checks_trusted_for = probe_interval(
-            self.conditions.settings.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
-            failed_at.since(Millis::new(pause.created_at)),
-        );
-        failed_at.plus(checks_trusted_for) <= self.now
-    }
-
-    /// Whether probing could leave the mail in doubt, as after a timeout, and can still be put off.
-    fn is_probe_too_risky(&self, pause: &Pause) -> bool {
-        let checks_detect_fault = pause.mail_probes_at.is_none();
-        self.conditions.settings.providers.is_for_ambiguous_failure(pause)
-            && !self.needs_mail_as_probe(pause)
-            && (checks_detect_fault || self.mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE)
-    }
-
-    fn risk(&self, provider: &str) -> Risk {
-        match self.conditions.pause(&pause_scope(provider)) {
-            None => Risk::NotPaused,
-            Some(pause) if self.pause_wait(Wait::ProviderDown, pause, provider).is_some() => Risk::Down,
-            Some(pause) if pause.is_partial() => Risk::PartiallyPaused,
-            Some(pause) => pause.mail_probes_at.map_or(Risk::Down, Risk::AwaitsProbe),
-        }
+        let refusals = mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX);
+        let pause_length = settings.pause;
+        let may_probe_at = Millis::new(pause.until).plus(pause_length.saturating_mul(refusals));
+        let lets_others_probe = may_have_bad_address && !pause.is_lifted() && may_probe_at > self.now;
+        lets_others_probe.then_some(Waiting::for_pause(Wait::ProviderRefuses, pause, may_probe_at))
     }
 
     /// Returns when a mail that this pause blocks should check again, or `None` if the pause has expired and has no

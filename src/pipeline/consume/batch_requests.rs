@@ -11,45 +11,15 @@ use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 
 /// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
 /// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
-///
-/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours
-/// (local times at which nothing is sent) are therefore batched only if their recipients' UTC offsets agree for as long
-/// as a retry may be needed. There are only about forty offsets, so batches still form. Likewise, a mail that expires
-/// within that time is batched only with mails of the same expiry, unless it is bulk.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,
     config: &Config,
     now: Millis,
 ) -> Vec<ProviderRequest> {
-    // Requests with the same key may share a call. `None` means that the request must be sent alone.
-    let key_of = |request: &ProviderRequest| {
-        let claimed = request.mails.first()?;
-        let (mail, family) = (&claimed.mail, claimed.family?);
-        // `at_least_once` permits a second copy after an unclear result, which is never done for a batch.
-        let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
-        if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
-            return None;
-        }
-        // Unless the family sets `batch`, only mails that the app submitted together share a call.
-        let app_batch_id = if family.batch { None } else { mail.app_batch_id.clone() };
-        // The window is how long the provider honours an idempotency key, and so how long retries may go on.
-        let window = config.providers.key_lifetime(request.provider);
-        let (hours, retry_period) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));
-        let offsets = hours.map(|hours| hours.utc_offsets(world.zones(), retry_period));
-        let key_expires_at = now.plus(window.length).get();
-        let early_expiry = mail.not_after.filter(|end| !mail.bulk && *end < key_expires_at);
-        (family.batch || app_batch_id.is_some()).then_some((
-            family.name,
-            request.provider,
-            app_batch_id,
-            offsets,
-            early_expiry,
-        ))
-    };
     let mut groups: Vec<(_, Vec<ProviderRequest>)> = Vec::new();
     for request in requests {
-        let key = key_of(&request);
+        let key = batch_key(&request, world, config, now);
         // Join the latest group with the same key, or start a new one if that is full.
         match groups.iter_mut().rfind(|(other, _)| key.is_some() && *other == key) {
             Some((_, group)) if fits_in_batch(group, &request) => group.push(request),
@@ -57,6 +27,51 @@ pub(super) fn merge_into_batches(
         }
     }
     Vec::from_iter(groups.into_iter().filter_map(|(_, group)| merge(group, world)))
+}
+
+/// What the requests of one batch must have in common.
+///
+/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours
+/// (local times at which nothing is sent) are therefore batched only if their recipients' UTC offsets agree for as long
+/// as a retry may be needed. There are only about forty offsets, so batches still form. Likewise, a mail that expires
+/// within that time is batched only with mails of the same expiry, unless it is bulk.
+#[derive(PartialEq)]
+struct BatchKey {
+    family: &'static str,
+    provider: &'static str,
+    /// Unless the family sets `batch`, only mails that the app submitted together share a call.
+    app_batch_id: Option<String>,
+    utc_offsets: Option<[Option<i32>; 2]>,
+    early_expiry: Option<i64>,
+}
+
+/// Returns `None` if the request must be sent alone.
+fn batch_key(request: &ProviderRequest, world: &impl World, config: &Config, now: Millis) -> Option<BatchKey> {
+    let claimed = request.mails.first()?;
+    let (mail, family) = (&claimed.mail, claimed.family?);
+    // `at_least_once` permits a second copy after an unclear result, which is never done for a batch.
+    let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
+    if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
+        return None;
+    }
+    // Retries may go on for as long as the provider honours the idempotency key.
+    let key_lifetime = config.providers.key_lifetime(request.provider);
+    let retry_period = (now, now.plus(key_lifetime.usable()));
+    let key_expires_at = now.plus(key_lifetime.length).get();
+    let utc_offsets = claimed
+        .hours
+        .as_ref()
+        .map(|hours| hours.utc_offsets(world.zones(), retry_period));
+    if !family.batch && mail.app_batch_id.is_none() {
+        return None;
+    }
+    Some(BatchKey {
+        family: family.name,
+        provider: request.provider,
+        app_batch_id: if family.batch { None } else { mail.app_batch_id.clone() },
+        utc_offsets,
+        early_expiry: mail.not_after.filter(|end| !mail.bulk && *end < key_expires_at),
+    })
 }
 
 fn fits_in_batch(group: &[ProviderRequest], next: &ProviderRequest) -> bool {
@@ -71,8 +86,9 @@ fn batching_of(provider: &str) -> Option<&'static dyn Batching> {
 
 /// Makes one batch request of a group. A group of one keeps its own bytes and key.
 fn merge(mut group: Vec<ProviderRequest>, world: &impl World) -> Option<ProviderRequest> {
-    let Some(batching) = group.get(1).and_then(|second| batching_of(second.provider)) else {
-        return group.pop();
+    let batching = match group.first().and_then(|first| batching_of(first.provider)) {
+        Some(batching) if group.len() > 1 => batching,
+        _ => return group.pop(),
     };
     let body = freeze(batching.join(&Vec::from_iter(group.iter().map(ProviderRequest::body))));
     let mut batch = group.remove(0);
@@ -80,7 +96,8 @@ fn merge(mut group: Vec<ProviderRequest>, world: &impl World) -> Option<Provider
         claimed.position = batch.mails.len();
         batch.mails.push(claimed);
     }
-    (batch.id, batch.body) = (batch_id(world.random()), RequestBody::Ready(body));
+    batch.id = batch_id(world.random());
+    batch.body = RequestBody::Ready(body);
     batch.batch_size = Some(batch.mails.len());
     Some(batch)
 }

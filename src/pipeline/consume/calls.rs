@@ -20,7 +20,7 @@ use super::handover::{Dialogue, Handovers};
 use super::next_state::{NotCalled, after_response, release};
 use super::request::ProviderRequest;
 use super::run::Lease;
-use super::send_or_wait::changes_if_withheld;
+use super::send_or_wait::check_may_send;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::mail::codes::{Cause, LogCode};
@@ -56,9 +56,9 @@ pub(super) async fn call_all(
     config: &Config,
     lease: &Lease,
     breaker: &mut Breaker<'_>,
-    round: Vec<(&ProviderRequest, Millis, Lane)>,
+    calls: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> Vec<Change> {
-    let shared = CallRound {
+    let round = CallRound {
         world,
         config,
         lease,
@@ -68,12 +68,12 @@ pub(super) async fn call_all(
     };
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
-    for (request, planned_at, lane) in round {
+    for (request, planned_at, lane) in calls {
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
         // A response that arrives during the wait may delay this call further.
-        while let Some(wait) = shared.time_until_turn(request, lane, planned_at) {
+        while let Some(wait) = round.time_until_turn(request, lane, planned_at) {
             let turn = pin!(world.clock().sleep(wait));
             if running.is_empty() {
                 turn.await;
@@ -83,11 +83,11 @@ pub(super) async fn call_all(
         }
         let now = world.now();
         // A blocked request makes no call, so it need not delay the next one.
-        if shared.blocked_by(request, now).is_none() {
+        if round.blocked_by(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).min_time_between_calls(lane));
-            shared.next_call_at.borrow_mut().insert((request.provider, lane), next);
+            round.next_call_at.borrow_mut().insert((request.provider, lane), next);
         }
-        running.push(shared.call(request));
+        running.push(round.call(request));
     }
     while let Some(ended) = running.next().await {
         changes.extend(ended);
@@ -136,8 +136,8 @@ impl<W: World> CallRound<'_, '_, W> {
         }
         // During the wait for the slot, a mail or the idempotency key may have expired, or quiet hours may have begun.
         let conditions = self.breaker.borrow().conditions;
-        if let Some(changes) = changes_if_withheld(request, conditions, world, config) {
-            return changes;
+        if let Err(withheld) = check_may_send(request, conditions, world, config) {
+            return withheld.into_changes(request, world, config);
         }
         let Some((provider, claimed)) = provider::named(request.provider).zip(request.mails.first()) else {
             return Vec::new();
@@ -154,7 +154,7 @@ impl<W: World> CallRound<'_, '_, W> {
             world,
             timing,
             lease,
-            shared: &self.handovers,
+            handovers: &self.handovers,
             claimed,
             is_aborted: Cell::new(false),
         };
@@ -177,7 +177,6 @@ impl<W: World> CallRound<'_, '_, W> {
         if let Signal::SlowDown(limit) | Signal::Fails(limit) = signal
             && Cause::ProviderRateLimited == limit.reason
         {
-            // `first` is the initial length of the wait.
             let wait = [("waitMs", Field::Number(whole_ms(limit.initial_length)))];
             world.log().write(Level::Info, LogCode::ProviderRateLimited, &wait);
         }

@@ -1,15 +1,16 @@
 //! Enforces each app's daily limit (`per_day`) on the mails that a queue consumer has claimed (leased), the most urgent
 //! first. It does no IO.
 //!
-//! The limit counts recipients. A mail's *place* is how much of the day's quota its app had used before it. With a
-//! limit of 100, a mail at place 99 goes out however many recipients it has, and the next one waits. A mail that
-//! already has a place keeps it, so a retry is not counted twice.
+//! The limit counts recipients. A mail's *position* is how much of the day's quota its app had used before it. With a
+//! limit of 100, a mail at position 99 goes out however many recipients it has, and the next one waits. A mail keeps
+//! the position of an earlier attempt (`Allowance::place`), so a retry is not counted twice.
 
 use std::collections::BTreeMap;
 
 use super::decide::SHORT_WAIT;
 use super::next_state::NotCalled;
 use super::request::ProviderRequest;
+use super::send_or_wait::Withheld;
 use crate::db::daily::Allowance;
 use crate::mail::daily::{NEVER, QuotaPosition};
 use crate::mail::time::Millis;
@@ -31,68 +32,74 @@ impl DailyQuota {
         }
     }
 
-    /// Assigns places to a request's mails. Returns `None` if all may go out, and otherwise the reason why each has to
-    /// wait.
+    /// Assigns positions to a request's mails, and fails if any is over the limit.
     ///
     /// A request that the provider may have accepted is exempt. It was counted before, and is safe to retry only for a
     /// limited time, after which its mails' outcome would stay unknown.
-    pub(super) fn reserve_or_defer(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
-        if self.allowances.is_empty() || request.is_in_doubt() {
-            return None;
+    pub(super) fn assign_positions(&self, request: &mut ProviderRequest, now: Millis) -> Result<(), Withheld> {
+        if request.is_in_doubt() {
+            return Ok(());
         }
-        // Count on a copy. `take` updates the real counts, once the request is certain to go out.
+        // Count on a copy. `charge` updates the real counts, once the request is certain to go out.
         let mut added_by_app = self.added_by_app.clone();
         let is_urgent = request.is_urgent();
-        // A mail that is within the limit waits only if another mail of its batch is not.
-        let mut reasons = vec![NotCalled::BatchStopped; request.mails.len()];
-        for (claimed, reason) in request.mails.iter_mut().zip(&mut reasons) {
-            let Some(allowance) = self.allowance_of(&claimed.mail.id) else {
-                continue;
-            };
+        let mut waits = Vec::new();
+        for claimed in &mut request.mails {
+            let mut wait = None;
             // A deliberate second copy of a mail is exempt, since its first copy was counted.
-            if claimed.mail.first_copy_provider.is_some() {
-                continue;
+            if claimed.mail.first_copy_provider.is_none()
+                && let Some(allowance) = self.allowance_of(&claimed.mail.id)
+            {
+                let used_before = allowance.place.unwrap_or_else(|| {
+                    let added_before = fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients());
+                    allowance.used.saturating_add(added_before)
+                });
+                claimed.quota_position = Some(QuotaPosition {
+                    app: allowance.app,
+                    day: allowance.day,
+                    used_before,
+                });
+                if used_before >= allowance.ceiling {
+                    wait = Some(wait_for_quota(allowance, is_urgent, now));
+                }
             }
-            let used_before = allowance.place.unwrap_or_else(|| {
-                let added = fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients());
-                allowance.used.saturating_add(added)
-            });
-            claimed.quota_position = Some(QuotaPosition {
-                app: allowance.app,
-                day: allowance.day,
-                used_before,
-            });
-            if used_before >= allowance.ceiling {
-                // Other consumers' mails count as `used` before they are sent and `counted`. With a limit of 100, 98
-                // counted and 101 used, some quota may yet come free, so an urgent mail checks again shortly.
-                *reason = if is_urgent && allowance.counted < allowance.ceiling.min(allowance.used) {
-                    NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
-                } else {
-                    // The mail gets no due time. The scheduled job wakes it when quota is available.
-                    NotCalled::Waits(Wait::AppLimit, NEVER)
-                };
-            }
+            waits.push(wait);
         }
-        reasons
-            .iter()
-            .any(|reason| *reason != NotCalled::BatchStopped)
-            .then_some(reasons)
+        if waits.iter().all(Option::is_none) {
+            return Ok(());
+        }
+        // The mails that are within the limit are retried without the others.
+        let reasons = waits.iter().map(|wait| wait.unwrap_or(NotCalled::BatchStopped));
+        Err(Withheld::Each(reasons.collect()))
     }
 
     /// Charges the quota for a request that is ready to go out.
-    pub(super) fn take(&mut self, request: &ProviderRequest) {
+    pub(super) fn charge(&mut self, request: &ProviderRequest) {
         for claimed in &request.mails {
             let is_new = self
                 .allowance_of(&claimed.mail.id)
                 .is_some_and(|allowance| allowance.place.is_none());
-            if is_new && let Some(place) = claimed.quota_position {
-                fetch_and_add(&mut self.added_by_app, place.app, claimed.recipients());
+            if is_new && let Some(position) = claimed.quota_position {
+                fetch_and_add(&mut self.added_by_app, position.app, claimed.recipients());
             }
         }
     }
 
     fn allowance_of(&self, id: &str) -> Option<&Allowance> {
         self.allowances.iter().find(|allowance| allowance.id == id)
+    }
+}
+
+/// The wait of a mail that is over its limit.
+fn wait_for_quota(allowance: &Allowance, is_urgent: bool, now: Millis) -> NotCalled {
+    // Other consumers' mails count as `used` before they are sent and `counted`. With a limit of 100, 98 counted and
+    // 101 used, some quota comes free if those mails do not go out.
+    let may_come_free = allowance.counted < allowance.ceiling && allowance.counted < allowance.used;
+    if is_urgent && may_come_free {
+        NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
+    } else {
+        // The scheduled job wakes the mail when quota is available.
+        NotCalled::Waits(Wait::AppLimit, NEVER)
     }
 }
 

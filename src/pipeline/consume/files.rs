@@ -46,9 +46,11 @@ pub(super) async fn load_files(
     changes: &mut Vec<Change>,
 ) -> Option<MemoryReservation> {
     let with_files = || requests.iter().filter(|request| !request.stored_files().is_empty());
+    if with_files().count() == 0 {
+        return None;
+    }
     let mails = with_files().flat_map(|request| &request.mails);
-    // The `?` returns early if no request has files.
-    let times_rescheduled = mails.map(|claimed| claimed.mail.uncounted_attempts).max()?;
+    let times_rescheduled = mails.map(|claimed| claimed.mail.uncounted_attempts).max().unwrap_or(0);
     let files = with_files().flat_map(ProviderRequest::stored_files);
     let bytes = files.map(|file| file.bytes).sum();
     let clock = world.clock();
@@ -58,13 +60,14 @@ pub(super) async fn load_files(
     // There is no `memory` if the platform sets no limit.
     let memory = world.memory();
     let reservation = memory.and_then(|memory| memory.share_for_consumer(bytes, clock.now()));
-    let mut store = world.file_store();
+    let is_out_of_memory = memory.is_some() && reservation.is_none();
+    let mut live_store = world.file_store();
     for mut request in core::mem::take(requests) {
         let files = match request.stored_files() {
             [] => Ok(Vec::new()),
-            _ if memory.is_some() && reservation.is_none() => Err(Cause::WorkerBusy),
+            _ if is_out_of_memory => Err(Cause::WorkerBusy),
             // `holding` keeps the reservation from expiring during the read.
-            files => holding(reservation.as_ref(), clock, read_all(world, store, files, read_by)).await,
+            files => holding(reservation.as_ref(), clock, read_all(world, live_store, files, read_by)).await,
         };
         match files {
             Ok(files) => {
@@ -74,13 +77,14 @@ pub(super) async fn load_files(
             Err(cause) => {
                 if cause == Cause::FilesUnavailable {
                     // Fail the remaining reads at once: each could run into the timeout and use up the lease.
-                    store = None;
+                    live_store = None;
                 }
                 changes.extend(after_failed_load(&request, cause, world, config));
             }
         }
     }
-    reservation.filter(|_| requests.iter().any(|request| !request.files.is_empty()))
+    let has_loaded_files = requests.iter().any(|request| !request.files.is_empty());
+    if has_loaded_files { reservation } else { None }
 }
 
 /// The next states of the mails of a request whose files could not be loaded.

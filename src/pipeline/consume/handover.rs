@@ -54,35 +54,13 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,
     pub(super) lease: &'a Lease,
-    pub(super) shared: &'a Handovers,
+    pub(super) handovers: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
     pub(super) is_aborted: Cell<bool>,
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
-    /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
-    /// uses this to decide when to send without them.
-    fn retry_stage(&self) -> RetryStage {
-        let mail = &self.claimed.mail;
-        let now = self.world.now();
-        let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
-        let (attempts, time) = deferrals.map_or_else(Default::default, |(attempts, since)| {
-            (attempts, now.since(Millis::new(since)))
-        });
-        // The time until the mail expires, minus one run of the scheduled job, by which a retry may be late.
-        let time_left = mail
-            .not_after
-            .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
-        RetryStage::of(
-            attempts,
-            time,
-            time_left,
-            self.claimed.is_last_attempt(),
-            self.timing.backoff_base,
-        )
-    }
-
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
     async fn before_last_step(&self) -> Option<Duration> {
         let is_recorded = self.record_with_group().await;
@@ -91,22 +69,48 @@ impl<W: World> Handover for Dialogue<'_, W> {
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
     }
+
+    /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
+    /// uses this to decide when to send without them.
+    fn retry_stage(&self) -> RetryStage {
+        let mail = &self.claimed.mail;
+        let now = self.world.now();
+        let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
+        let (deferred_attempts, deferred_for) = match deferrals {
+            Some((attempts, since)) => (attempts, now.since(Millis::new(since))),
+            None => (0, Duration::ZERO),
+        };
+        // The time until the mail expires, minus one run of the scheduled job, by which a retry may be late.
+        let time_left = mail
+            .not_after
+            .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
+        RetryStage::of(
+            deferred_attempts,
+            deferred_for,
+            time_left,
+            self.claimed.is_last_attempt(),
+            self.timing.backoff_base,
+        )
+    }
 }
 
 impl<W: World> Dialogue<'_, W> {
     /// Joins the next group and waits for its transaction. Returns whether that has marked this dialogue's attempt.
     async fn record_with_group(&self) -> bool {
         let Self {
-            world, shared, claimed, ..
+            world,
+            handovers,
+            claimed,
+            ..
         } = self;
-        shared.next.borrow_mut().attempts.push(claimed.attempt.clone());
-        let recorded = Rc::clone(&shared.next.borrow().recorded);
+        handovers.next.borrow_mut().attempts.push(claimed.attempt.clone());
+        let group_result = Rc::clone(&handovers.next.borrow().recorded);
         // The first member to get this lock runs the transaction, and the others find its result.
-        let mut recorded = recorded.lock().await;
+        let mut recorded = group_result.lock().await;
         if recorded.is_none() {
-            let _running = shared.running.lock().await;
+            let _running = handovers.running.lock().await;
             // Close the group, and leave an empty one for later arrivals.
-            let group = shared.next.take();
+            let group = handovers.next.take();
             let result = hand_over(
                 world.database(),
                 &self.lease.token,

@@ -9,7 +9,7 @@ use core::time::Duration;
 
 use futures_util::future::join_all;
 
-use super::breaker::Signal;
+use super::breaker::{PausePlan, Signal};
 use super::decide::{Case, Role, decide};
 use super::settle::log_pauses;
 use crate::config::Config;
@@ -18,7 +18,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::codes::provider::ends_by_itself;
 use crate::mail::id::claim_token;
 use crate::mail::message::address;
-use crate::mail::pause_changes::PauseChanges;
+use crate::mail::pause_changes::{NewPause, PauseChanges};
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::ports::database::DatabaseError;
@@ -49,28 +49,19 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
     if checks.is_empty() {
         return Ok(());
     }
-    let signals = join_all(checks.iter().map(|check| last_signal(world, config, check))).await;
-    // Collects the pauses to renew (`pauses`), to end (`ended`), and to free for another probe (`probed`).
+    let signals = join_all(checks.iter().map(|check| check_repeatedly(world, config, check))).await;
     let mut pause_changes = PauseChanges::default();
     for (HealthCheck { scope, can_end_pause }, signal) in checks.into_iter().zip(signals) {
-        if let Some(Signal::Fails(mut plan)) = signal {
-            // With each renewal, a pause's length doubles from `first` up to `max`. A fault that ends by itself, such
-            // as an outage, stays at `first`, so that every run rechecks it. Other faults back off, since repeating a
-            // wrong password could lock the account.
-            if ends_by_itself(plan.reason) {
-                plan.max_length = plan.initial_length;
-            }
-            // The two `None`s mean that no mail caused this pause, and that no real mail needs to probe it: checks
-            // detect this fault, so they will also detect its end.
-            pause_changes.pauses.push(plan.pause(vec![scope], None, None));
-        } else {
-            // `can_end_pause` is false if a check might miss the fault that caused the pause. Passing then ends
-            // nothing.
-            if can_end_pause && passes(signal) {
-                pause_changes.ended.insert(scope.clone());
-            }
-            pause_changes.probed.push(scope);
+        if let Some(Signal::Fails(plan)) = signal {
+            pause_changes.pauses.push(renewed_pause(scope, plan));
+            continue;
         }
+        // A check cannot end a pause whose fault it might miss.
+        if can_end_pause && passes(signal) {
+            pause_changes.ended.insert(scope.clone());
+        }
+        // Give up the reservation, so that the pause can be probed again.
+        pause_changes.probed.push(scope);
     }
     // The empty list means that no mail changes its state.
     let settled = settle(world.database(), &token, world.now(), &[], &pause_changes).await?;
@@ -78,8 +69,28 @@ async fn check_all(world: &impl World, config: &Config) -> Result<(), DatabaseEr
     Ok(())
 }
 
-/// Whether the check passed. A request without a recipient is expected to be refused, so refusals (`MailRefused`,
-/// `Unexplained`) pass unless they point to a fault of the provider or account.
+/// The pause that follows a failed check.
+fn renewed_pause(scope: String, plan: PausePlan) -> NewPause {
+    // A fault that ends by itself, such as an outage, is rechecked in every run. For other faults the pause grows,
+    // since repeating a wrong password could lock the account.
+    let max = if ends_by_itself(plan.reason) {
+        plan.initial_length
+    } else {
+        plan.max_length
+    };
+    NewPause {
+        scopes: vec![scope],
+        reason: plan.reason,
+        first: plan.initial_length,
+        max,
+        mail: None,
+        // Checks detect this fault, so they will also detect its end.
+        mail_probes_at: None,
+    }
+}
+
+/// Whether the check passed. A request without a recipient is expected to be refused, so a refusal passes unless it
+/// points to a fault of the provider or account.
 const fn passes(signal: Option<Signal>) -> bool {
     matches!(
         signal,
@@ -88,18 +99,18 @@ const fn passes(signal: Option<Signal>) -> bool {
 }
 
 /// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.
-async fn last_signal(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
-    let mut signal = call(world, config, &check.scope).await;
+async fn check_repeatedly(world: &impl World, config: &Config, check: &HealthCheck) -> Option<Signal> {
+    let mut signal = check_once(world, config, &check.scope).await;
     for _ in 1..PASSES {
         if check.can_end_pause && passes(signal) {
             world.clock().sleep(CHECK_INTERVAL).await;
-            signal = call(world, config, &check.scope).await;
+            signal = check_once(world, config, &check.scope).await;
         }
     }
     signal
 }
 
-async fn call(world: &impl World, config: &Config, scope: &str) -> Option<Signal> {
+async fn check_once(world: &impl World, config: &Config, scope: &str) -> Option<Signal> {
     let key = &format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
     let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
     let body = provider.health_check(&address::parse(&config.sender.from).ok()?.email);
@@ -116,5 +127,6 @@ async fn call(world: &impl World, config: &Config, scope: &str) -> Option<Signal
         role: Role::Primary,
         ..Case::default()
     };
-    Some(decide(responses.first()?, case, config.timing_of(provider.name())).1)
+    let (_, signal) = decide(responses.first()?, case, config.timing_of(provider.name()));
+    Some(signal)
 }

@@ -27,21 +27,25 @@ pub(in crate::pipeline) async fn send_inline(
     config: &Config,
     mails: &[MailToPublish],
 ) -> Vec<(String, u32)> {
-    // This selects two variants: `Urgent` (always inline) and `IfSlotFree` (inline if the rate limit allows a call).
-    let inline_mails = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
+    let inline_mails = mails
+        .iter()
+        .filter(|mail| matches!(mail.inline_send, InlineSend::Urgent | InlineSend::IfSlotFree));
     let ids: Vec<&str> = inline_mails.map(|mail| mail.id.as_str()).collect();
-    // If any mail is urgent, the claim does not depend on the rate limit being free right now.
-    let kind = match mails.iter().map(|mail| mail.inline_send).max() {
-        Some(InlineSend::Urgent) => ClaimKind::Ordinary,
-        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.now().plus(SLOT_FREE_WITHIN)),
-        _ => return Vec::new(),
+    if ids.is_empty() {
+        return Vec::new();
+    }
+    let kind = if mails.iter().any(|mail| mail.inline_send == InlineSend::Urgent) {
+        ClaimKind::AllDue
+    } else {
+        ClaimKind::IfSlotFreeBy(world.now().plus(SLOT_FREE_WITHIN))
     };
     let mut subrequests = config.timing.subrequests();
     // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used.
     subrequests.take(INTAKE_COST);
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.
-    (run.claim_time, run.last_reply_time) = (run.claim_time.min(CLAIM_TIME_MAX), Duration::ZERO);
+    run.claim_time = run.claim_time.min(CLAIM_TIME_MAX);
+    run.last_reply_time = Duration::ZERO;
     let Some((claimed, lease)) = run.claim(&ids, kind).await else {
         return Vec::new();
     };

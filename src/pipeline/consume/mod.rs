@@ -36,6 +36,7 @@ mod calls;
 mod daily_limit;
 mod decide;
 mod files;
+mod gather_case;
 mod handover;
 mod health_check;
 mod inline;

@@ -8,27 +8,23 @@
 //! mail again, but that risks a duplicate if the request is *in doubt*: the provider may have accepted an earlier call.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
 
 use super::ack_or_retry::queue_holds_message;
 use super::breaker::{Breaker, Signal};
-use super::decide::{Case, Decision, History, Next, Recipients, Role, SHORT_WAIT, Sender, decide};
+use super::decide::{Decision, History, Next, SHORT_WAIT, decide};
+use super::gather_case::gather_case;
 use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::{Config, Timing};
 use crate::db::consume::change::{Change, Reply};
 use crate::mail::attempt::{DiscardReason, Outcome};
 use crate::mail::codes::Cause;
-use crate::mail::message::address;
-use crate::mail::route::providers_of;
-use crate::mail::sorting::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::spread;
 use crate::mail::wait::{Wait, Waiting};
 use crate::ports::CallResult;
 use crate::provider::Provider;
-use crate::provider::summary::MailSummary;
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
@@ -79,51 +75,54 @@ pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: M
 /// Applies `not_called` to all mails of a request. `history` has its earlier attempts, and the current time.
 pub(super) fn release(request: &ProviderRequest, reason: NotCalled, history: &History, config: &Config) -> Vec<Change> {
     let timing = config.timing_of(request.provider);
-    let change = |claimed| not_called(claimed, reason, history, &timing);
-    request.mails.iter().map(change).collect()
+    Vec::from_iter(
+        request
+            .mails
+            .iter()
+            .map(|claimed| not_called(claimed, reason, history, &timing)),
+    )
 }
 
 /// The next state of a mail for which no call is made. This does not count towards the retry limit.
 pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &History, timing: &Timing) -> Change {
-    let with_error = |cause: Cause, wait| Decision::new(Next::Waits(wait), Outcome::NotSent, cause.as_str());
-    let waits = |cause, wait| Decision {
-        error: None,
-        ..with_error(cause, wait)
-    };
-    // `discards_request` is the reason for discarding the frozen request, so that the mail is rendered again.
-    let with_new_request = |cause, discards_request| Decision {
-        discards_request: Some(discards_request),
-        ..waits(cause, SHORT_WAIT)
-    };
+    let waits = |cause: Cause, wait| Decision::new(Next::Waits(wait), Outcome::NotSent, cause.as_str());
     let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
     let decision = match reason {
-        NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
-        // The provider has just been paused. A new request can go to the other provider.
+        NotCalled::Ends(status, cause) => {
+            let decision = Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str());
+            return Change {
+                // If the mail becomes a dead letter, the fault is on our side, since no provider was called.
+                dead_class: Some("pipeline"),
+                template_version: claimed.template_version,
+                ..to_change(claimed, &decision, history, timing)
+            };
+        }
+        // A new request can go to the other provider.
         NotCalled::JustPaused(Wait::ProviderDown, _) if !history.is_in_doubt => {
-            with_new_request(Cause::ProviderDown, DiscardReason::Outdated)
+            render_again(Cause::ProviderDown, DiscardReason::Outdated)
         }
+        NotCalled::RequestOutdated => render_again(Cause::FrozenAnew, DiscardReason::Outdated),
+        NotCalled::SecondCopy => render_again(Cause::SecondCopy, DiscardReason::FirstCopy),
         NotCalled::Waits(wait, until) | NotCalled::JustPaused(wait, until) => {
-            waits(wait.entry().cause, until.since(history.now))
+            waits(wait.entry().cause, until.since(history.now)).without_error()
         }
-        NotCalled::RequestOutdated => with_new_request(Cause::FrozenAnew, DiscardReason::Outdated),
-        NotCalled::SecondCopy => with_new_request(Cause::SecondCopy, DiscardReason::FirstCopy),
-        NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT),
-        NotCalled::RateLimited(until) => waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)),
-        NotCalled::CoolingDown(until) => with_error(Cause::ProviderCooldown, throttled(until)),
-        NotCalled::LeaseTooShort => with_error(
-            // The random spread keeps these mails from all returning at once.
+        NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT).without_error(),
+        NotCalled::RateLimited(until) => {
+            waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)).without_error()
+        }
+        NotCalled::CoolingDown(until) => waits(Cause::ProviderCooldown, throttled(until)),
+        // The random spread keeps these mails from all returning at once.
+        NotCalled::LeaseTooShort => waits(
             Cause::LeaseTooShort,
             spread(SHORT_WAIT, timing.backoff_base, history.random),
         ),
-        NotCalled::InvocationFull => with_error(Cause::InvocationFull, SHORT_WAIT),
+        NotCalled::InvocationFull => waits(Cause::InvocationFull, SHORT_WAIT),
     };
-    let mut change = change(claimed, &decision, history, timing);
-    if let NotCalled::Ends(..) = reason {
-        // If the mail becomes a dead letter, the fault is on our side, since no provider was called.
-        change.dead_class = Some("pipeline");
-        change.template_version = claimed.template_version;
-    }
-    change
+    to_change(claimed, &decision, history, timing)
+}
+
+fn render_again(cause: Cause, reason: DiscardReason) -> Decision {
+    Decision::with_new_request(reason, Outcome::NotSent, cause.as_str()).without_error()
 }
 
 /// Returns the next states of a request's mails after its call, and the signal for the circuit breaker.
@@ -152,11 +151,8 @@ pub(super) fn after_response(
         let Some(response) = responses.get(claimed.position) else {
             continue;
         };
-        let (decision, signal) = decide(
-            response,
-            case(claimed, history, provider, &sent, breaker, config),
-            timing,
-        );
+        let case = gather_case(claimed, history, provider, &sent, breaker, config);
+        let (decision, signal) = decide(response, case, timing);
         let change = Change {
             http_status: raw.status(),
             reply: reply.as_deref().map(Reply::of),
@@ -164,95 +160,24 @@ pub(super) fn after_response(
             refusals: decision
                 .refusal
                 .map(|refusal| claimed.mail.refusals_with(refusal, request.provider, history.now)),
-            ..change(claimed, &decision, &history, &timing)
+            // A dead letter that follows a call is attributed to the recipient.
+            dead_class: (decision.next == Next::Ends(Status::DeadLetter)).then_some("recipient"),
+            ..to_change(claimed, &decision, &history, &timing)
         };
         changes.push(with_refused(change, claimed, &refused, &config.recipient_secret));
         signals.push(signal);
     }
-    // `Accepted` wins if any mail was accepted. Otherwise the first mail's signal is used.
-    let signal = signals.into_iter().min_by_key(|signal| *signal != Signal::Accepted);
-    (changes, signal.unwrap_or(Signal::NoEvidence))
-}
-
-/// Gathers the inputs of `decide` for one mail. `sent` is parsed from the actual request, since `REDIRECT_TO` can add
-/// an address.
-fn case(
-    claimed: &ClaimedMail,
-    history: History,
-    provider: &dyn Provider,
-    sent: &[MailSummary],
-    breaker: &Breaker<'_>,
-    config: &Config,
-) -> Case {
-    let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
-    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
-    let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
-    let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
-    Case {
-        history,
-        // `Former` means that the provider is no longer configured for this kind of mail.
-        role: match providers
-            .candidates_for(&mail.family)
-            .position(|candidate| candidate == name)
-        {
-            None => Role::Former,
-            Some(_) if providers.fallback.is_none() => Role::Only,
-            Some(0) => Role::Primary,
-            Some(_) => Role::Fallback,
-        },
-        sender: classify_sender(claimed, provider, sent, config),
-        recipients: if addresses.len() < 2 {
-            Recipients::One
-        } else if claimed.cc_and_bcc_positions().all(|at| claimed.left_out.contains(&at)) {
-            // There are several `to` recipients, and no `cc` or `bcc` (copies) remain in the request.
-            Recipients::Several
-        } else {
-            Recipients::WithCopies
-        },
-        // A probe is a call that tests whether paused sending works again.
-        is_probe: breaker.probed_by(mail, name).next().is_some(),
-        is_last_attempt: claimed.is_last_attempt(),
-        was_refused: refused_at.is_some(),
-        others_accepted_since: breaker.has_accepted_others_since(mail, name),
-        may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
-        other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
-        may_go_twice: config.send_settings().may_go_twice(mail) && !history.is_a_batch,
+    if signals.contains(&Signal::Accepted) {
+        return (changes, Signal::Accepted);
     }
-}
-
-/// Compares the sender of the request that was `sent` with the configured ones.
-fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
-    // The part of a sender that this provider verifies: the whole address, or only its domain.
-    let identity = |mailbox: &str| {
-        let email = address::parse(mailbox).ok()?.lowercase();
-        let domain = email.rsplit('@').next()?.to_owned();
-        Some(if provider.authorises_each_sender() {
-            email
-        } else {
-            domain
-        })
-    };
-    let is_configured = |sender| {
-        let is_same = |configured| identity(sender) == identity(configured);
-        is_same(config.sender.from.as_str()) || claimed.family.and_then(|family| family.from).is_some_and(is_same)
-    };
-    if sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_configured) {
-        Sender::Usual
-    } else if !claimed.own_sender {
-        // The app named no sender, so this one came from settings that have changed since.
-        Sender::Former
-    } else if provider.authorises_each_sender() {
-        Sender::CustomAddress
-    } else {
-        Sender::CustomDomain
-    }
+    (changes, signals.first().copied().unwrap_or(Signal::NoEvidence))
 }
 
 /// Turns a decision into the change to store.
 ///
 /// A pause may last for weeks, so a wait is cut short when the mail or its idempotency key expires. If the queue will
 /// redeliver the message, the relay is only a backstop and is scheduled one grace period later.
-fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
+fn to_change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
     let stays_in_doubt = history.is_in_doubt && decision.discards_request.is_none();
     let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.key_lifetime.usable()));
     let (status, due_at) = match decision.next {
@@ -276,8 +201,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         status,
         cause: decision.cause,
         error: decision.error,
-        // After a call, a dead letter is attributed to the recipient. `not_called` overrides this.
-        dead_class: (status == Status::DeadLetter).then_some("recipient"),
+        dead_class: None,
         next_attempt_at: due_at.map(Millis::get),
         relay_at: relay_at.map(Millis::get),
         counts_as_attempt: decision.counts_as_attempt,

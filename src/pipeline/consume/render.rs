@@ -33,16 +33,10 @@ pub(super) fn route_and_render(
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
-    // Without `may_switch`, the request's current provider is the only candidate.
-    let choose_provider = |request: &ProviderRequest, may_switch: bool| {
-        // A request always has a mail, so this error does not occur.
-        let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
-        let chosen = breaker.route(&claimed.mail, now).choose(may_switch);
-        chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
-    };
     // A request that its provider may have accepted must not switch to another one, which could send it a second time.
-    let chosen = choose_provider(request, !request.is_in_doubt())?;
-    let is_switching = chosen != request.provider;
+    let may_switch = !request.is_in_doubt();
+    let mut provider = choose_provider(request, may_switch, breaker, now)?;
+    let is_switching = provider != request.provider;
     let RequestBody::Unrendered(content) = &mut request.body else {
         return if is_switching {
             Err(NotCalled::RequestOutdated)
@@ -51,22 +45,39 @@ pub(super) fn route_and_render(
         };
     };
     let content = core::mem::take(content);
-    // An unrendered request starts with its primary provider, so a switch leads to the fallback. Keep a copy of the
-    // content, to return to the primary provider if the fallback does not support this mail.
-    let content_copy = is_switching.then(|| content.clone());
-    let mut rendered = render(request, content, chosen, breaker.conditions, config, now);
-    if let Err(Cause::NotCarried | Cause::ContentTooLarge) = rendered
-        && let Some(content) = content_copy
-    {
-        let primary = choose_provider(request, false)?;
-        rendered = render(request, content, primary, breaker.conditions, config, now);
-    }
-    match rendered {
-        Ok(()) => Ok(()),
-        Err(cause @ (Cause::RecipientSuppressed | Cause::RecipientNotAllowed)) => {
-            Err(NotCalled::Ends(Status::Suppressed, cause))
+    // An unrendered request starts with its primary provider, so a switch leads to the fallback.
+    if is_switching {
+        match render(request, content.clone(), provider, breaker.conditions, config, now) {
+            // The fallback does not support this mail, so return to the primary provider.
+            Err(Cause::NotCarried | Cause::ContentTooLarge) => {
+                let may_switch = false;
+                provider = choose_provider(request, may_switch, breaker, now)?;
+            }
+            result => return result.map_err(end_unrendered),
         }
-        Err(cause) => Err(NotCalled::Ends(Status::DeadLetter, cause)),
+    }
+    render(request, content, provider, breaker.conditions, config, now).map_err(end_unrendered)
+}
+
+/// Without `may_switch`, the request's current provider is the only candidate.
+fn choose_provider(
+    request: &ProviderRequest,
+    may_switch: bool,
+    breaker: &Breaker<'_>,
+    now: Millis,
+) -> Result<&'static str, NotCalled> {
+    // A request always has a mail, so this error does not occur.
+    let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
+    let chosen = breaker.route(&claimed.mail, now).choose(may_switch);
+    chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
+}
+
+/// The end of a mail that could not be rendered.
+const fn end_unrendered(cause: Cause) -> NotCalled {
+    if matches!(cause, Cause::RecipientSuppressed | Cause::RecipientNotAllowed) {
+        NotCalled::Ends(Status::Suppressed, cause)
+    } else {
+        NotCalled::Ends(Status::DeadLetter, cause)
     }
 }
 
@@ -87,11 +98,10 @@ fn render(
     claimed.template_version = template.and_then(|name| config.policy.version_of(name));
     // Only the unsubscribe links of older releases need a database row to identify their recipient.
     claimed.link_needs_row = false;
-    // Omit the recipients who are suppressed (blocked), and those whom an earlier attempt has left out. The resulting
-    // `left_out` also includes anybody outside `ALLOWED_RECIPIENTS`.
-    let mut omitted = conditions.suppressed_positions(&claimed.mail, now);
-    omitted.extend(&claimed.left_out);
-    let (body, left_out) = build_body(claimed, stored, &omitted, provider, config, now)?;
+    // Exclude the recipients who are suppressed (blocked), and those whom an earlier attempt has left out.
+    let mut excluded = conditions.suppressed_positions(&claimed.mail, now);
+    excluded.extend(&claimed.left_out);
+    let (body, left_out) = build_body(claimed, stored, &excluded, provider, config, now)?;
     // `freeze` hashes the exact bytes that every retry will send.
     let frozen = freeze(body);
     let file_sizes = frozen.files().iter().map(|file| base64_len(file.bytes));
@@ -102,12 +112,12 @@ fn render(
     Ok(())
 }
 
-/// Returns the request body, and the positions of the recipients that it leaves out: the `omitted` ones, and those
+/// Returns the request body, and the positions of the recipients that it leaves out: the `excluded` ones, and those
 /// outside `ALLOWED_RECIPIENTS`.
 fn build_body(
     claimed: &ClaimedMail,
     stored: StoredContent,
-    omitted: &[usize],
+    excluded: &[usize],
     provider: &str,
     config: &Config,
     now: Millis,
@@ -115,17 +125,12 @@ fn build_body(
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
     let mut content =
         MailContent::from_json(&stored.content.ok_or(Cause::ContentMissing)?).map_err(|_| Cause::ContentUnreadable)?;
-    let selected = content.recipients.select(omitted, config.allowed_recipients.as_ref());
-    // If no `to` recipient remains, select again without `ALLOWED_RECIPIENTS` to find out whether that is the cause.
-    let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(omitted, None) {
-        Some(_) => Cause::RecipientNotAllowed,
-        // Each `to` recipient is either suppressed or over `max_per_recipient`.
-        None => Cause::RecipientSuppressed,
-    })?;
+    let has_several_recipients = content.recipients.are_several();
+    let left_out = restrict_recipients(&mut content, excluded, config)?;
     let attachments = attachments(stored.attachments, &content)?;
     let unsubscribe = unsubscribe_link(claimed, &content, config)?;
     // An unsubscribe link belongs to one person, so it must not reach several.
-    if unsubscribe.is_some() && content.recipients.are_several() {
+    if unsubscribe.is_some() && has_several_recipients {
         return Err(Cause::NotCarried);
     }
     let template = claimed.mail.template.as_deref();
@@ -135,17 +140,6 @@ fn build_body(
         (Body::Data(_), None) | (Body::Ready(_), Some(_)) => return Err(Cause::ContentUnreadable),
         _ => {}
     }
-    // With `ALLOWED_RECIPIENTS`, as on a staging system, note in headers whom `REDIRECT_TO` has replaced, and drop the
-    // headers that the setting forbids.
-    if let Some(allowed) = &config.allowed_recipients {
-        let headers = &mut content.head.headers;
-        if allowed.redirect_to.is_some() {
-            let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !omitted.contains(at)));
-            headers.extend(redirect::headers(&content.recipients, &replaced, &recipients));
-        }
-        headers.retain(|name, value| allowed.admits_header(name, value));
-    }
-    content.recipients = recipients;
     // When the mail was recorded, its headers were validated only for the primary provider, not for the fallback.
     let headers_only = Outline {
         head: &content.head,
@@ -170,6 +164,30 @@ fn build_body(
     };
     let body = build_request(provider, &config.sender, &draft).map_err(cause_of)?;
     Ok((body, left_out))
+}
+
+/// Removes the `excluded` recipients from the content, and applies `ALLOWED_RECIPIENTS`. Returns the positions of all
+/// recipients that were removed or redirected.
+fn restrict_recipients(content: &mut MailContent, excluded: &[usize], config: &Config) -> Result<Vec<usize>, Cause> {
+    let selected = content.recipients.select(excluded, config.allowed_recipients.as_ref());
+    // If no `to` recipient remains, select again without `ALLOWED_RECIPIENTS` to find out whether that is the cause.
+    let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(excluded, None) {
+        Some(_) => Cause::RecipientNotAllowed,
+        // Each `to` recipient is either suppressed or over `max_per_recipient`.
+        None => Cause::RecipientSuppressed,
+    })?;
+    // With `ALLOWED_RECIPIENTS`, as on a staging system, note in headers whom `REDIRECT_TO` has replaced, and drop the
+    // headers that the setting forbids.
+    if let Some(allowed) = &config.allowed_recipients {
+        let headers = &mut content.head.headers;
+        if allowed.redirect_to.is_some() {
+            let redirected = Vec::from_iter(left_out.iter().copied().filter(|at| !excluded.contains(at)));
+            headers.extend(redirect::headers(&content.recipients, &redirected, &recipients));
+        }
+        headers.retain(|name, value| allowed.admits_header(name, value));
+    }
+    content.recipients = recipients;
+    Ok(left_out)
 }
 
 const fn cause_of(error: RenderError) -> Cause {

@@ -3,6 +3,7 @@
 //! Before its first call a request is *frozen*: its exact bytes are stored, so that every retry sends the same body
 //! with the same idempotency key. The mails of a frozen request therefore stay together.
 
+use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::breaker::Breaker;
@@ -119,18 +120,16 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             existing_request.mails.push(claimed);
             continue;
         }
-        let mut earlier = FrozenRequest::default();
-        // A mail has a `request_sha256` once its request is frozen. The `Seal` causes mean that the stored body is
-        // missing, or does not match that hash.
-        let body = match (&claimed.mail.request_sha256, frozen.remove(&id)) {
+        // A mail has a `request_sha256` once its request is frozen.
+        let sha256 = &claimed.mail.request_sha256;
+        let mut stored = frozen.remove(&id).filter(|_| sha256.is_some());
+        let body = match (sha256, &mut stored) {
             (None, _) => content.map_or(RequestBody::Unusable(Cause::ContentMissing), RequestBody::Unrendered),
             (Some(_), None) => RequestBody::Unusable(Cause::SealMissing),
-            (Some(sha256), Some(stored)) => {
-                earlier = stored;
-                FrozenBody::verify(core::mem::take(&mut earlier.body), sha256)
-                    .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready)
-            }
+            (Some(sha256), Some(stored)) => FrozenBody::verify(core::mem::take(&mut stored.body), sha256)
+                .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready),
         };
+        let earlier = stored.unwrap_or_default();
         requests.push(ProviderRequest {
             id,
             provider,
@@ -189,10 +188,10 @@ impl ProviderRequest {
         of_mails.chain(self.earlier.first_call_at).min().map(Millis::new)
     }
 
-    /// Whether the idempotency key is still valid at `at`, so that a retry is safe. An unused key counts from `now`.
-    pub(super) fn can_be_repeated(&self, config: &Config, now: Millis, at: Millis) -> bool {
+    /// Whether the idempotency key is still valid after `wait`, so a retry is safe. An unused key counts from `now`.
+    pub(super) fn can_be_repeated(&self, config: &Config, now: Millis, wait: Duration) -> bool {
         let window = config.providers.key_lifetime(self.provider);
-        window.repetition(self.key_first_seen_at().unwrap_or(now), at) != Repetition::Closed
+        window.repetition(self.key_first_seen_at().unwrap_or(now), now.plus(wait)) != Repetition::Closed
     }
 
     /// Combines the retry histories of the request's mails, so that all of them get the same wait.
@@ -214,7 +213,6 @@ impl ProviderRequest {
         }
     }
 
-    /// Whether the provider is reached by a conversation of several steps (SMTP) instead of one HTTP call.
     pub(super) fn uses_smtp(&self) -> bool {
         provider::named(self.provider).is_some_and(Provider::uses_smtp)
     }
@@ -224,9 +222,10 @@ impl ProviderRequest {
     pub(super) fn probed_scopes(&self, breaker: &Breaker<'_>) -> Vec<String> {
         let pauses = self
             .mails
-            .first()
-            .map(|claimed| breaker.probed_by(&claimed.mail, self.provider));
-        pauses.into_iter().flatten().map(|pause| pause.scope.clone()).collect()
+            .iter()
+            .take(1)
+            .flat_map(|first| breaker.probed_by(&first.mail, self.provider));
+        pauses.map(|pause| pause.scope.clone()).collect()
     }
 
     /// Returns the pause that blocks this request, if an earlier call of the same claim has triggered one.
@@ -250,7 +249,7 @@ impl PlannedCall<'_> {
             body: (!request.is_frozen()).then(|| frozen.body()),
             planned_at: self.at.get(),
             lane: self.lane,
-            slots: &self.slots,
+            slots: &self.reservations,
             mails: request
                 .mails
                 .iter()

@@ -54,26 +54,30 @@ pub(super) fn plan_with_probes_last<W>(
 fn plan<W>(ready: Vec<ProviderRequest>, budget: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let connections = run.config.timing.connections();
     let mut bytes = 0usize;
-    let (ready, over_size): (Vec<_>, Vec<_>) = ready.into_iter().partition(|request| {
-        let together = bytes.saturating_add(request.body().len());
-        let fits = bytes == 0 || together <= BODIES_BYTES_MAX;
-        if fits {
-            bytes = together;
+    let (mut safe, mut risky, mut over_size) = (Vec::new(), Vec::new(), Vec::new());
+    for request in ready {
+        let bytes_with_request = bytes.saturating_add(request.body().len());
+        if bytes > 0 && bytes_with_request > BODIES_BYTES_MAX {
+            over_size.push(request);
+            continue;
         }
-        fits
-    });
+        bytes = bytes_with_request;
+        // A retry has to wait until our lease on the mails ends, so the idempotency key must last that long. SMTP
+        // has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
+        if request.uses_smtp() || request.can_be_repeated(run.config, now, run.claim_time) {
+            safe.push(request);
+        } else {
+            risky.push(request);
+        }
+    }
 
-    // A retry has to wait until our lease on the mails ends, so the idempotency key must last that long. SMTP
-    // (`uses_smtp`) has no such key, but `handover.rs` records which of its calls got far enough to send a mail.
-    let lease_end = now.plus(run.claim_time);
-    let is_safe = |one: &ProviderRequest| one.uses_smtp() || one.can_be_repeated(run.config, now, lease_end);
-    let (mut safe, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
     // The lease was sized by an estimate of the calls, so even the safe requests may exceed the budget.
     let over_budget = safe.split_off(safe.len().min(budget));
     let mut subrequests_left = budget.saturating_sub(safe.len());
     let mut plan = RoundPlan::default();
     // Plan a round even if there is no request, because its transaction also stores the mails that get no call.
-    if !safe.is_empty() || risky.is_empty() {
+    let has_only_risky = safe.is_empty() && !risky.is_empty();
+    if !has_only_risky {
         plan.rounds.push(safe);
     }
 

@@ -20,9 +20,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{
-    CONSUMER_COST, POISON_MESSAGE_COST, REQUEST_COST, REQUEST_WITH_RETRY_COST, Subrequests,
-};
+use crate::ports::subrequests::{CONSUMER_COST, POISON_MESSAGE_COST, REQUEST_COST, Subrequests};
 use crate::ports::{Level, Log as _, World};
 use crate::provider::{self, Provider};
 
@@ -33,6 +31,8 @@ use crate::provider::{self, Provider};
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
+/// One subrequest for quarantining messages, and one to spare.
+const SUBREQUESTS_KEPT_BACK: usize = 2;
 /// The cap on `Lease::round_trip`. A rate-limited call is delayed by up to that estimate, because a database
 /// transaction has to finish before the call can start.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
@@ -49,8 +49,8 @@ pub(super) enum MessageOutcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ClaimKind {
     /// All but poison messages.
-    Ordinary,
-    /// Like `Ordinary`, but only if the rate limit allows a call by this time and few other mails are claimed.
+    AllDue,
+    /// Like `AllDue`, but only if the rate limit allows a call by this time and few other mails are claimed.
     IfSlotFreeBy(Millis),
     /// Only a poison message.
     Isolated,
@@ -62,7 +62,7 @@ pub(super) struct Lease {
     pub(super) token: String,
     /// When its calls must have ended.
     pub(super) calls_end_by: Millis,
-    /// When the lease expires. This is later than `ends` if time is reserved for an SMTP server's final reply.
+    /// When the lease expires. This is later than `calls_end_by` if time is kept for an SMTP server's final reply.
     pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
     pub(super) round_trip: Duration,
@@ -77,7 +77,7 @@ pub(super) struct Run<'a, W> {
     /// The part of `claim_time` that is reserved for an SMTP server's final reply.
     pub(super) last_reply_time: Duration,
     pub(super) subrequests: Subrequests,
-    /// The most calls that it plans.
+    /// The most calls that it plans; at least 1.
     pub(super) calls_max: usize,
     /// The outcomes so far, by mail id.
     pub(super) outcomes: BTreeMap<String, MessageOutcome>,
@@ -99,8 +99,7 @@ impl<'a, W: World> Run<'a, W> {
         let calls_max = subrequests
             .left_after(CONSUMER_COST.saturating_add(smtp_connections))
             .max(1);
-        // Reserve one subrequest for quarantining messages, and one to spare.
-        subrequests.take(REQUEST_WITH_RETRY_COST);
+        subrequests.take(SUBREQUESTS_KEPT_BACK);
         Self {
             world,
             config,
@@ -114,27 +113,38 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Claims, sends and settles these mails. If the claim fails, they get no outcome, and their messages are retried.
     pub(super) async fn process(&mut self, ids: &[&str]) {
-        let Some((claimed, lease)) = self.claim(ids, ClaimKind::Ordinary).await else {
+        let Some((claimed, lease)) = self.claim(ids, ClaimKind::AllDue).await else {
             return;
         };
-        let poison_ids = self.set_first_outcomes(ids, &claimed);
-        // Keep enough subrequests for one poison message, or ordinary mails could starve it.
-        let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE_COST };
-        let calls = self
-            .send(claimed, &lease, self.calls_max.saturating_sub(reserved).max(1))
-            .await;
-        // If no call was made, one poison message fits even the limit of Cloudflare's smallest plan.
-        let at_least = usize::from(calls == 0);
-        let affordable = self.calls_max.saturating_sub(calls) / POISON_MESSAGE_COST;
-        for id in poison_ids.iter().take(affordable.clamp(at_least, POISON_MESSAGES_MAX)) {
+        let now = self.world.now();
+        self.set_first_outcomes(ids, &claimed, now);
+        let poison_ids = poison_ids(&claimed.states, now);
+        let calls_allowed = if poison_ids.is_empty() {
+            self.calls_max
+        } else {
+            self.calls_beside_poison()
+        };
+        let calls_made = self.send(claimed, &lease, calls_allowed).await;
+
+        let mut affordable = self.calls_max.saturating_sub(calls_made) / POISON_MESSAGE_COST;
+        if calls_made == 0 {
+            // By itself, one poison message fits even the limit of Cloudflare's smallest plan.
+            affordable = affordable.max(1);
+        }
+        for id in poison_ids.iter().take(affordable.min(POISON_MESSAGES_MAX)) {
             // Extra transactions may have used up the subrequests that were planned for this message.
             if self.subrequests.has(POISON_MESSAGE_COST)
                 && let Some((claimed, lease)) = self.claim(&[id], ClaimKind::Isolated).await
             {
-                self.set_first_outcomes(&[id], &claimed);
+                self.set_first_outcomes(&[id], &claimed, self.world.now());
                 self.send(claimed, &lease, self.calls_max).await;
             }
         }
+    }
+
+    /// The most calls that leave enough subrequests for one poison message, so that other mails cannot starve it.
+    fn calls_beside_poison(&self) -> usize {
+        self.calls_max.saturating_sub(POISON_MESSAGE_COST).max(1)
     }
 
     /// Leases the mails among `ids` that are due, and reads their data. Returns `None` if the database failed.
@@ -148,12 +158,8 @@ impl<'a, W: World> Run<'a, W> {
             expires_at: now.plus(self.claim_time),
             round_trip: Duration::ZERO,
         };
-        let (calls_max, slot_by) = match kind {
-            ClaimKind::Ordinary => (self.calls_max, None),
-            ClaimKind::IfSlotFreeBy(at) => (self.calls_max, Some(at)),
-            ClaimKind::Isolated => (1, None),
-        };
-        let calls_max = calls_max.clamp(1, BATCH_MAX);
+        let alone = kind == ClaimKind::Isolated;
+        let calls_to_claim = if alone { 1 } else { self.calls_max.min(BATCH_MAX) };
         let request = ClaimRequest {
             ids,
             token: &lease.token,
@@ -161,12 +167,14 @@ impl<'a, W: World> Run<'a, W> {
             expires_at: lease.expires_at,
             // If this Worker crashes, the scheduled job (the relay) queues the mails again from this time on.
             relay_at: lease.expires_at.plus(timing.skew),
-            calls_max,
-            // The smaller number of calls that applies if one of `ids` is a poison message.
-            calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE_COST).clamp(1, calls_max),
+            calls_max: calls_to_claim,
+            calls_beside_poison: self.calls_beside_poison().min(calls_to_claim),
             bytes_max: CLAIM_BYTES_MAX,
-            alone: kind == ClaimKind::Isolated,
-            slot_by,
+            alone,
+            slot_by: match kind {
+                ClaimKind::IfSlotFreeBy(at) => Some(at),
+                ClaimKind::AllDue | ClaimKind::Isolated => None,
+            },
             daily_limits: &self.config.daily_limits,
             batch_families: &self.config.batch_families(),
         };
@@ -183,33 +191,21 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
-    fn set_first_outcomes(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
-        let now = self.world.now();
+    /// Sets a first outcome for every id from the state that the claim read.
+    fn set_first_outcomes(&mut self, ids: &[&str], claimed: &Claimed<'_>, now: Millis) {
         // Assume that every mail is missing. The loop overwrites that for those that the database returned.
         self.outcomes
             .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
-        // A batch request is isolated as a whole, and claiming one of its mails claims them all.
-        let (mut poison_ids, mut seen_requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.states {
             if mail.is_ours {
                 // This run holds the mail's claim. Unless settling decides otherwise, the queue redelivers the message
                 // after the claim has expired. `skew` allows for clocks that differ.
                 let retry = ack_or_retry::retry_after(self.claim_time.saturating_add(self.config.timing.skew));
                 self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(retry));
-                continue;
-            }
-            self.decide_by_state(mail, now);
-            if must_run_isolated(mail, now)
-                && mail
-                    .request_id
-                    .as_ref()
-                    .is_none_or(|request| seen_requests.insert(request))
-            {
-                poison_ids.push(mail.id.clone());
+            } else {
+                self.decide_by_state(mail, now);
             }
         }
-        poison_ids
     }
 
     /// Decides about the messages of a mail on which this run holds no claim.
@@ -228,11 +224,19 @@ impl<'a, W: World> Run<'a, W> {
     }
 }
 
-/// Whether a mail could be claimed now, but only in isolation, because its last claim ended without a settle.
-fn must_run_isolated(mail: &MailState, now: Millis) -> bool {
-    let is_over = |at| at <= now;
-    mail.status.phase() == status::Phase::Open
-        && mail.is_poison
-        && is_over(mail.due_at)
-        && mail.claim_expires_at.is_none_or(is_over)
+/// The mails that could be claimed now, but only in isolation, because their last claim ended without a settle.
+fn poison_ids(states: &[MailState], now: Millis) -> Vec<String> {
+    let (mut ids, mut seen_requests) = (Vec::new(), BTreeSet::new());
+    for mail in states {
+        let is_due = mail.status.phase() == status::Phase::Open && mail.due_at <= now;
+        let is_unclaimed = !mail.is_ours && mail.claim_expires_at.is_none_or(|at| at <= now);
+        if mail.is_poison && is_due && is_unclaimed {
+            // A batch request is isolated as a whole, and claiming one of its mails claims them all.
+            let is_first_of_request = mail.request_id.as_ref().is_none_or(|id| seen_requests.insert(id));
+            if is_first_of_request {
+                ids.push(mail.id.clone());
+            }
+        }
+    }
+    ids
 }

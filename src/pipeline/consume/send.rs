@@ -17,17 +17,18 @@ use super::calls::call_all;
 use super::daily_limit::DailyQuota;
 use super::decide::SHORT_WAIT;
 use super::files::load_files;
-use super::next_state::{NotCalled, release};
+use super::next_state::NotCalled;
 use super::render::route_and_render;
 use super::request::{ClaimedMail, ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
 use super::run::{ClaimKind, Lease, Run};
-use super::send_or_wait::{changes_if_withheld, release_each};
+use super::send_or_wait::{Withheld, check_may_send};
 use super::slots::{PlannedCall, RateLimits};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, open};
 use crate::mail::codes::LogCode;
+use crate::mail::pause_changes::PauseChanges;
 use crate::mail::providers::pause_scope;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
@@ -52,19 +53,15 @@ impl<W: World> Run<'_, W> {
         let mut breaker = Breaker::new(config, conditions, claimed.streaks);
         let mut daily_quota = DailyQuota::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
-        // Three checks can hold a request back: its mails' own state (such as expired or suppressed), the app's daily
-        // quota (`reserve_or_defer` returns the reasons to wait), and routing and rendering. Each adds the mails' new
-        // states to `changes`.
         for mut request in requests {
-            if let Some(next) = changes_if_withheld(&request, conditions, world, config) {
-                changes.extend(next);
-            } else if let Some(reasons) = daily_quota.reserve_or_defer(&mut request, now) {
-                changes.extend(release_each(&request, reasons, world, config));
-            } else if let Err(reason) = route_and_render(&mut request, &breaker, config, now) {
-                changes.extend(release(&request, reason, &request.history(world), config));
-            } else if let Some(claimed) = request.mails.first() {
-                breaker.register_call(&claimed.mail, request.provider);
-                daily_quota.take(&request);
+            let prepared = check_may_send(&request, conditions, world, config)
+                .and_then(|()| daily_quota.assign_positions(&mut request, now))
+                .and_then(|()| route_and_render(&mut request, &breaker, config, now).map_err(Withheld::All));
+            if let Err(withheld) = prepared {
+                changes.extend(withheld.into_changes(&request, world, config));
+            } else if let Some(first) = request.mails.first() {
+                breaker.register_call(&first.mail, request.provider);
+                daily_quota.charge(&request);
                 ready.push(request);
             }
         }
@@ -84,26 +81,26 @@ impl<W: World> Run<'_, W> {
             .into_iter()
             .partition(|request| request.probed_scopes(&breaker).contains(&pause_scope(request.provider)));
         let plan = rounds::plan_with_probes_last(others, probes, calls_max, now, self);
-        let mut dispatch = Dispatch {
+        let mut runner = RoundRunner {
             run: self,
             lease,
             breaker,
             rate_limit: RateLimits(claimed.free_at),
             changes,
         };
-        holding(memory_reservation.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
+        holding(memory_reservation.as_ref(), world.clock(), runner.run_rounds(plan)).await;
         drop(memory_reservation);
         // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
-        dispatch
+        runner
             .run
-            .settle_halving(lease, dispatch.changes, dispatch.breaker.pause_changes)
+            .settle_halving(lease, runner.changes, runner.breaker.pause_changes)
             .await;
         calls
     }
 }
 
-/// The state that the rounds of one claim share.
-struct Dispatch<'a, 'run, W> {
+/// Runs the rounds of one claim, and holds the state that they share.
+struct RoundRunner<'a, 'run, W> {
     run: &'a mut Run<'run, W>,
     lease: &'a Lease,
     breaker: Breaker<'a>,
@@ -112,7 +109,7 @@ struct Dispatch<'a, 'run, W> {
     changes: Vec<Change>,
 }
 
-impl<W: World> Dispatch<'_, '_, W> {
+impl<W: World> RoundRunner<'_, '_, W> {
     /// Runs the rounds in order, and stops early if a round's transaction fails.
     async fn run_rounds(&mut self, plan: RoundPlan) {
         let mut rounds = plan.rounds.into_iter();
@@ -128,11 +125,13 @@ impl<W: World> Dispatch<'_, '_, W> {
 
     /// Steps 2 and 3 for one round.
     async fn run_round(&mut self, round: Vec<ProviderRequest>) -> Result<(), DatabaseError> {
-        let is_stopped = |request: &ProviderRequest| request.blocked_by_new_pause(&self.breaker).is_some();
-        let (stopped, round): (Vec<_>, Vec<_>) = round.into_iter().partition(is_stopped);
-        let are_all_stopped = round.is_empty() && !stopped.is_empty();
-        self.release_uncalled(stopped);
-        if are_all_stopped {
+        let (paused, round): (Vec<_>, Vec<_>) = round
+            .into_iter()
+            .partition(|request| request.blocked_by_new_pause(&self.breaker).is_some());
+        // A round that was planned without requests still runs, because its transaction stores the pending changes.
+        let is_emptied_by_pause = round.is_empty() && !paused.is_empty();
+        self.release_uncalled(paused);
+        if is_emptied_by_pause {
             return Ok(());
         }
         let now = self.run.world.now();
@@ -153,14 +152,15 @@ impl<W: World> Dispatch<'_, '_, W> {
             }
         }
         let opened = opened?;
-        // The transaction has stored the pending changes and the circuit breaker's findings (such as new pauses), so
-        // clear them. The next transaction must report which pauses this round has probed.
-        let changes = core::mem::take(&mut self.changes);
-        let pause_changes = core::mem::take(&mut self.breaker.pause_changes);
-        self.breaker.pause_changes.probed = probed;
         self.run
-            .log_and_decide_messages(&opened.settled, &changes, &pause_changes, now);
+            .log_and_decide_messages(&opened.settled, &self.changes, &self.breaker.pause_changes, now);
         self.run.report_lost_claims(&opened.states);
+        // All pending changes are stored now. The next transaction must report which pauses this round has probed.
+        self.changes.clear();
+        self.breaker.pause_changes = PauseChanges {
+            probed,
+            ..Default::default()
+        };
         self.call_provider(&planned, &opened, now).await;
         Ok(())
     }
@@ -212,17 +212,18 @@ impl<W: World> Dispatch<'_, '_, W> {
         let probes = planned
             .iter()
             .filter(|call| !call.request.probed_scopes(&self.breaker).is_empty());
-        // Other Workers must not probe the same pauses until the last of our probes would have timed out. An SMTP call
-        // (`uses_smtp`) gets extra time for the server's final reply.
-        let responded_at = probes.map(|call| {
-            let last_reply = call.request.uses_smtp().then(|| config.timing.last_reply_time());
-            let timed_out = call.at.plus(config.timing.provider_timeout);
-            timed_out.plus(last_reply.unwrap_or_default())
+        // Other Workers must not probe the same pauses until the last of our probes would have timed out.
+        let probe_timeouts = probes.map(|call| {
+            let timeout_at = call.at.plus(config.timing.provider_timeout);
+            match call.request.uses_smtp() {
+                true => timeout_at.plus(config.timing.last_reply_time()),
+                false => timeout_at,
+            }
         });
         let request = OpenRequest {
             token: &self.lease.token,
             now,
-            probe_ends: responded_at.max().unwrap_or(now).plus(config.timing.skew),
+            probe_ends: probe_timeouts.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
             changes: &self.changes,
             pause_changes: &self.breaker.pause_changes,
@@ -268,8 +269,8 @@ impl<W: World> Dispatch<'_, '_, W> {
     /// Ends the claim on a request's mails without a call.
     fn release(&mut self, request: &ProviderRequest, reason: NotCalled) {
         let Run { world, config, .. } = *self.run;
-        let history = request.history(world);
-        self.changes.extend(release(request, reason, &history, config));
+        self.changes
+            .extend(Withheld::All(reason).into_changes(request, world, config));
     }
 }
 

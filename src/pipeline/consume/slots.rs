@@ -26,10 +26,11 @@ pub(super) struct PlannedCall<'a> {
     pub(super) at: Millis,
     pub(super) lane: Lane,
     /// How long the call occupies each bucket.
-    pub(super) slots: Vec<SlotReservation>,
+    pub(super) reservations: Vec<SlotReservation>,
 }
 
 /// The time from which each bucket is free (Unix ms). A bucket that is not listed is free now.
+#[derive(Clone)]
 pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 
 impl RateLimits {
@@ -44,73 +45,82 @@ impl RateLimits {
         now: Millis,
         latest: Millis,
     ) -> Vec<PlannedCall<'a>> {
-        let (mut buckets, mut planned, mut demands) = (Buckets::default(), Vec::new(), Vec::new());
-        for (request, lane) in requests.iter().zip(self.lanes(requests, config, now)) {
-            let costs = bucket_costs(request, lane, config).into_iter();
-            let slots = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| SlotReservation {
-                begins_at: self.free_at(&bucket, now),
-                bucket,
-                ms,
-            }));
-            // The scheduler, `Buckets`, needs each call as a list of `(bucket index, ms)`.
-            let to_demand =
-                |slot: &SlotReservation| (buckets.find_or_add(slot.bucket.clone(), slot.begins_at), slot.ms);
-            demands.push(slots.iter().map(to_demand).collect());
+        // Lanes are chosen on a copy, since it is not yet known which calls will get a slot in time.
+        let mut tentative = self.clone();
+        let mut scheduler = Buckets::default();
+        let (mut unscheduled, mut costs) = (Vec::new(), Vec::new());
+        for request in requests {
+            let lane = tentative.take_lane(request, config, now);
+            let (mut reservations, mut cost) = (Vec::new(), Vec::new());
+            for (bucket, ms) in bucket_costs(request, lane, config) {
+                let begins_at = self.free_at(&bucket, now);
+                cost.push((scheduler.find_or_add(bucket.clone(), begins_at), ms));
+                reservations.push(SlotReservation { begins_at, bucket, ms });
+            }
+            unscheduled.push((request, lane, reservations));
+            costs.push(cost);
+        }
+
+        let mut planned = Vec::new();
+        for ((request, lane, reservations), start) in unscheduled.into_iter().zip(scheduler.start_times(&costs)) {
+            let at = Millis::new(start).max(now);
+            if at <= latest {
+                for reservation in &reservations {
+                    self.book(reservation.bucket.clone(), at.get(), reservation.ms);
+                }
+            }
             planned.push(PlannedCall {
                 request,
-                at: now,
+                at,
                 lane,
-                slots,
+                reservations,
             });
         }
-        // The scheduler returns one slot for each call.
-        for (call, at) in planned.iter_mut().zip(buckets.start_times(&demands)) {
-            call.at = Millis::new(at).max(now);
-            if call.at > latest {
-                continue;
-            }
-            for slot in &call.slots {
-                let free_at = self.0.entry(slot.bucket.clone()).or_default();
-                *free_at = (*free_at).max(call.at.get().saturating_add(slot.ms));
-            }
-        }
         planned
+    }
+
+    /// Occupies a bucket for `ms` from `start` on.
+    fn book(&mut self, bucket: String, start: i64, ms: i64) {
+        let free_at = self.0.entry(bucket).or_default();
+        *free_at = start.saturating_add(ms).max(*free_at);
     }
 
     fn free_at(&self, bucket: &str, now: Millis) -> i64 {
         self.0.get(bucket).map_or(now.get(), |at| now.get().max(*at))
     }
 
-    /// Chooses each request's lane. An urgent request uses the urgent lane, unless an ordinary slot is near and comes
-    /// sooner.
+    /// Chooses a request's lane. An urgent request books the next slot of the urgent lane, unless an ordinary slot is
+    /// near and comes sooner.
     ///
     /// A family with its own rate limit stays in one lane. If other Workers have booked slots meanwhile, the database
     /// postpones each lane by a different amount, which would break the spacing of that family's calls.
-    fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
-        let mut free_at = BTreeMap::new();
-        let lane_of = |request: &ProviderRequest| {
-            let timing = config.timing_of(request.provider);
-            // Even without a provider limit, a separate lane keeps urgent calls from being postponed along with calls
-            // that wait for a domain.
-            let has_two_lanes = timing.urgent_per_second > 0 || timing.calls_per_second == 0;
-            if !has_two_lanes || !request.is_urgent() {
-                return Lane::Ordinary;
-            }
-            let stored = |lane: Lane| self.free_at(&lane.bucket(request.provider), now);
-            let (ordinary, urgent) = free_at
-                .entry(request.provider)
-                .or_insert_with(|| (stored(Lane::Ordinary), stored(Lane::Urgent)));
-            let is_near = *ordinary <= now.get().saturating_add(BORROWED_SLOT_MS_MAX);
-            let is_rate_limited = |claimed: &ClaimedMail| config.policy.interval_ms(&claimed.mail.family) > 0;
-            let (lane, next) = if *ordinary < *urgent && is_near && !request.mails.iter().any(is_rate_limited) {
-                (Lane::Ordinary, ordinary)
-            } else {
-                (Lane::Urgent, urgent)
-            };
-            *next = next.saturating_add(timing.slot_interval_ms(lane));
-            lane
+    fn take_lane(&mut self, request: &ProviderRequest, config: &Config, now: Millis) -> Lane {
+        let timing = config.timing_of(request.provider);
+        // Even without a provider limit, a separate lane keeps urgent calls from being postponed along with calls that
+        // wait for a domain.
+        let is_unlimited = timing.calls_per_second == 0;
+        let has_urgent_lane = timing.urgent_per_second > 0 || is_unlimited;
+        if !has_urgent_lane || !request.is_urgent() {
+            return Lane::Ordinary;
+        }
+        let next_slot = |lane: Lane| self.free_at(&lane.bucket(request.provider), now);
+        let is_sooner = next_slot(Lane::Ordinary) < next_slot(Lane::Urgent);
+        let is_near = next_slot(Lane::Ordinary) <= now.get().saturating_add(BORROWED_SLOT_MS_MAX);
+        let has_family_limit = request
+            .mails
+            .iter()
+            .any(|claimed| config.policy.interval_ms(&claimed.mail.family) > 0);
+        let lane = if is_sooner && is_near && !has_family_limit {
+            Lane::Ordinary
+        } else {
+            Lane::Urgent
         };
-        requests.iter().map(lane_of).collect()
+        self.book(
+            lane.bucket(request.provider),
+            next_slot(lane),
+            timing.slot_interval_ms(lane),
+        );
+        lane
     }
 }
 
@@ -135,5 +145,6 @@ fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTree
             occupy(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }
+    ms_by_bucket.retain(|_, ms| *ms > 0);
     ms_by_bucket
 }

@@ -48,8 +48,8 @@ pub(super) enum Signal {
     Fails(PausePlan),
     /// An error that starts no pause, but renews an existing one if the call was its probe.
     StillFails(PausePlan),
-    /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the failure's `first`
-    /// duration.
+    /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the plan's
+    /// `initial_length`.
     SlowDown(PausePlan),
 }
 
@@ -57,19 +57,19 @@ pub(super) enum Signal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct UnexplainedRefusal {
     /// The partial pause that a long enough streak starts.
-    pub(super) plan: PausePlan,
+    pub(super) partial_pause: PausePlan,
     /// Whether this is the provider's first refusal of the mail.
     pub(super) is_first_refusal: bool,
     /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long streak
     /// starts this full pause.
-    pub(super) outage: Option<PausePlan>,
+    pub(super) full_pause: Option<PausePlan>,
 }
 
 /// Why a provider is paused, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct PausePlan {
     pub(super) reason: &'static str,
-    /// The initial length of the pause. It doubles with each failed probe, up to `max`.
+    /// The length doubles with each failed probe, up to `max_length`.
     pub(super) initial_length: Duration,
     pub(super) max_length: Duration,
     /// Set if a health check (a request without a recipient) might miss the fault. After this time a real mail has to
@@ -95,14 +95,14 @@ impl PausePlan {
         }
     }
 
-    /// Builds the pause for this failure. `mail` is the mail whose call failed.
-    pub(super) fn pause(self, scopes: Vec<String>, mail: Option<&Mail>, mail_probes_at: Option<i64>) -> NewPause {
+    /// Builds the pause to store. `mail` is the mail whose call failed.
+    fn pause(self, scopes: Vec<String>, mail: &Mail, mail_probes_at: Option<i64>) -> NewPause {
         NewPause {
             scopes,
             reason: self.reason,
             first: self.initial_length,
             max: self.max_length,
-            mail: mail.map(|mail| mail.id.clone()),
+            mail: Some(mail.id.clone()),
             mail_probes_at,
         }
     }
@@ -207,47 +207,43 @@ impl<'a> Breaker<'a> {
 
     /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough.
     fn observe_unexplained(&mut self, refusal: UnexplainedRefusal, mail: &Mail, provider: &'static str, now: Millis) {
-        let UnexplainedRefusal {
-            plan,
-            is_first_refusal,
-            outage,
-        } = refusal;
+        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
+        // keep renewing the pause before any other mail could probe.
+        let is_exempt_retry =
+            !refusal.is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider);
+        let was_refused_before_streak = self.has_accepted_others_since(mail, provider);
         let mut streak = self.streak(provider).cloned().unwrap_or_else(|| Streak {
             provider: provider.to_owned(),
             since: now.get(),
             mails: 0,
             recipients: Vec::new(),
         });
-        if is_first_refusal && !streak.recipients.contains(&mail.recipient_hash) {
+        if refusal.is_first_refusal && !streak.recipients.contains(&mail.recipient_hash) {
             streak.recipients.push(mail.recipient_hash.clone());
         }
         streak.recipients.truncate(STREAK_RECIPIENTS);
-        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
-        // keep renewing the pause before any other mail could probe.
-        if !is_first_refusal && self.conditions.settings.passes_partial_pause(mail, provider) {
+        if is_exempt_retry {
             return self.set_streak(provider, Some(streak));
         }
-        // A retry counts only if its previous refusal was before this streak, so that each mail counts once.
-        let others_accepted_since = self.has_accepted_others_since(mail, provider);
-        if is_first_refusal || others_accepted_since {
+        // Each mail counts once in a streak.
+        if refusal.is_first_refusal || was_refused_before_streak {
             streak.mails = streak.mails.saturating_add(1);
         }
         let has_several_recipients = streak.recipients.len() >= STREAK_RECIPIENTS;
         let has_many_mails = streak.mails >= STREAK_MAILS;
         self.set_streak(provider, Some(streak));
 
-        if has_several_recipients
-            && has_many_mails
-            && let Some(outage) = outage
-        {
-            self.observe_failure(outage, mail, provider, now);
-        } else if has_several_recipients {
-            self.start_pause(plan, mail, provider, now);
+        let mut partial_pause = refusal.partial_pause;
+        if has_several_recipients {
+            match refusal.full_pause {
+                Some(full_pause) if has_many_mails => self.observe_failure(full_pause, mail, provider, now),
+                _ => self.start_pause(partial_pause, mail, provider, now),
+            }
         } else if has_many_mails {
             // A few invalid addresses could explain this, so the pause gets a reason that raises no alarm.
-            let reason = Cause::ProviderRefuses.as_str();
-            self.start_pause(PausePlan { reason, ..plan }, mail, provider, now);
-        } else if others_accepted_since {
+            partial_pause.reason = Cause::ProviderRefuses.as_str();
+            self.start_pause(partial_pause, mail, provider, now);
+        } else if was_refused_before_streak {
             // The mail itself is at fault, so a partial pause that it has probed can end.
             let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
             self.pause_changes
@@ -275,7 +271,7 @@ impl<'a> Breaker<'a> {
             // block the family after the global pause is lifted.
             let is_covered = pause.scope == mail.family && self.conditions.pause("*").is_some();
             if !pause.is_partial() && !is_covered {
-                let renewed = plan.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
+                let renewed = plan.pause(vec![pause.scope.clone()], mail, pause.mail_probes_at);
                 self.pause_changes.pauses.push(renewed);
             }
         }
@@ -308,48 +304,48 @@ impl<'a> Breaker<'a> {
     /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
     /// the strictest wins.
     fn start_pause(&mut self, plan: PausePlan, mail: &Mail, provider: &str, now: Millis) {
-        let is_partial = Code::is_partial_pause(plan.reason);
-        let has_own_sender = self
-            .config
-            .policy
-            .family(&mail.family)
-            .is_some_and(|family| family.from.is_some());
-        let (scopes, wait) = if self.config.providers.fallback.is_some() {
-            // Pause only the provider, so that its mails can switch to the other one.
-            (vec![pause_scope(provider)], Wait::ProviderDown)
-        } else if is_partial
-            || Code::UnclearDelivery == plan.reason
-            || (has_own_sender && Code::DomainNotVerified == plan.reason)
-        {
-            // The fault may be in what one family sends. Each other family is paused by its own first refusal.
-            (vec![mail.family.clone()], Wait::Paused)
-        } else {
-            // Pause all the families that use this provider.
-            (self.config.scopes_to_pause_for(provider), Wait::Paused)
-        };
-        // A mail that a partial pause stops is due again at once, so that the next claim can route it.
-        let stop = if is_partial {
+        let scopes = self.scopes_to_pause(plan.reason, mail, provider);
+        let mail_probes_at = plan.mail_probes_after.map(|time| now.plus(time).get());
+        let new = plan.pause(scopes, mail, mail_probes_at);
+        let wait = if Code::is_partial_pause(plan.reason) {
+            // A mail that a partial pause blocks is due again at once, so that the next claim can route it.
             (PARTIAL_PAUSE, now)
+        } else if self.config.providers.fallback.is_some() {
+            (Wait::ProviderDown, now.plus(plan.initial_length))
         } else {
-            (wait, now.plus(plan.initial_length))
+            (Wait::Paused, now.plus(plan.initial_length))
         };
-        let new = plan.pause(
-            scopes,
-            Some(mail),
-            plan.mail_probes_after.map(|time| now.plus(time).get()),
-        );
-        // A full pause outranks a partial one, and then a longer pause a shorter one. Drop the weaker pauses, and add
-        // the new one unless a remaining pause covers all its scopes.
-        let rank = |pause: &NewPause| (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at);
+        // Drop the weaker pauses, and add the new one unless a remaining pause covers all its scopes.
         let pauses = &mut self.pause_changes.pauses;
-        pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
+        pauses.retain(|other| other.scopes != new.scopes || strictness(other) >= strictness(&new));
         let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
         if !pauses.iter().any(covers_new) {
             self.newly_paused
-                .extend(new.scopes.iter().map(|scope| (scope.clone(), stop)));
+                .extend(new.scopes.iter().map(|scope| (scope.clone(), wait)));
             pauses.push(new);
         }
     }
+
+    fn scopes_to_pause(&self, reason: &'static str, mail: &Mail, provider: &str) -> Vec<String> {
+        if self.config.providers.fallback.is_some() {
+            // Pause only the provider, so that its mails can switch to the other one.
+            return vec![pause_scope(provider)];
+        }
+        let family = self.config.policy.family(&mail.family);
+        let is_own_sender_refused =
+            Code::DomainNotVerified == reason && family.is_some_and(|family| family.from.is_some());
+        if Code::is_partial_pause(reason) || Code::UnclearDelivery == reason || is_own_sender_refused {
+            // The fault may be in what one family sends. Each other family is paused by its own first refusal.
+            return vec![mail.family.clone()];
+        }
+        // Pause all the families that use this provider.
+        self.config.scopes_to_pause_for(provider)
+    }
+}
+
+/// A full pause outranks a partial one, then a longer pause a shorter one, then a later probe an earlier one.
+fn strictness(pause: &NewPause) -> impl Ord {
+    (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at)
 }
 
 /// The scopes whose pauses apply to a call: all mail, the mail's family, and the provider.

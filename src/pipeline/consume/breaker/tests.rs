@@ -4,12 +4,13 @@
 //! it starts a *partial* pause, which blocks retries but no first attempts. A *probe* is a mail that tests whether a
 //! pause can end. All mails here belong to the family (kind of mail) `notice`.
 
+use self::Response::*;
 use super::*;
 use crate::config::policy::Policy;
 use crate::mail::attempt::Refusal;
 
 const NOW: Millis = Millis::new(100_000);
-/// A failure that pauses sending for 5 s, growing to 9 s.
+/// A pause of 5 s, growing to 9 s.
 const PLAN: PausePlan = PausePlan {
     reason: "why",
     initial_length: Duration::from_secs(5),
@@ -67,41 +68,46 @@ fn conditions<'a>(config: &'a Config, pauses: &[Pause]) -> Conditions<'a> {
     }
 }
 
-/// A mail that Resend has refused so many ms ago.
-fn refused_mail(ago: i64) -> Mail {
-    let refusals = mail("a").refusals_with(Refusal::ForNow, "resend", Millis::new(NOW.get() - ago));
+fn mail_refused_at(at: Millis) -> Mail {
+    let refusals = mail("a").refusals_with(Refusal::ForNow, "resend", at);
     Mail { refusals, ..mail("a") }
 }
 
-/// Feeds the breaker one response from Resend for each character:
-///
-/// - `+`: a mail is accepted.
-/// - `!`: an outage.
-/// - `-`: a mail that was refused during this streak is refused again.
-/// - `<`: a mail that was refused before this streak is refused again.
-/// - `?`: a batch is refused.
-/// - a letter: a new mail to the recipient of that name is refused.
-fn respond(breaker: &mut Breaker<'_>, responses: &str) {
-    let plan = PausePlan {
+/// A response from Resend.
+#[derive(Clone, Copy, Debug)]
+enum Response {
+    Accepted,
+    Outage,
+    /// A new mail to this recipient is refused.
+    Refused(&'static str),
+    /// A mail that was refused during this streak is refused again.
+    RefusedAgainInStreak,
+    /// A mail that was refused before this streak is refused again.
+    RefusedAgainFromEarlier,
+    BatchRefused,
+}
+
+fn respond(breaker: &mut Breaker<'_>, responses: &[Response]) {
+    let partial_pause = PausePlan {
         reason: "refusal_unexplained",
         initial_length: Duration::from_secs(60),
         ..PLAN
     };
     let refusal = |is_first_refusal| {
         Signal::Unexplained(UnexplainedRefusal {
-            plan,
+            partial_pause,
             is_first_refusal,
-            outage: None,
+            full_pause: None,
         })
     };
-    for response in responses.chars() {
+    for response in responses {
         let (signal, mail) = match response {
-            '+' => (Signal::Accepted, mail("a")),
-            '!' => (Signal::Fails(PLAN), mail("a")),
-            '-' => (refusal(false), refused_mail(0)),
-            '<' => (refusal(false), refused_mail(1)),
-            '?' => (refusal(false), mail("a")),
-            _ => (refusal(true), mail(&response.to_string())),
+            Accepted => (Signal::Accepted, mail("a")),
+            Outage => (Signal::Fails(PLAN), mail("a")),
+            RefusedAgainInStreak => (refusal(false), mail_refused_at(NOW)),
+            RefusedAgainFromEarlier => (refusal(false), mail_refused_at(Millis::new(NOW.get() - 1))),
+            BatchRefused => (refusal(false), mail("a")),
+            Refused(to) => (refusal(true), mail(to)),
         };
         breaker.observe(signal, &mail, "resend", NOW);
     }
@@ -114,28 +120,44 @@ fn paused_scopes(breaker: &Breaker<'_>) -> String {
 
 #[test]
 fn consecutive_refusals_of_several_mails_start_a_pause() {
-    // The columns are the fallback provider, the responses (see `respond`), and the scopes that end up paused.
+    // The columns are the fallback provider, the responses, and the scopes that end up paused.
     for (fallback, responses, expected) in [
-        ("", "ab", ""),
-        ("", "abc", "notice"),
-        ("smtp", "abcd", "provider:resend"),
+        ("", vec![Refused("a"), Refused("b")], ""),
+        ("", vec![Refused("a"), Refused("b"), Refused("c")], "notice"),
+        (
+            "smtp",
+            vec![Refused("a"), Refused("b"), Refused("c"), Refused("d")],
+            "provider:resend",
+        ),
         // An acceptance ends the streak and its partial pause, but not the pause for an outage.
-        ("", "ab+cd", ""),
-        ("", "abc+", ""),
-        ("", "abc!+", "*"),
+        (
+            "",
+            vec![Refused("a"), Refused("b"), Accepted, Refused("c"), Refused("d")],
+            "",
+        ),
+        ("", vec![Refused("a"), Refused("b"), Refused("c"), Accepted], ""),
+        (
+            "",
+            vec![Refused("a"), Refused("b"), Refused("c"), Outage, Accepted],
+            "*",
+        ),
         // Only two different recipients.
-        ("", "aaaaaab?", ""),
+        (
+            "",
+            [vec![Refused("a"); 6], vec![Refused("b"), BatchRefused]].concat(),
+            "",
+        ),
         // A mail counts once in each streak, and 20 mails start a pause.
-        ("", &"-".repeat(20), ""),
-        ("", &"<".repeat(19), ""),
-        ("", &"<".repeat(20), "notice"),
-        ("", &"a".repeat(20), "notice"),
+        ("", vec![RefusedAgainInStreak; 20], ""),
+        ("", vec![RefusedAgainFromEarlier; 19], ""),
+        ("", vec![RefusedAgainFromEarlier; 20], "notice"),
+        ("", vec![Refused("a"); 20], "notice"),
     ] {
         let config = config(fallback);
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, responses);
-        assert_eq!(paused_scopes(&breaker), expected, "{responses}");
+        respond(&mut breaker, &responses);
+        assert_eq!(paused_scopes(&breaker), expected, "{responses:?}");
         // The streak is passed on to be stored, and concerns only Resend.
         assert_eq!(
             breaker.pause_changes.streaks["resend"].as_ref(),
@@ -150,20 +172,36 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
     let down = Some(Wait::ProviderDown);
     // `expected` is why a new mail and a previously refused mail wait, in that order.
     for (responses, expected, has_ended) in [
-        ("abc", [None, Some(Wait::ProviderRefuses)], false),
-        ("abc+", [None, None], true),
-        ("abc!+", [down, down], false),
-        ("!abc", [down, down], false),
+        (
+            vec![Refused("a"), Refused("b"), Refused("c")],
+            [None, Some(Wait::ProviderRefuses)],
+            false,
+        ),
+        (
+            vec![Refused("a"), Refused("b"), Refused("c"), Accepted],
+            [None, None],
+            true,
+        ),
+        (
+            vec![Refused("a"), Refused("b"), Refused("c"), Outage, Accepted],
+            [down, down],
+            false,
+        ),
+        (
+            vec![Outage, Refused("a"), Refused("b"), Refused("c")],
+            [down, down],
+            false,
+        ),
     ] {
         let config = config("smtp");
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, responses);
-        let stops = [mail("d"), refused_mail(0)].map(|mail| Some(breaker.new_pause_for(&mail, "resend")?.0));
+        respond(&mut breaker, &responses);
+        let stops = [mail("d"), mail_refused_at(NOW)].map(|mail| Some(breaker.new_pause_for(&mail, "resend")?.0));
         assert_eq!(
             (stops, !breaker.pause_changes.ended.is_empty()),
             (expected, has_ended),
-            "{responses}"
+            "{responses:?}"
         );
     }
 }
@@ -177,29 +215,29 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     // The first attempt passes, so only the retry is a probe. Its unrelated failure does not renew a partial pause.
     breaker.register_call(&mail("a"), "resend");
-    breaker.register_call(&refused_mail(0), "resend");
-    breaker.observe(Signal::StillFails(PLAN), &refused_mail(0), "resend", NOW);
+    breaker.register_call(&mail_refused_at(NOW), "resend");
+    breaker.observe(Signal::StillFails(PLAN), &mail_refused_at(NOW), "resend", NOW);
     assert_eq!([breaker.probes.join(" "), paused_scopes(&breaker)], ["notice", ""]);
 }
 
 #[test]
 fn a_probe_that_is_itself_at_fault_ends_only_a_partial_pause() {
-    // `provider_refuses` is a partial pause, and `timed_out` a full one. With `<`, other mail was accepted since the
-    // probe's last refusal, so the probe itself is at fault.
+    // `provider_refuses` is a partial pause, and `timed_out` a full one. If other mail was accepted since the
+    // probe's last refusal, the probe itself is at fault.
     for (reason, responses, ends) in [
-        ("provider_refuses", "<", true),
-        ("provider_refuses", "a-", false),
-        ("timed_out", "<", false),
+        ("provider_refuses", vec![RefusedAgainFromEarlier], true),
+        ("provider_refuses", vec![Refused("a"), RefusedAgainInStreak], false),
+        ("timed_out", vec![RefusedAgainFromEarlier], false),
     ] {
         let (config, mut pause) = (config(""), pause("notice", 0));
         reason.clone_into(&mut pause.reason);
         let conditions = conditions(&config, &[pause]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, responses);
+        respond(&mut breaker, &responses);
         assert_eq!(
             breaker.pause_changes.ended.contains("notice"),
             ends,
-            "{reason} {responses}"
+            "{reason} {responses:?}"
         );
     }
 }
@@ -209,16 +247,24 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
     // The columns are the earlier responses, the response under test, and for each pause that the latter starts,
     // whether it raises an alarm.
     for (before, response, alarms) in [
-        ("<".repeat(19), "<", vec![false]),
-        ("ab".to_owned(), "c", vec![true]),
-        ("abc".to_owned(), "?", vec![]),
+        (
+            vec![RefusedAgainFromEarlier; 19],
+            vec![RefusedAgainFromEarlier],
+            vec![false],
+        ),
+        (vec![Refused("a"), Refused("b")], vec![Refused("c")], vec![true]),
+        (
+            vec![Refused("a"), Refused("b"), Refused("c")],
+            vec![BatchRefused],
+            vec![],
+        ),
     ] {
         let config = config("");
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, &before);
         breaker.pause_changes.pauses.clear();
-        respond(&mut breaker, response);
+        respond(&mut breaker, &response);
         assert_eq!(
             Vec::from_iter(breaker.pause_changes.pauses.iter().map(NewPause::needs_a_person)),
             alarms
@@ -232,18 +278,18 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
     let conditions = conditions(&config, &[]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     // After these 18 refusals, the 19th leaves only the family paused, and the 20th also pauses all mail.
-    respond(&mut breaker, &"abc".repeat(6));
-    let plan = PausePlan {
+    respond(&mut breaker, &[Refused("a"), Refused("b"), Refused("c")].repeat(6));
+    let partial_pause = PausePlan {
         reason: "refusal_unexplained",
         ..PLAN
     };
     for expected in ["notice", "notice *"] {
         breaker.observe(
             Signal::Unexplained(UnexplainedRefusal {
-                plan,
-                // `outage` is set if the mail may have been delivered despite the error, and so is "in doubt".
+                partial_pause,
                 is_first_refusal: true,
-                outage: Some(PLAN),
+                // This is set if the mail may have been delivered despite the error, and so is "in doubt".
+                full_pause: Some(PLAN),
             }),
             &mail("d"),
             "resend",
@@ -268,7 +314,7 @@ fn a_failure_pauses_all_mail_or_only_its_provider_and_the_longest_pause_wins() {
         }
         assert_eq!(
             breaker.pause_changes.pauses,
-            [longer.pause(vec![scope.to_owned()], Some(&mail("a")), None)]
+            [longer.pause(vec![scope.to_owned()], &mail("a"), None)]
         );
         assert_eq!(
             breaker.new_pause_for(&mail("b"), "resend"),
@@ -284,8 +330,7 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
     );
-    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change. `MailRefused` is a refusal of
-    // that one mail, which shows that the account works. `NoEvidence` is no evidence, and `SlowDown` a short rate limit.
+    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change.
     for (signal, ended, renewed, cools_down) in [
         (Signal::Accepted, "notice provider:resend", "", false),
         (Signal::MailRefused, "notice provider:resend", "", false),
@@ -323,10 +368,10 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
 #[test]
 fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
     // After an ambiguous fault, nobody can tell whether the probing mail was delivered, so probes should be rare. The
-    // wait before a probe grows from `first` to the age of the pause (100 s), but at most eightfold, which gives
+    // wait before a probe grows from `initial_wait` to the age of the pause (100 s), but at most eightfold, which gives
     // `expected`. Both are in seconds. The faults of the last three rows certainly deliver nothing, so their wait does
     // not grow.
-    for (provider, reason, initial_length, expected) in [
+    for (provider, reason, initial_wait, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),
         ("smtp", "timed_out", 10, 80),
@@ -343,7 +388,7 @@ fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
         );
         let conditions = conditions(&config, &pauses);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        let mail_probes_after = Some(Duration::from_secs(initial_length));
+        let mail_probes_after = Some(Duration::from_secs(initial_wait));
         breaker.observe(
             Signal::Fails(PausePlan {
                 mail_probes_after,

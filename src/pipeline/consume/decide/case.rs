@@ -1,9 +1,18 @@
 //! The inputs from which `decide` determines a mail's next state after a provider call: the mail's earlier attempts,
-//! its sender and recipients, and the providers that its family (its kind of mail) can use.
+//! its sender and recipients, and the providers that its family (its kind of mail) can use. The waits between
+//! attempts follow from that `History`.
 
 use core::time::Duration;
 
+use super::Next;
+use crate::config::Timing;
+use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
+use crate::mail::time::window::Repetition;
+
+/// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
+const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
 
 /// The retry history of a provider request. All mails in a batch share it, so that they get the same wait.
 #[derive(Clone, Copy, Debug, Default)]
@@ -88,7 +97,41 @@ pub(crate) enum Recipients {
     /// Several, all in `to`.
     Several,
     /// Several, some of them in `cc` or `bcc`.
-    WithCopies,
+    WithCcOrBcc,
+}
+
+impl History {
+    /// A wait that doubles with each of the `earlier` attempts.
+    pub(crate) fn backoff(&self, base: Duration, earlier: u32) -> Duration {
+        backoff(base, earlier.saturating_add(1), self.random)
+    }
+
+    /// Schedules the retry of a request in doubt while its idempotency key is valid, whatever the retry limit.
+    ///
+    /// The provider's `requested_wait` is capped, since waiting a day would let the key expire without any retry.
+    pub(super) fn retry_while_key_is_valid(&self, requested_wait: Duration, timing: &Timing) -> Next {
+        let Repetition::OpenUntil(end) = timing.key_lifetime.repetition(self.key_first_seen_at, self.now) else {
+            return Next::Ends(Status::Unknown);
+        };
+        let backoff_wait = self.backoff(timing.backoff_base, self.attempt_count);
+        Next::Waits(
+            backoff_wait
+                .max(requested_wait.min(BACKOFF_CAP))
+                .min(end.since(self.now)),
+        )
+    }
+
+    /// The wait after hitting the provider's rate limit or our own.
+    ///
+    /// It is `requested_wait`, or a growing back-off if that is longer, so that the mail does not return every second.
+    /// The back-off is at most half of the time until the mail expires.
+    pub(crate) fn throttled_wait(&self, requested_wait: Duration, timing: &Timing) -> Duration {
+        let backoff_wait = self
+            .backoff(timing.backoff_base, self.uncounted_attempts)
+            .min(THROTTLED_WAIT_MAX);
+        let backoff_wait = backoff_wait.min(self.not_after.map_or(backoff_wait, |end| end.since(self.now) / 2));
+        spread(requested_wait, timing.backoff_base, self.random).max(backoff_wait)
+    }
 }
 
 impl Case {

@@ -10,30 +10,28 @@
 //! discarded and the mail goes to the fallback a second later. But if an earlier attempt timed out, the mail keeps its
 //! request and waits for the primary provider.
 //!
-//! The mail and the provider are judged separately. An invalid address fails the mail, but signals that the provider
-//! `MailRefused`. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause. When the pause's time is
-//! up, one mail is sent as a test (a *probe*). `StillFails`, as after a timeout, only renews a probed pause and never
-//! starts one.
+//! The mail and the provider are judged separately. An invalid address fails the mail, but its signal, `MailRefused`,
+//! shows that the provider works. A wrong API key keeps the mail waiting, and signals `Fails`, which starts a pause.
+//! When the pause's time is up, one mail is sent as a test (a *probe*). `StillFails`, as after a timeout, only renews a
+//! probed pause and never starts one.
 
 mod case;
+mod refusals;
 
 use core::time::Duration;
 
 pub(super) use self::case::{Case, History, Recipients, Role, Sender};
+use self::refusals::{Blame, after_permanent_refusal, after_temporary_refusal};
 use super::breaker::{PausePlan, Signal, UnexplainedRefusal};
 use crate::config::Timing;
 use crate::mail::attempt::{DiscardReason, Outcome, RATE_LIMITS_PER_REFUSAL, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::status::Status;
-use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
-use crate::mail::time::window::Repetition;
 use crate::provider::response::{ProviderResponse, ThrottleKind};
 
 /// The wait of a mail that should be retried as soon as possible.
 pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
-/// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
-const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
 /// A rate limit at least this long pauses all Workers. Shorter ones are over before a pause could be noticed.
 const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
 /// The first pause in an outage.
@@ -95,10 +93,19 @@ impl Decision {
     }
 
     /// A decision to discard the request and retry shortly, with a new choice of provider and a new rendering.
-    const fn with_new_request(discards_request: DiscardReason, outcome: Outcome, code: &'static str) -> Self {
+    pub(super) const fn with_new_request(
+        discards_request: DiscardReason,
+        outcome: Outcome,
+        code: &'static str,
+    ) -> Self {
         let mut decision = Self::new(Next::Waits(SHORT_WAIT), outcome, code);
         decision.discards_request = Some(discards_request);
         decision
+    }
+
+    pub(super) const fn without_error(mut self) -> Self {
+        self.error = None;
+        self
     }
 
     const fn counting_as_attempt(mut self) -> Self {
@@ -126,7 +133,9 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     let proves_unsent = matches!(response, ProviderResponse::Malformed { .. })
         && case.history.is_in_doubt
         && !case.history.shows_acceptance;
-    case.history.is_in_doubt &= !proves_unsent;
+    if proves_unsent {
+        case.history.is_in_doubt = false;
+    }
     let (mut decision, mut signal) = after_response(response, &case, &timing);
     decision.proves_unsent = proves_unsent;
     // A provider that is no longer configured for this mail must not start or end pauses.
@@ -146,22 +155,24 @@ fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> 
             (after_permanent_refusal(code, case), Signal::MailRefused)
         }
         // The provider objects to this particular mail, but may accept it later.
-        ProviderResponse::Declined { code } => {
-            let is_mail_at_fault = true;
-            (
-                after_temporary_refusal(code, is_mail_at_fault, case, timing),
-                Signal::MailRefused,
-            )
-        }
+        ProviderResponse::Declined { code } => (
+            after_temporary_refusal(code, Blame::Mail, case, timing),
+            Signal::MailRefused,
+        ),
         // The fault may be the mail's or the account's. Blame the mail only if others were accepted since its last
         // refusal.
         ProviderResponse::Unexplained { code }
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
-        } => (
-            after_temporary_refusal(code, case.others_accepted_since, case, timing),
-            unexplained_signal(code, None, case, timing),
-        ),
+        } => {
+            let blame = if case.others_accepted_since {
+                Blame::Mail
+            } else {
+                Blame::Unproven
+            };
+            let signal = Signal::Unexplained(unexplained_refusal(code, case, timing));
+            (after_temporary_refusal(code, blame, case, timing), signal)
+        }
         ProviderResponse::Misconfigured { code } if code == Code::DomainNotVerified && case.sender != Sender::Usual => {
             after_unverified_sender(code, case, timing)
         }
@@ -205,9 +216,8 @@ fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decisio
         (after_permanent_refusal(code, case), Signal::MailRefused)
     } else {
         // An operator can still verify the sender.
-        let is_mail_at_fault = false;
         (
-            after_temporary_refusal(code, is_mail_at_fault, case, timing),
+            after_temporary_refusal(code, Blame::Unproven, case, timing),
             Signal::NoEvidence,
         )
     }
@@ -234,108 +244,21 @@ fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing:
     (decision, Signal::SlowDown(outage_plan(code, wait)))
 }
 
-/// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
+/// Describes a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
 /// the responses to other mails.
 ///
 /// A long series of such refusals starts a *partial* pause, which blocks only bulk mail and retries of refused mails.
-/// If the mail may have been delivered despite the error, `outage` is the full pause to start instead.
-fn unexplained_signal(code: Code, outage: Option<PausePlan>, case: &Case, timing: &Timing) -> Signal {
+fn unexplained_refusal(code: Code, case: &Case, timing: &Timing) -> UnexplainedRefusal {
     // A pause's reason determines whether it is partial, so replace a code that would make it a full pause.
     let reason = if Code::is_partial_pause(code.as_str()) {
         code
     } else {
         Code::RefusalUnexplained
     };
-    let mut plan = PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing);
-    plan.mail_probes_after = outage.map_or(plan.mail_probes_after, |outage| outage.mail_probes_after);
-    Signal::Unexplained(UnexplainedRefusal {
-        plan,
-        outage,
+    UnexplainedRefusal {
+        partial_pause: PausePlan::of_account(reason.as_str(), timing.pause, timing.pause, timing),
+        full_pause: None,
         is_first_refusal: !case.was_refused && !case.history.is_a_batch,
-    })
-}
-
-/// Decides after a permanent refusal: the provider will never accept this request.
-fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
-    let with_new_request =
-        |discards_request, cause: Cause| Decision::with_new_request(discards_request, Outcome::Refused, cause.as_str());
-    let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counting_as_attempt();
-    match (code, case.recipients) {
-        // The database stores this as `unknown` (see `Next::Ends`).
-        _ if case.history.is_in_doubt => failed,
-        // Any mail of the batch may be the cause, so each is retried alone.
-        _ if case.history.is_a_batch => {
-            Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str())
-        }
-        (Code::RecipientUnknown, _) => failed,
-        // The primary provider may still accept the mail.
-        _ if case.role == Role::Fallback => {
-            with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
-        }
-        // The family's current provider may accept the mail. `FrozenAnew` means that a new request is stored for it.
-        _ if case.role == Role::Former => with_new_request(DiscardReason::Outdated, Cause::FrozenAnew),
-        // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
-        // recipients remain, an operator has to find out.
-        (Code::SuppressedByProvider, Recipients::WithCopies) => {
-            with_new_request(DiscardReason::Copies, Cause::CopiesLeftOut)
-        }
-        (Code::SuppressedByProvider, Recipients::Several) => Decision {
-            next: Next::Ends(Status::DeadLetter),
-            ..with_new_request(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counting_as_attempt()
-        },
-        _ => failed,
-    }
-}
-
-/// Decides after a refusal that may be temporary, or specific to this provider. It counts towards the retry limit only
-/// if the mail itself is at fault.
-fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timing: &Timing) -> Decision {
-    let history = &case.history;
-    if history.is_in_doubt {
-        return Decision::new(
-            history.retry_while_key_is_valid(Duration::ZERO, timing),
-            Outcome::Refused,
-            code.as_str(),
-        )
-        .counting_as_attempt();
-    }
-    if history.is_a_batch {
-        return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
-    }
-    let counts_as_attempt = is_mail_at_fault && !code.is_account_fault() && case.role != Role::Fallback;
-    let wait = if counts_as_attempt {
-        history.backoff(timing.backoff_base, history.attempt_count)
-    } else if code.is_account_fault() && !case.role.has_fallback() {
-        // A configuration error gets a long wait, unless a second provider may become available much sooner.
-        history.backoff(timing.pause, history.uncounted_attempts).min(PAUSE_MAX)
-    } else {
-        history
-            .backoff(timing.backoff_base, history.uncounted_attempts)
-            .min(OUTAGE_WAIT_MAX)
-    };
-    let next = match case.other_provider_in {
-        // Retry as soon as the other provider is available. But if this is a repeated refusal although the other
-        // provider is available already, that provider does not support the mail, and the usual wait applies.
-        Some(available_in) if !case.was_refused || !available_in.is_zero() => {
-            Next::Waits(wait.min(available_in).max(SHORT_WAIT))
-        }
-        _ if counts_as_attempt && case.is_last_attempt => Next::Ends(Status::DeadLetter),
-        _ => Next::Waits(wait),
-    };
-    let refusal = if code == Code::DeferredByServer {
-        Refusal::Deferral
-    } else {
-        Refusal::ForNow
-    };
-    // Retries that were brought forward for the other provider do not count, or they would exhaust the limit within
-    // minutes.
-    let is_early_retry = case.was_refused && matches!(next, Next::Waits(actual_wait) if actual_wait < wait);
-    Decision {
-        counts_as_attempt: counts_as_attempt && !is_early_retry,
-        // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
-        // sender.
-        discards_request: (case.role.has_fallback() || !counts_as_attempt).then_some(DiscardReason::Outdated),
-        ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(refusal)
     }
 }
 
@@ -394,53 +317,22 @@ fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal 
     }
     // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
     if Code::UnclearDelivery == code {
-        unexplained_signal(Code::UnclearDelivery, Some(plan), case, timing)
+        let mut refusal = unexplained_refusal(Code::UnclearDelivery, case, timing);
+        refusal.partial_pause.mail_probes_after = plan.mail_probes_after;
+        refusal.full_pause = Some(plan);
+        Signal::Unexplained(refusal)
     } else {
         Signal::Fails(plan)
     }
 }
 
-/// Describes the pause for an outage, whose end a health check can detect. `first` is its initial length.
+/// Describes the pause for an outage, whose end a health check can detect.
 const fn outage_plan(reason: &'static str, initial_length: Duration) -> PausePlan {
     PausePlan {
         reason,
         initial_length,
         max_length: OUTAGE_WAIT_MAX,
         mail_probes_after: None,
-    }
-}
-
-impl History {
-    /// A wait that doubles with each of the `earlier` attempts.
-    pub(super) fn backoff(&self, base: Duration, earlier: u32) -> Duration {
-        backoff(base, earlier.saturating_add(1), self.random)
-    }
-
-    /// Schedules the retry of a request in doubt while its idempotency key is valid, whatever the retry limit.
-    ///
-    /// The provider's `requested_wait` is capped, since waiting a day would let the key expire without any retry.
-    fn retry_while_key_is_valid(&self, requested_wait: Duration, timing: &Timing) -> Next {
-        let Repetition::OpenUntil(end) = timing.key_lifetime.repetition(self.key_first_seen_at, self.now) else {
-            return Next::Ends(Status::Unknown);
-        };
-        let backoff_wait = self.backoff(timing.backoff_base, self.attempt_count);
-        Next::Waits(
-            backoff_wait
-                .max(requested_wait.min(BACKOFF_CAP))
-                .min(end.since(self.now)),
-        )
-    }
-
-    /// The wait after hitting the provider's rate limit or our own.
-    ///
-    /// It is `requested_wait`, or a growing back-off if that is longer, so that the mail does not return every second.
-    /// The back-off is at most half of the time until the mail expires.
-    pub(super) fn throttled_wait(&self, requested_wait: Duration, timing: &Timing) -> Duration {
-        let backoff_wait = self
-            .backoff(timing.backoff_base, self.uncounted_attempts)
-            .min(THROTTLED_WAIT_MAX);
-        let backoff_wait = backoff_wait.min(self.not_after.map_or(backoff_wait, |end| end.since(self.now) / 2));
-        spread(requested_wait, timing.backoff_base, self.random).max(backoff_wait)
     }
 }
 

@@ -47,7 +47,7 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
             "former_sender" => case.sender = Sender::Former,
             // The mail has several `to` recipients, or some in `cc` or `bcc`.
             "several" => case.recipients = Recipients::Several,
-            "copies" => case.recipients = Recipients::WithCopies,
+            "copies" => case.recipients = Recipients::WithCcOrBcc,
             // The call tested whether a pause can end.
             "probe" => case.is_probe = true,
             // This is the last attempt that the retry limit allows.
@@ -78,8 +78,8 @@ fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
     decide(response, case, config("").timing_of(provider))
 }
 
-/// Formats a result as in the table.
-fn describe((decision, signal): (Decision, Signal)) -> String {
+/// Formats a result as in the table, and asserts the reason of its pause.
+fn check_and_describe((decision, signal): (Decision, Signal)) -> String {
     let Decision {
         next,
         outcome,
@@ -114,7 +114,9 @@ fn describe((decision, signal): (Decision, Signal)) -> String {
     let signal = match signal {
         Signal::NoEvidence | Signal::Accepted | Signal::MailRefused => format!("{signal:?}"),
         Signal::Unexplained(UnexplainedRefusal {
-            plan, is_first_refusal, ..
+            partial_pause: plan,
+            is_first_refusal,
+            ..
         }) => format_plan(
             if is_first_refusal {
                 "Unexplained"
@@ -247,13 +249,17 @@ fn each_response_has_one_decision() {
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s mail_probe=7320s"),
             ("primary", "throttled: Waits(1s) provider_down discard=Outdated; Fails 900s..900s mail_probe=1020s"),
         ]),
-        (ProviderResponse::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; NoEvidence")]),
+        (ProviderResponse::InProgress { wait: seconds(86_400) }, &[
+            ("", "in_progress: Waits(3600s) provider_in_progress; NoEvidence"),
+        ]),
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
             ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),
             ("no_idempotency primary",
              "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
         ]),
-        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict counted; MailRefused")]),
+        (ProviderResponse::PayloadConflict, &[
+            ("", "payload_conflict: Ends(Unknown) payload_conflict counted; MailRefused"),
+        ]),
         (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
             ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
             ("probe", "ambiguous: Waits(2s) timed_out counted; StillFails 2s..45s"),
@@ -271,7 +277,7 @@ fn each_response_has_one_decision() {
     ];
     for (response, rows) in table {
         for (case, expected) in *rows {
-            assert_eq!(describe(decide_in(case, response)), *expected, "{response:?}, {case}");
+            assert_eq!(check_and_describe(decide_in(case, response)), *expected, "{response:?}, {case}");
         }
     }
 }

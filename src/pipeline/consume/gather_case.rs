@@ -1,0 +1,88 @@
+//! Gathers the facts (a `Case`) that are needed to interpret a provider's response for one mail: the provider's role,
+//! the sender and recipients of the request, and the mail's earlier refusals.
+
+use std::collections::BTreeSet;
+
+use super::breaker::Breaker;
+use super::decide::{Case, History, Recipients, Role, Sender};
+use super::request::ClaimedMail;
+use crate::config::Config;
+use crate::mail::message::address;
+use crate::mail::route::providers_of;
+use crate::mail::sorting::Gather;
+use crate::provider::Provider;
+use crate::provider::summary::MailSummary;
+
+/// Gathers the inputs of `decide` for one mail. `sent` is parsed from the actual request, since `REDIRECT_TO` can add
+/// an address.
+pub(super) fn gather_case(
+    claimed: &ClaimedMail,
+    history: History,
+    provider: &dyn Provider,
+    sent: &[MailSummary],
+    breaker: &Breaker<'_>,
+    config: &Config,
+) -> Case {
+    let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
+    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
+    let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
+    let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
+    Case {
+        history,
+        // `Former` means that the provider is no longer configured for this kind of mail.
+        role: match providers
+            .candidates_for(&mail.family)
+            .position(|candidate| candidate == name)
+        {
+            None => Role::Former,
+            Some(_) if providers.fallback.is_none() => Role::Only,
+            Some(0) => Role::Primary,
+            Some(_) => Role::Fallback,
+        },
+        sender: classify_sender(claimed, provider, sent, config),
+        recipients: if addresses.len() < 2 {
+            Recipients::One
+        } else if claimed.cc_and_bcc_positions().all(|at| claimed.left_out.contains(&at)) {
+            // There are several `to` recipients, and no `cc` or `bcc` remain in the request.
+            Recipients::Several
+        } else {
+            Recipients::WithCcOrBcc
+        },
+        // A probe is a call that tests whether paused sending works again.
+        is_probe: breaker.probed_by(mail, name).next().is_some(),
+        is_last_attempt: claimed.is_last_attempt(),
+        was_refused: refused_at.is_some(),
+        others_accepted_since: breaker.has_accepted_others_since(mail, name),
+        may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
+        other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
+        may_go_twice: config.send_settings().may_go_twice(mail) && !history.is_a_batch,
+    }
+}
+
+/// Compares the sender of the request that was `sent` with the configured ones.
+fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
+    // The part of a sender that this provider verifies: the whole address, or only its domain.
+    let identity = |mailbox: &str| {
+        let email = address::parse(mailbox).ok()?.lowercase();
+        let domain = email.rsplit('@').next()?.to_owned();
+        Some(if provider.authorises_each_sender() {
+            email
+        } else {
+            domain
+        })
+    };
+    let is_configured = |sender| {
+        let is_same = |configured| identity(sender) == identity(configured);
+        is_same(config.sender.from.as_str()) || claimed.family.and_then(|family| family.from).is_some_and(is_same)
+    };
+    if sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_configured) {
+        Sender::Usual
+    } else if !claimed.own_sender {
+        // The app named no sender, so this one came from settings that have changed since.
+        Sender::Former
+    } else if provider.authorises_each_sender() {
+        Sender::CustomAddress
+    } else {
+        Sender::CustomDomain
+    }
+}
