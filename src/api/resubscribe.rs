@@ -4,7 +4,7 @@
 use serde::Deserialize;
 
 use crate::config::Config;
-use crate::db::operate::suppressions::Subject;
+use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::resubscribe::{Subscriber, resubscribe};
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
@@ -47,7 +47,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     // given directly.
     let subscriber = Subscriber {
         outbox_id: None,
-        subject: Some(Subject {
+        subject: Some(SuppressionKey {
             recipient_hash: &hash,
             family: &body.family,
         }),

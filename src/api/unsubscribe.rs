@@ -7,7 +7,7 @@
 
 use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
-use crate::db::operate::suppressions::Subject;
+use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::resubscribe::{Subscriber, resubscribe};
 use crate::db::unsubscribe::{family_of, unsubscribe};
 use crate::http::message::{Request, Response};
@@ -26,7 +26,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     // works after the mail has been deleted.
     let subject = request.parameter(SUBJECT_PARAMETER).unwrap_or_default();
     let subject = outbox_id.and_then(|id| verify_subject(&config.recipient_secret, id, &subject));
-    let subject = subject.map(|(family, recipient_hash)| Subject { recipient_hash, family });
+    let subject = subject.map(|(family, recipient_hash)| SuppressionKey { recipient_hash, family });
     let subscriber = Subscriber { outbox_id, subject };
     let family = match outbox_id {
         // The page names the mail's family (its kind, such as a newsletter). An ordinary id starts with its family's

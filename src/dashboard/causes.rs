@@ -36,7 +36,7 @@ pub(super) fn is_typo(cause: &Holdup, now: Millis) -> bool {
 }
 
 /// Shows a group of causes with the same title: a line for each, and the actions on all of them.
-pub(super) fn cause_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
+pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     let Some(first) = group.first() else { return html! {} };
     let (label, tone) = match first.class {
         Class::Provider => ("Provider", Tone::Bad),
@@ -50,7 +50,7 @@ pub(super) fn cause_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::Recovering => ("Provider", Tone::Good),
         Class::OnPurpose => ("On purpose", Tone::Plain),
     };
-    let mails = html! { @for cause in group { p { (cause_line(visit, cause)) } } };
+    let mails = html! { @for cause in group { p { (holdup_line(visit, cause)) } } };
     // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
     // help.
     let actionable_cause = group.iter().find(|cause| !cause.may.is_empty());
@@ -63,7 +63,7 @@ pub(super) fn cause_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
 }
 
 /// Shows one cause: how many mails, why, since when, and of which family.
-fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
+fn holdup_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     let (mails, family) = (cause.mails, or_empty(&cause.family));
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);

@@ -14,7 +14,7 @@ use super::search::{filters, needs_filters};
 use super::troubles::refused_mails;
 use crate::http::message::Response;
 use crate::http::responses::Time;
-use crate::operate::find::FoundByParts;
+use crate::operate::find::WordSearchResults;
 use crate::ports::World;
 
 /// Shows a page of matching mails. If the search words have expired, it redirects to the list of all mails.
@@ -28,7 +28,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let title = html! { "Mails with “" (untrusted(words)) "”" };
     // The search is logged.
     let arguments = params.with("q", words).with("note", visit.note());
-    let found: FoundByParts = match context.read(&arguments).await {
+    let found: WordSearchResults = match context.read(&arguments).await {
         Ok(found) => found,
         Err(refused) => return visit.page(refused.status, "/mails", &title, &refusal_alert(&refused)),
     };

@@ -132,7 +132,7 @@ fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
         // Each item under "Needs attention" costs one row.
         let needing_attention =
             stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
-        unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.mails_read) * ROWS_PER_CAUSE
+        unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.held_mails_read) * ROWS_PER_CAUSE
     });
     (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows) * MS_PER_ROW
 }

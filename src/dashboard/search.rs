@@ -18,7 +18,7 @@ use super::troubles;
 use crate::http::message::Response;
 use crate::mail::sorting::Gather as _;
 use crate::operate::catalogue::Need;
-use crate::operate::forget::address_of;
+use crate::operate::forget::stored_address_of;
 use crate::operate::search::FoundMails;
 use crate::operate::send_again::CanSendAgain;
 use crate::operate::suppressions::Recipient;
@@ -77,7 +77,7 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
     // Without a hash, the erasure form asks for it.
     let can_erase_by_hash = is_recipient_page
         && visit.may_open("/dashboard/forget")
-        && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
+        && matches!(stored_address_of(context.world, visit.config, hash).await, Ok(Some(_)));
     let hash_to_erase = if can_erase_by_hash { hash } else { "" };
 
     let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {

@@ -1,7 +1,7 @@
 //! Handles the dashboard's search box, by redirecting to the page that best shows the result.
 //!
 //! There are two searches. The *exact search* looks up a whole id, idempotency key or email address, and runs first.
-//! The *word search* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal data, so it
+//! The *word search* (`WordSearchResults`) looks for words in addresses, names and subjects. It reads personal data, so it
 //! is written to the operator log.
 
 use super::fields::{Fields, url};
@@ -10,7 +10,7 @@ use super::frame::{PageContext, redirect};
 use super::parts::{mail_url, refusal_with_link, search_url};
 use crate::http::message::Response;
 use crate::mail::search::query::bare;
-use crate::operate::find::FoundByParts;
+use crate::operate::find::WordSearchResults;
 use crate::operate::search::FoundMails;
 use crate::operate::suppressions::Recipient;
 use crate::ports::World;
@@ -93,7 +93,7 @@ async fn word_search_finds_more<W: World>(
     if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
     }
-    let found = context.read::<FoundByParts>(&Fields::one("q", text)).await;
+    let found = context.read::<WordSearchResults>(&Fields::one("q", text)).await;
     let is_exact_match = |id: &str| exact_matches.items.iter().any(|mail| mail.id == id);
     found.is_ok_and(|found| found.items.iter().any(|mail| !is_exact_match(&mail.id)))
 }
@@ -106,7 +106,7 @@ async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &st
         return false;
     }
     let found = context
-        .read::<FoundByParts>(&Fields::of(&[("q", text), ("limit", "1")]))
+        .read::<WordSearchResults>(&Fields::of(&[("q", text), ("limit", "1")]))
         .await;
     found.is_ok_and(|found| !found.items.is_empty())
 }

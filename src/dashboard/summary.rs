@@ -55,13 +55,13 @@ pub(super) fn tiles(
                     Tone::Warn
                 ))
             }
-            (set_up_tile(stats, undelivered, events))
+            (configuration_tile(stats, undelivered, events))
         }
     }
 }
 
 /// Renders the tile that three lists share. It links to the first of them that has entries.
-fn set_up_tile(
+fn configuration_tile(
     stats: Option<&QueueStats>,
     undelivered: Option<Paged<UndeliveredMail>>,
     events: Option<Paged<UndeliveredEvent>>,

@@ -13,7 +13,7 @@ use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::alarms::alarm_card;
-use super::causes::{cause_card, is_typo};
+use super::causes::{holdup_card, is_typo};
 use super::fields::{Fields, url};
 use super::format::{counted, duration};
 use super::frame::{PageContext, Visit};
@@ -46,7 +46,7 @@ pub(super) struct Troubles {
     /// The monitoring samples of the last day. The relay writes them, so they also show whether it runs.
     pub(super) samples: Vec<Sample>,
     /// How many mails were read to find their causes.
-    pub(super) mails_read: i64,
+    pub(super) held_mails_read: i64,
 }
 
 /// Reads the three sources, removes the overlap between them, and renders the problems, the harmless ones last.
@@ -66,7 +66,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let mut causes = holdups.map(|all| all.items).unwrap_or_default();
     causes.retain(|cause| cause.cause != ALARM_URL_FAILS);
     // Only a cause that concerns stored mails has the id of one as its `example`.
-    let mails_read = causes
+    let held_mails_read = causes
         .iter()
         .filter(|cause| cause.example.is_some())
         .map(|cause| cause.mails)
@@ -99,19 +99,19 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
             (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
         }
         @if relay_has_stopped { (relay_warning(since_last_tick.map(whole_ms), stats.as_ref())) }
-        @for group in &faults { (cause_card(visit, group)) }
+        @for group in &faults { (holdup_card(visit, group)) }
         @for code in &codes { (alarm_card(visit, code, &alarms)) }
         @if all_reads_succeeded && !relay_has_stopped && faults.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
-        (cause_card(visit, &typos))
-        @for group in on_purpose { (cause_card(visit, group)) }
+        (holdup_card(visit, &typos))
+        @for group in on_purpose { (holdup_card(visit, group)) }
     };
     Troubles {
         shown,
         stats,
         samples,
-        mails_read,
+        held_mails_read,
     }
 }
 

@@ -1,6 +1,6 @@
 //! Undoes a recipient's unsubscription from a family (a kind of mail), through their link or at an app's request.
 
-use crate::db::operate::suppressions::Subject;
+use crate::db::operate::suppressions::SuppressionKey;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -11,7 +11,7 @@ pub struct Subscriber<'a> {
     /// The mail whose link was used.
     pub outbox_id: Option<&'a str>,
     /// The recipient's hash and the family, if the link or the app gives them directly.
-    pub subject: Option<Subject<'a>>,
+    pub subject: Option<SuppressionKey<'a>>,
 }
 
 impl<'a> Subscriber<'a> {

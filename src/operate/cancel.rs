@@ -39,9 +39,9 @@ pub(crate) async fn cancel<W: World>(
     // newest.
     let mail = rows.last().ok_or_else(no_such_intent)?;
     // The state that the API reports for the requested id, which may be that of another of these rows.
-    let status = mail.id_status;
+    let status = mail.reported_status;
     // Log the mails whose state this request changed.
-    for row in rows.iter().filter(|row| row.moved) {
+    for row in rows.iter().filter(|row| row.was_changed) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
             world.log().write(Level::Alarm, LogCode::OutcomeUnknown, &fields);
@@ -59,7 +59,7 @@ pub(crate) async fn cancel<W: World>(
             status,
         });
     }
-    let is_in_batch = mail.together;
+    let is_in_batch = mail.is_in_batch;
     let problem = match mail.status.phase() {
         Phase::Open if !is_in_batch => ProblemDocument::new(
             RefusalCode::BeingSent,
@@ -70,7 +70,7 @@ pub(crate) async fn cancel<W: World>(
             "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
         ),
     };
-    Err(problem.of_mail(status, &mail.id_cause).into())
+    Err(problem.of_mail(status, &mail.reported_cause).into())
 }
 
 responses! {

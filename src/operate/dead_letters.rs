@@ -6,7 +6,7 @@
 
 use crate::config::Config;
 use crate::db::facts;
-use crate::db::operate::dead_letters::{Retried, retry_dead};
+use crate::db::operate::dead_letters::{RetryDecision, retry_dead};
 use crate::db::operate::operator_log::Attribution;
 use crate::mail::codes::Cause;
 use crate::mail::facts::{Conditions, Mail};
@@ -32,13 +32,13 @@ pub(crate) async fn retry<W: World>(
     expected: Status,
     unsendable: &[i64],
     attribution: &Attribution<'_>,
-) -> Result<Vec<Retried>, DatabaseError> {
-    let mut retried: Vec<Retried> = Vec::new();
+) -> Result<Vec<RetryDecision>, DatabaseError> {
+    let mut retried: Vec<RetryDecision> = Vec::new();
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
         // Load the mails, and the pauses, suppressions and settings that apply to them.
         let (mails, conditions) = facts::read_for_mails(world.database(), &ids, config.send_settings()).await?;
-        let decisions: Vec<Retried> = mails
+        let decisions: Vec<RetryDecision> = mails
             .iter()
             .map(|mail| decide(mail, expected, unsendable, conditions.clone(), attribution.now))
             .collect();
@@ -50,7 +50,7 @@ pub(crate) async fn retry<W: World>(
         // The write skips a mail whose state has changed since the read. Such a mail is decided again in the next
         // round.
         let updated_ids = retry_dead(world.database(), &decisions, attribution).await?;
-        let (done, outdated): (Vec<Retried>, Vec<Retried>) = decisions
+        let (done, outdated): (Vec<RetryDecision>, Vec<RetryDecision>) = decisions
             .into_iter()
             .partition(|decision| decision.status.is_none() || updated_ids.contains(&decision.id));
         retried.extend(done);
@@ -64,9 +64,15 @@ pub(crate) async fn retry<W: World>(
 }
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, expected: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
+fn decide(
+    mail: &Mail,
+    expected: Status,
+    unsendable: &[i64],
+    mut conditions: Conditions<'_>,
+    now: Millis,
+) -> RetryDecision {
     // `result` and `why` are codes for the operator. A `status` of `None` leaves the mail unchanged.
-    let decision = |result, why, status| Retried {
+    let decision = |result, why, status| RetryDecision {
         id: mail.id.clone(),
         seq: mail.seq,
         result,

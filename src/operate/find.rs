@@ -87,7 +87,7 @@ impl Scan {
 }
 
 /// Logs the search, and responds with a page of mails.
-pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundByParts, Failure> {
+pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSearchResults, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     let cursor = Cursor::parse(arguments.after.as_deref().unwrap_or_default()).ok_or_else(query_invalid)?;
@@ -125,7 +125,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         Some(hash) if page.after.is_none() => refusals::of_recipient(world.database(), hash).await?,
         _ => Vec::new(),
     };
-    Ok(FoundByParts {
+    Ok(WordSearchResults {
         items: items.collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
         next: has_older_mails.then(|| cursor.next(&listed)),
@@ -184,7 +184,8 @@ async fn scan<W: World>(
 
 responses! {
     /// One page of a search, the newest mail first. Parts of a text find only mails within their retention.
-    struct FoundByParts {
+    #[serde(rename = "FoundByParts")]
+    struct WordSearchResults {
         items: Vec<FoundMail>,
         /// On the first page, if `q` names a recipient: their refused mails, whatever the filters.
         refused: Vec<RefusedMail>,

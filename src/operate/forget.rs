@@ -49,7 +49,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         (None, Some(_)) if once::is_used(world.database(), context.operation_id.unwrap_or_default()).await? => {
             return Err(already_applied().into());
         }
-        (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
+        (None, Some(hash)) => stored_address_of(world, config, hash).await?.ok_or_else(|| {
             Failure::refused(
                 RefusalCode::NoSuchContent,
                 "No mail to this person is stored, or they are erased already. To look for their other data, give their address.",
@@ -144,7 +144,7 @@ fn warning(erasure: &Erasure, cancels_waiting: bool, are_files_gone: bool) -> Op
 }
 
 /// The address with this hash, if a stored mail has it.
-pub(crate) async fn address_of<W: World>(
+pub(crate) async fn stored_address_of<W: World>(
     world: &W,
     config: &Config,
     hash: &str,

@@ -30,7 +30,7 @@ use crate::provider::author_of;
 /// The most entries that one operation discards.
 const DISCARDS_MAX: usize = 100;
 /// An entry's name (`hash`) is normally a SHA-256. For a stored mail, it is this prefix and the mail's id instead.
-const ROW_PREFIX: &str = "row-";
+const MAIL_PREFIX: &str = "row-";
 /// The corresponding prefix for a letterbox row.
 const LETTERBOX_PREFIX: &str = "box-";
 
@@ -38,8 +38,8 @@ const LETTERBOX_PREFIX: &str = "box-";
 ///
 /// # Errors
 /// The "not found" response if it does not.
-fn entry_hash(text: &str) -> Result<&str, Failure> {
-    let row = text.strip_prefix(ROW_PREFIX);
+fn entry_name(text: &str) -> Result<&str, Failure> {
+    let row = text.strip_prefix(MAIL_PREFIX);
     let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
         Some(id) => is_outbox_id(id),
         None => is_sha256(text),
@@ -55,12 +55,12 @@ pub(crate) async fn list<W: World>(
         None => State::Quarantined,
         Some(text) => State::of(&text).ok_or_else(query_invalid)?,
     };
-    // The cursor is `TIME.HASH`.
+    // The cursor is `TIME.NAME`.
     let after = match &page.after {
         None => (i64::MIN, ""),
         Some(cursor) => {
-            let (at, hash) = cursor.split_once('.').ok_or_else(query_invalid)?;
-            (at.parse().map_err(|_| query_invalid())?, hash)
+            let (at, name) = cursor.split_once('.').ok_or_else(query_invalid)?;
+            (at.parse().map_err(|_| query_invalid())?, name)
         }
     };
     let entries = quarantine::list(world.database(), state, after, page.rows_max()).await?;
@@ -75,9 +75,9 @@ pub(crate) async fn list<W: World>(
 }
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
-    let hash = entry_hash(context.path_parameter)?;
+    let name = entry_name(context.path_parameter)?;
     let attribution = context.attribution(None)?;
-    let EntryWithBody { entry, body } = quarantine::show(context.world.database(), hash, &attribution)
+    let EntryWithBody { entry, body } = quarantine::show(context.world.database(), name, &attribution)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(QuarantinedWithBody {
@@ -87,10 +87,10 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Quarantine
 }
 
 pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarantined, Failure> {
-    let hash = entry_hash(context.path_parameter)?;
+    let name = entry_name(context.path_parameter)?;
     let note = required_note(context.only_note()?)?;
     let attribution = context.attribution(Some(&note))?;
-    match discard::discard(context.world.database(), hash, &attribution).await? {
+    match discard::discard(context.world.database(), name, &attribution).await? {
         None => Err(no_such_entry()),
         // An entry is *closed* once it has been replayed or discarded.
         Some(discard::Closed::Earlier) => Err(entry_closed()),
@@ -142,10 +142,10 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
 /// Processes an entry again, in the way that fits its source.
 pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
     let Context { world, config, .. } = context;
-    let hash = entry_hash(context.path_parameter)?;
+    let name = entry_name(context.path_parameter)?;
     let note = context.only_note()?;
     let attribution = context.attribution(note.as_deref())?;
-    let stored = quarantine::read_entry(world.database(), hash)
+    let stored = quarantine::read_entry(world.database(), name)
         .await?
         .ok_or_else(no_such_entry)?;
     if stored.entry.state != State::Quarantined {
@@ -166,8 +166,8 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
     }
     // `outbox` is the table of stored mails, and `receipts` is the stored name for provider events.
     Ok(match stored.entry.source.as_str() {
-        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &stored.body, &attribution).await?.into(),
-        "outbox" => replay_row(world, config, &stored.entry, &attribution).await?.into(),
+        "queue" | "dead_letter_queue" => replay_envelope(world, name, &stored.body, &attribution).await?.into(),
+        "outbox" => replay_mail(world, config, &stored.entry, &attribution).await?.into(),
         "receipts" => replay_event(world, config, &stored, &attribution).await?.into(),
         "letterbox" => replay_letterbox_row(world, config, &stored.entry, &attribution).await?,
         _ => return Err(still_unreadable()),
@@ -178,12 +178,12 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
 /// or if that mail does not exist.
 async fn replay_envelope<W: World>(
     world: &W,
-    hash: &str,
+    name: &str,
     body: &str,
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     let envelope = Envelope::read(Some(body)).map_err(|_| still_unreadable())?;
-    let closed = quarantine::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
+    let closed = quarantine::replay_envelope(world.database(), name, &envelope.outbox_id, attribution).await?;
     Ok(replay_response(&closed.ok_or_else(still_unreadable)?))
 }
 
@@ -225,7 +225,7 @@ async fn replay_event<W: World>(
 }
 
 /// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
-async fn replay_row<W: World>(
+async fn replay_mail<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,

@@ -29,7 +29,7 @@ pub(super) async fn without_secrets(
     // These bodies have no mail text to withhold. Like an `outbox` entry, an `Envelope` (a queue message) only refers
     // to a mail.
     if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
-        return Ok(redact_intent(body));
+        return Ok(mask_secret_field(body));
     }
     // Input whose family cannot be determined is treated as sensitive if any family is.
     let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
@@ -40,7 +40,7 @@ pub(super) async fn without_secrets(
         return Ok(if is_sensitive {
             outline(body)
         } else {
-            redact_intent(body)
+            mask_secret_field(body)
         });
     }
     // The event could not be parsed, so any string in it may be the id of its mail. Message ids are stored with `_` in
@@ -74,7 +74,7 @@ fn outline(body: &str) -> String {
 
 /// Masks every occurrence of the values in an intent's `secret` field, whatever their JSON type. If the field cannot be
 /// parsed, the text is cut off where it begins.
-fn redact_intent(body: &str) -> String {
+fn mask_secret_field(body: &str) -> String {
     let Some((before, _)) = body.split_once(&format!("\"{SECRET}\"")) else {
         return body.to_owned();
     };
@@ -106,7 +106,7 @@ mod tests {
             ),
             (r#"{"to":1,"secret":{"a":"482913"#, r#"{"to":1,"secret"******"#),
         ] {
-            assert_eq!(redact_intent(body), wanted);
+            assert_eq!(mask_secret_field(body), wanted);
         }
     }
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 use super::dead_letters::retry;
 use super::handler::{Context, Failure, are_mail_ids};
 use super::undo::retry_ended;
-use crate::db::operate::dead_letters::{DeadClass, Filter, Retried, id_of, next_dead};
+use crate::db::operate::dead_letters::{DeadClass, Filter, RetryDecision, id_of, next_dead};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists;
 use crate::http::responses::{OrNull, responses};
@@ -193,7 +193,7 @@ async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) 
 }
 
 /// Converts the decision about one mail to its response entry.
-pub(crate) fn item(row: &Retried) -> RetriedMail {
+pub(crate) fn item(row: &RetryDecision) -> RetriedMail {
     RetriedMail {
         id: Some(row.id.clone()),
         seq: Some(row.seq),

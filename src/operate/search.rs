@@ -173,11 +173,10 @@ pub(super) async fn exact_matches<W: World>(
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
     // (`outcomes.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
-    let is_provider_message_id =
-        !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
+    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
     Ok(Matches {
         rows,
-        recipient_hash: if is_provider_message_id { None } else { hash },
+        recipient_hash: if is_message_id { None } else { hash },
     })
 }
 

@@ -20,7 +20,7 @@ use crate::mail::status::Status;
 use crate::ports::World;
 
 /// The reason codes with which the query of `next_ended` marks a mail that must not be retried.
-const REASONS: [&str; 5] = [
+const NOT_RETRYABLE_REASONS: [&str; 5] = [
     // The mail was also canceled individually, or replaced.
     "called_off",
     // Its content has been deleted.
@@ -82,11 +82,10 @@ pub(super) async fn retry_ended<W: World>(
         "endedFrom": filter.ended_from.map(Time), "endedUntil": filter.ended_until.map(Time),
     }));
     let attribution = attribution.with_selection(&selection);
-    // `stays` holds one of `REASONS` if the mail must not be retried.
     let ids = Vec::from_iter(
         candidates
             .iter()
-            .filter(|mail| mail.stays.is_none())
+            .filter(|mail| mail.why_not_retryable.is_none())
             .map(|mail| mail.id.as_str()),
     );
     // The empty list means that none of these mails is known in advance to fail again.
@@ -99,7 +98,9 @@ pub(super) async fn retry_ended<W: World>(
                 id: Some(mail.id.clone()),
                 seq: Some(mail.seq),
                 result: "stays",
-                why: REASONS.into_iter().find(|reason| mail.stays.as_deref() == Some(reason)),
+                why: NOT_RETRYABLE_REASONS
+                    .into_iter()
+                    .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),
             },
         });
     let next = if candidates.len() == limit {

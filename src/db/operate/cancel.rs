@@ -28,14 +28,14 @@ pub struct Canceled {
     /// The reason code for that state.
     pub cause: String,
     /// True if this request changed its state.
-    pub moved: bool,
+    pub was_changed: bool,
     /// True if the mail is part of a stored batch request to the provider. That request cannot be changed, so the mail
     /// cannot be canceled alone.
-    pub together: bool,
+    pub is_in_batch: bool,
     /// The state reported for the requested id, which takes the mail's copies into account.
-    pub id_status: Status,
-    /// The reason code for `id_status`.
-    pub id_cause: String,
+    pub reported_status: Status,
+    /// The reason code for `reported_status`.
+    pub reported_cause: String,
 }
 
 /// Cancels a mail and its copies, and returns them all. The list is empty if there is no such mail.

@@ -139,7 +139,7 @@ pub struct EndedMail {
     /// Its sequence number.
     pub seq: i64,
     /// The reason code, if the mail must not be retried.
-    pub stays: Option<String>,
+    pub why_not_retryable: Option<String>,
 }
 
 /// Chooses the next purged or failed mails after `after_seq`.
@@ -171,7 +171,7 @@ pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>,
 
 /// The decision about one mail that an operator wants to retry.
 #[derive(Serialize)]
-pub struct Retried {
+pub struct RetryDecision {
     /// The mail.
     pub id: String,
     /// Its sequence number.
@@ -191,7 +191,7 @@ pub struct Retried {
 /// that has left its expected state is skipped.
 pub async fn retry_dead(
     database: &impl Database,
-    decisions: &[Retried],
+    decisions: &[RetryDecision],
     by: &Attribution<'_>,
 ) -> Result<Vec<String>, DatabaseError> {
     let list = json(&decisions);

@@ -70,7 +70,7 @@ pub struct Change {
 
 /// The recipient and family of an operation.
 #[derive(Clone, Copy, Debug)]
-pub struct Subject<'a> {
+pub struct SuppressionKey<'a> {
     /// The recipient's hash.
     pub recipient_hash: &'a str,
     /// The family; `*` for all.
@@ -83,7 +83,7 @@ pub async fn list(
     database: &impl Database,
     now: Millis,
     includes_ended: bool,
-    (after_at, after): (Option<i64>, Subject<'_>),
+    (after_at, after): (Option<i64>, SuppressionKey<'_>),
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
     let list = match after_at {
@@ -131,7 +131,7 @@ pub async fn look_up(
 /// entry that ends tomorrow.
 pub async fn suppress(
     database: &impl Database,
-    subject: Subject<'_>,
+    subject: SuppressionKey<'_>,
     reason: &'static str,
     until: Option<Millis>,
     by: &Attribution<'_>,
@@ -291,7 +291,7 @@ pub async fn undo_import(
     Ok((results.first(&undone)?.unwrap_or(0), results.one(&still_suppressed)?))
 }
 
-fn entry_of(subject: Subject<'_>) -> Statement {
+fn entry_of(subject: SuppressionKey<'_>) -> Statement {
     query!(
         "operate/suppression",
         recipient_hash = subject.recipient_hash,
@@ -313,7 +313,7 @@ pub enum Lifted {
 /// never lifts a newer one.
 pub async fn lift(
     database: &impl Database,
-    subject: Subject<'_>,
+    subject: SuppressionKey<'_>,
     created_at: Option<Millis>,
     by: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {

@@ -69,7 +69,7 @@ operations! {
                 "An address or its hash, an id, an idempotency key, or the values of a family's key in their order"),
             FAMILY, APP, STATE, RECORDED_FROM, RECORDED_UNTIL, LIMIT, AFTER,
         ]).by_post(),
-    shows(Support, "find", "/v1/mails/find", find::respond => Find(find::FoundByParts),
+    shows(Support, "find", "/v1/mails/find", find::respond => Find(find::WordSearchResults),
         "Finds mails by any part of an address, name or subject, or by an id or key, newest first, and logs who asked.",
         [
             required("q", Text, "What you know of the mail, typed or pasted; all its words must occur, in any case and with any accents"),

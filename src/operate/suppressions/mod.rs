@@ -14,7 +14,7 @@ use super::handler::{Context, Failure, optional_time, time};
 use crate::config::Config;
 use crate::db::monitoring::refusals;
 use crate::db::operate::mails::RecentMail;
-use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
+use crate::db::operate::suppressions::{self, Change, Entry, Lifted, SuppressionKey};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -46,8 +46,8 @@ pub(crate) async fn list<W: World>(
         [hash, family, at] => (Some(at.parse().map_err(|_| query_invalid())?), hash, family),
         _ => return Err(query_invalid().into()),
     };
-    // A `Subject` identifies one suppression.
-    let after = (at, Subject { recipient_hash, family });
+    // A `SuppressionKey` identifies one suppression.
+    let after = (at, SuppressionKey { recipient_hash, family });
     let now = world.now();
     let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
     Ok(page.respond(
@@ -164,19 +164,12 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
         return Err(invalid_until());
     }
     let note = note(arguments.note)?;
-    let subject = Subject {
+    let key = SuppressionKey {
         recipient_hash: &recipient_hash,
         family,
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let entry = suppressions::suppress(
-        world.database(),
-        subject,
-        arguments.reason.as_str(),
-        until,
-        &attribution,
-    )
-    .await?;
+    let entry = suppressions::suppress(world.database(), key, arguments.reason.as_str(), until, &attribution).await?;
     Ok(describe_suppression(&entry, now))
 }
 
@@ -192,13 +185,13 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         )
     })?;
     let note = note(arguments.note)?;
-    let subject = Subject {
+    let key = SuppressionKey {
         recipient_hash: &recipient_hash,
         // Any family is accepted, because one that was removed may have left entries.
         family: arguments.family.as_deref().unwrap_or(ALL_FAMILIES),
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    match suppressions::lift(context.world.database(), subject, created_at, &attribution).await? {
+    match suppressions::lift(context.world.database(), key, created_at, &attribution).await? {
         Lifted::Done(entry) => Ok(describe_suppression(&entry, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,

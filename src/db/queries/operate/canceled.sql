@@ -5,11 +5,11 @@ WITH {mail_and_resends}
 SELECT
   o.id, o.status, o.cause,
   -- Whether this transaction canceled the mail.
-  o.updated_at = :now AND o.cause = :cause AS moved,
+  o.updated_at = :now AND o.cause = :cause AS was_changed,
   -- Whether the mail shares one provider request with other mails. Only then do these two columns differ.
-  coalesce(o.request_id <> o.idempotency_key, 0) AS together,
+  coalesce(o.request_id <> o.idempotency_key, 0) AS is_in_batch,
   -- The state that is reported for :id as a whole.
-  reported.status AS id_status, reported.cause AS id_cause
+  reported.status AS reported_status, reported.cause AS reported_cause
 FROM mail
 CROSS JOIN outbox o ON o.id = mail.id
 -- {reported_mail_seq} picks the mail whose state is reported for `o`: itself, or one that an operator sent
