@@ -1,11 +1,11 @@
 //! Renders the causes for which mails are held up, each as a card with links to its mails and its remedy.
 //!
-//! A cause (`Holdup`) counts the mails that share one problem. Its `class` says where the fault lies (`Ours` is for the
-//! operators to fix), and `may` lists the actions that can help. Causes with the same title share a card:
+//! A `Holdup` counts the mails that share one problem. Its `class` says where the fault lies (`Ours` is for the
+//! operators to fix), and `may` lists the actions that can help. Holdups with the same title share a card:
 //!
 //! ```text
 //! [Paused] title
-//! 12 mails · Maintenance · began 5 min ago · ends in 55 min     one line for each cause
+//! 12 mails · Maintenance · began 5 min ago · ends in 55 min     one line for each holdup
 //! advice
 //! [Lift the pause]                                              one button for each action
 //! ```
@@ -27,15 +27,15 @@ use crate::operate::causes::{Class, Holdup};
 /// problem of the app.
 const TYPOS_PER_HOUR_MAX: i64 = 3;
 
-/// Whether this cause is a refusal of invalid addresses that is rare enough to be explained by typos.
-pub(super) fn is_typo(cause: &Holdup, now: Millis) -> bool {
-    let hours = (whole_ms(now.since(cause.since.0)) / 3_600_000).max(1);
-    cause.class == Class::Refused
-        && cause.cause.starts_with("address_")
-        && cause.mails <= hours.saturating_mul(TYPOS_PER_HOUR_MAX)
+/// Whether this holdup is a refusal of invalid addresses that is rare enough to be explained by typos.
+pub(super) fn is_typo(holdup: &Holdup, now: Millis) -> bool {
+    let hours = (whole_ms(now.since(holdup.since.0)) / 3_600_000).max(1);
+    holdup.class == Class::Refused
+        && holdup.cause.starts_with("address_")
+        && holdup.mails <= hours.saturating_mul(TYPOS_PER_HOUR_MAX)
 }
 
-/// Shows a group of causes with the same title: a line for each, and the actions on all of them.
+/// Shows a group of holdups with the same title: a line for each, and the actions on all of them.
 pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     let Some(first) = group.first() else { return html! {} };
     let (label, tone) = match first.class {
@@ -50,11 +50,11 @@ pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::Recovering => ("Provider", Tone::Good),
         Class::OnPurpose => ("On purpose", Tone::Plain),
     };
-    let mails = html! { @for cause in group { p { (holdup_line(visit, cause)) } } };
-    // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
+    let mails = html! { @for holdup in group { p { (holdup_line(visit, holdup)) } } };
+    // Some holdups of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
     // help.
-    let actionable_cause = group.iter().find(|cause| !cause.may.is_empty());
-    let remedies = actionable_cause.map(|cause| cause.may).unwrap_or_default();
+    let actionable = group.iter().find(|holdup| !holdup.may.is_empty());
+    let remedies = actionable.map(|holdup| holdup.may).unwrap_or_default();
     let actions: Vec<Markup> = remedies
         .iter()
         .filter_map(|remedy| remedy_button(visit, *remedy, group))
@@ -62,60 +62,61 @@ pub(super) fn holdup_card(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     trouble_card(&badge(label, tone), first.title, &mails, first.text, &actions)
 }
 
-/// Shows one cause: how many mails, why, since when, and of which family.
-fn holdup_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
-    let (mails, family) = (cause.mails, or_empty(&cause.family));
+/// Shows one holdup: how many mails, why, since when, and of which family.
+fn holdup_line(visit: &Visit<'_>, holdup: &Holdup) -> Markup {
+    let (mails, family) = (holdup.mails, or_empty(&holdup.family));
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
-    let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
+    let why = holdup.pause_reason.as_deref().unwrap_or(&holdup.cause);
+    let refused_app = holdup.app.as_ref();
     html! {
-        // `app` is set for refused requests, which left no mails to link to.
-        @if let Some(app) = &cause.app {
-            (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
+        // Refused requests left no mails to link to.
+        @if let Some(app) = refused_app {
+            (holdup.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
             (app)
-        } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PROVIDER_SCOPE_PREFIX) {
+        } @else if let Some(provider) = or_empty(&holdup.paused_for).strip_prefix(PROVIDER_SCOPE_PREFIX) {
             "Provider " (provider)
         } @else if mails == 0 {
             "No waiting mails"
         } @else {
-            (link(&mail_list_url(cause), &(counted(mails, "mail") + more)))
+            (link(&mail_list_url(holdup), &(counted(mails, "mail") + more)))
         }
         @if !family.is_empty() { " of the family " (family) }
-        " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
-        " · began " (visit.when(cause.since))
-        @if cause.last_at.is_some() { " · last " (visit.when(cause.last_at)) }
+        " · " @if refused_app.is_some() { code { (why) } } @else { (phrase(why)) }
+        " · began " (visit.when(holdup.since))
+        @if holdup.last_at.is_some() { " · last " (visit.when(holdup.last_at)) }
         // A pause for too many bounces or complaints does not end by itself.
-        @if !is_bounce_or_complaint_reason(why) && visit.is_future(cause.until) {
-            " · ends " (visit.when(cause.until))
+        @if !is_bounce_or_complaint_reason(why) && visit.is_future(holdup.until) {
+            " · ends " (visit.when(holdup.until))
         }
-        // `cause.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
+        // `holdup.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
         // because its host is that of `PUBLIC_URL`, where the operator may not be signed in.
-        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') {
+        @if let Some((_, id)) = or_empty(&holdup.link).rsplit_once('/') {
             " · " (link(&mail_url(id), "See the response"))
         }
-        @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
+        @if let Some(explanation) = &holdup.explanation { br; strong { (explanation) } }
     }
 }
 
-/// Returns the URL of the list that holds a cause's mails.
-fn mail_list_url(cause: &Holdup) -> String {
-    if cause.class == Class::Unknown {
+/// Returns the URL of the list that holds a holdup's mails.
+fn mail_list_url(holdup: &Holdup) -> String {
+    if holdup.class == Class::Unknown {
         return url("unknown", &[]);
     }
-    if cause.class == Class::App {
+    if holdup.class == Class::App {
         return url("undelivered_events", &[]);
     }
     // Dead letters are mails that are stuck until an operator acts.
-    if let Some(dead_class) = &cause.dead_class {
+    if let Some(dead_class) = &holdup.dead_class {
         return url("dead_letters", &[("class", dead_class)]);
     }
     // A pause covers all mail (`*`), one provider or one family (kind of mail). The list can only filter by family.
-    let scope = or_empty(&cause.paused_for);
+    let scope = or_empty(&holdup.paused_for);
     let family = if scope == "*" || scope.starts_with(PROVIDER_SCOPE_PREFIX) {
         ""
     } else {
         scope
     };
-    url("mails", &[("cause", &cause.cause), ("family", family)])
+    url("mails", &[("cause", &holdup.cause), ("family", family)])
 }
 
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
@@ -124,10 +125,10 @@ fn remedy_button(visit: &Visit<'_>, remedy: Remedy, group: &[Holdup]) -> Option<
     let is_single_mail = group.len() == 1 && first.mails == 1;
     // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
     // is missing or broken. In the last two cases, the mails resume once a deployed version can render them.
-    let cannot_be_retried = |cause: &Holdup| {
-        cause.may.is_empty()
+    let cannot_be_retried = |holdup: &Holdup| {
+        holdup.may.is_empty()
             || matches!(
-                cause.cause.as_str(),
+                holdup.cause.as_str(),
                 "outbox_id_unclaimed" | "template_missing" | "template_failed"
             )
     };

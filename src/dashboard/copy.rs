@@ -23,21 +23,23 @@ use crate::ports::World;
 /// has one recipient, or if the operator has entered another address for the copy (the form field `to`).
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
-    let (visit, original_mail) = (&context.visit, Fields::one("id", &copy.resend_of));
-    let mut original_recipients = match context.run("timeline", &original_mail).await {
-        Ok(OperationResponse::Timeline(history)) if history.recipients.len() > 1 && !visit.params.has("to") => {
-            history.recipients
-        }
-        _ => return html! {},
+    let (visit, original_id_field) = (&context.visit, Fields::one("id", &copy.resend_of));
+    let Ok(OperationResponse::Timeline(history)) = context.run("timeline", &original_id_field).await else {
+        return html! {};
     };
+    let mut original_recipients = history.recipients;
+    if original_recipients.len() <= 1 || visit.params.has("to") {
+        return html! {};
+    }
     // If the operator has chosen to see personal data, read the list again with addresses. That access is logged with
     // the operator's `note`.
     if let Some(note) = &visit.reveal_note
-        && let Ok(OperationResponse::Message(message)) = context.run("message", &original_mail.with("note", note)).await
+        && let Ok(OperationResponse::Message(message)) =
+            context.run("message", &original_id_field.with("note", note)).await
     {
         original_recipients = message.history.recipients;
     }
-    let allows_other_address = matches!(can_send_again(context, &copy.resend_of).await, CanSendAgain::ToAnybody);
+    let allows_other_address = can_send_again(context, &copy.resend_of).await == CanSendAgain::ToAnybody;
     let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
     html! {
         ol.copies {
@@ -63,19 +65,19 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
                     // `suppressed_for` is the family (kind of mail) for which this recipient is blocked, or `*` for
                     // all.
                     @if let Some(family) = copy_recipient.and_then(|entry| entry.suppressed_for.as_deref()) {
-                        @let suppression = original_mail.with("recipientHash", hash).with("family", family);
+                        @let suppression = original_id_field.with("recipientHash", hash).with("family", family);
                         p.buttons {
                             (visit.button(&suppression.url("lift_suppression"), "Lift the suppression"))
                             @if allows_other_address {
                                 (visit.button(
-                                    &original_mail.with("elsewhere", "true").url("send_again"),
+                                    &original_id_field.with("elsewhere", "true").url("send_again"),
                                     "Send to a corrected address"
                                 ))
                             }
                         }
                     } @else if copy_recipients.len() > 1 && copy_recipient.is_some_and(|entry| !entry.left_out) {
                         (buttons(&[visit.button(
-                            &original_mail.with("recipientHash", hash).url("send_again"),
+                            &original_id_field.with("recipientHash", hash).url("send_again"),
                             "Send to them alone"
                         )]))
                     }

@@ -140,43 +140,23 @@ impl Visit<'_> {
         // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
         // of the first of them, and get an extra row of links.
         let is_set_up = SET_UP.iter().any(|(path, _)| *path == menu_path);
-        let tab = if is_set_up { SET_UP_TAB } else { menu_path };
-        let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
+        let current_tab = if is_set_up { SET_UP_TAB } else { menu_path };
+        let current = MENU
+            .iter()
+            .find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == current_tab));
         let (section, tabs) = current.copied().unwrap_or(("Dashboard", &[]));
-        let is_allowed = |(path, _): &&(&str, &str)| self.may_open(&format!("/dashboard{path}"));
-        let operator = &self.session.operator;
-        let header = html! {
-            @if self.may_open("/dashboard/search") { (self.search_box()) }
-            div.out {
-                small { span title=(operator.name) { (operator.name) } " " span { (operator.role.as_str()) } }
-                @if self.session.uses_cloudflare_access() {
-                    (link(SIGN_OUT, "Sign out"))
-                } @else {
-                    (self.form("sign-out", "", &html! { button.quiet { "Sign out" } }))
-                }
-            }
-            nav aria-label="Main" {
-                @for (name, tabs) in MENU {
-                    // A section links to its first tab that the role allows.
-                    a href={ "/dashboard" (tabs.iter().find(is_allowed).map_or("", |(path, _)| path)) }
-                        aria-current=[(name == section).then_some("true")] {
-                        (name)
-                    }
-                }
-            }
-        };
         let main = html! {
             @if tabs.len() > 1 {
                 nav.tabs aria-label=(section) {
-                    @for (path, name) in tabs.iter().filter(is_allowed) {
-                        a href={ "/dashboard" (path) } aria-current=[(*path == tab).then_some("page")] { (name) }
+                    @for (path, name) in tabs.iter().filter(|(path, _)| self.may_open_tab(path)) {
+                        (menu_link(path, name, (*path == current_tab).then_some("page")))
                     }
                 }
             }
             @if is_set_up {
                 p.switch {
                     @for (path, name) in SET_UP {
-                        a href={ "/dashboard" (path) } aria-current=[(*path == menu_path).then_some("true")] { (name) }
+                        (menu_link(path, name, (*path == menu_path).then_some("true")))
                     }
                 }
             }
@@ -187,8 +167,40 @@ impl Visit<'_> {
             }
         };
         // The window's title goes into the browser's history, so it never holds a subject.
-        let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());
-        document(status, name.map_or(section, |(_, name)| name), &header, &main)
+        let named_tab = tabs
+            .iter()
+            .find(|(path, name)| *path == current_tab && !name.is_empty());
+        document(
+            status,
+            named_tab.map_or(section, |(_, name)| name),
+            &self.header(section),
+            &main,
+        )
+    }
+
+    fn may_open_tab(&self, path: &str) -> bool {
+        self.may_open(&format!("/dashboard{path}"))
+    }
+
+    fn header(&self, current_section: &str) -> Markup {
+        let operator = &self.session.operator;
+        html! {
+            @if self.may_open("/dashboard/search") { (self.search_box()) }
+            div.out {
+                small { span title=(operator.name) { (operator.name) } " " span { (operator.role.as_str()) } }
+                @if self.session.uses_cloudflare_access() {
+                    (link(SIGN_OUT, "Sign out"))
+                } @else {
+                    (self.form("sign-out", "", &html! { button.quiet { "Sign out" } }))
+                }
+            }
+            nav aria-label="Main" {
+                @for (section, tabs) in MENU {
+                    @let first_allowed = tabs.iter().map(|(path, _)| *path).find(|path| self.may_open_tab(path));
+                    (menu_link(first_allowed.unwrap_or(""), section, (section == current_section).then_some("true")))
+                }
+            }
+        }
     }
 
     fn search_box(&self) -> Markup {
@@ -218,6 +230,10 @@ impl Visit<'_> {
             }
         }
     }
+}
+
+fn menu_link(path: &str, label: &str, aria_current: Option<&str>) -> Markup {
+    html! { a href={ "/dashboard" (path) } aria-current=[aria_current] { (label) } }
 }
 
 /// A page with a single message and no menu.

@@ -50,23 +50,31 @@ pub(super) async fn with_embedded_images<W: World>(
             Some(bytes) if bytes <= bytes_left => bytes_left -= bytes,
             _ => continue,
         }
-        if let Ok(MailFile { file, .. }) = context.read(&mail.with("position", &file.position.to_string())).await
-            && let (Some(id), FileContent::Bytes(_), Some(base64)) =
-                (&file.content_id, &file.content, file.content.base64())
-        {
-            // Browsers detect every format except SVG from the bytes, so `png` works for all others. This keeps the
-            // app's untrusted content type out of the URL.
-            let is_svg = file
-                .content_type
-                .as_ref()
-                .unwrap_or(&file.file_name)
-                .to_ascii_lowercase()
-                .contains("svg");
-            let format = if is_svg { "svg+xml" } else { "png" };
-            images.push((id.clone(), format!("data:image/{format};base64,{base64}")));
-        }
+        let arguments = mail.with("position", &file.position.to_string());
+        images.extend(
+            context
+                .read::<MailFile>(&arguments)
+                .await
+                .ok()
+                .and_then(id_and_data_url),
+        );
     }
     replace_cid_links(html, &images)
+}
+
+/// Returns an image's content id and `data:` URL, if it has an id and its bytes were read.
+fn id_and_data_url(MailFile { file, .. }: MailFile) -> Option<(String, String)> {
+    let FileContent::Bytes(_) = file.content else {
+        return None;
+    };
+    // Browsers detect every format except SVG from the bytes, so `png` works for all others. This keeps the app's
+    // untrusted content type out of the URL.
+    let type_or_name = file.content_type.unwrap_or(file.file_name).to_ascii_lowercase();
+    let format = if type_or_name.contains("svg") { "svg+xml" } else { "png" };
+    Some((
+        file.content_id?,
+        format!("data:image/{format};base64,{}", file.content.base64()?),
+    ))
 }
 
 /// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id. `images` holds
@@ -92,10 +100,12 @@ fn replace_cid_links(html: &str, images: &[(String, String)]) -> HtmlWithImages 
             .get(at..)
             .and_then(|rest| rest.split(terminators).next())
             .unwrap_or_default();
+
         let raw_id = link.get(SCHEME.len()..).unwrap_or_default();
         let raw_id = raw_id.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
         // A `%` may be an escape or part of the id, so both readings count.
         let possible_ids = [&*percent_decode_str(&raw_id).decode_utf8_lossy(), &raw_id].map(normalised_id);
+
         let image = images
             .iter()
             .find(|(id, url)| possible_ids.contains(&normalised_id(id)) && url.len() <= bytes_left);

@@ -38,14 +38,6 @@ use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, ProviderSettings};
 
-/// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
-pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
-    let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
-        return CanSendAgain::No("");
-    };
-    CanSendAgain::of(context.world, context.visit.config, &mail, context.visit.now)
-}
-
 /// Shows one mail.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let visit = &context.visit;
@@ -68,27 +60,32 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         context.run(operation, &fields),
     )
     .await;
-    let (explained, record, history, message) = match &responses {
-        (Ok(explained), Ok(record), Ok(OperationResponse::Message(message))) => {
-            (explained, record, &message.history, Some(message))
-        }
-        (Ok(explained), Ok(record), Ok(OperationResponse::Timeline(history))) => (explained, record, history, None),
+    let (explained, record, message_or_timeline) = match &responses {
+        (Ok(explained), Ok(record), Ok(response)) => (explained, record, response),
         (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
             let body = refusal_with_link(refused, "/dashboard/mails", "See all mails");
             return visit.page(refused.status, "/mails", &"This mail cannot be shown", &body);
         }
-        _ => return super::not_found(),
     };
+    let (history, message) = if let OperationResponse::Message(message) = message_or_timeline {
+        (&message.history, Some(message))
+    } else if let OperationResponse::Timeline(history) = message_or_timeline {
+        (history, None)
+    } else {
+        return super::not_found();
+    };
+
     let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidate_actions(visit, explained, record, can_send_again) {
+    for (operation, fields, text) in candidate_actions(visit, explained, record, can_send_again) {
         // Only a dry run can show whether these two operations would work. "Mark as sent" cannot have one yet, because
         // it needs the provider's id from its form.
-        let needs_dry_run = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
-        if !needs_dry_run || context.would_work(name, &fields).await {
-            actions.push(visit.button(&fields.url(name), text));
+        let needs_dry_run = operation == "retry_dead" || (operation == "resolve" && fields.get("verdict") != "sent");
+        if !needs_dry_run || context.would_work(operation, &fields).await {
+            actions.push(visit.button(&fields.url(operation), text));
         }
     }
+
     let content = match message {
         Some(message) => {
             let embedded = with_embedded_images(context, message, &fields).await;
@@ -123,6 +120,14 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     visit.page(200, "/mails", &title, &body)
 }
 
+/// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
+pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
+    let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
+        return CanSendAgain::No("");
+    };
+    CanSendAgain::of(context.world, context.visit.config, &mail, context.visit.now)
+}
+
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
 fn candidate_actions(
     visit: &Visit<'_>,
@@ -149,8 +154,8 @@ fn candidate_actions(
             "Send to another address",
         ));
     }
-    for may in &explained.may {
-        match may {
+    for remedy in &explained.may {
+        match remedy {
             Remedy::Cancel => actions.push(("cancel", id_field.clone(), "Cancel the mail")),
             Remedy::TryNow => actions.push(("try_now", ids_field.clone(), "Try now")),
             Remedy::RetryDead => actions.push(("retry_dead", ids_field.clone(), "Retry")),

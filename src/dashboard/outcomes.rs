@@ -21,87 +21,6 @@ pub(super) enum Tense {
     Past,
 }
 
-/// Whether the operation that gave this response changes anything.
-pub(super) fn has_effect(response: &OperationResponse) -> bool {
-    // Each line is an operation that found nothing to do. For example, `Purge` (a bulk cancellation) matched no mail,
-    // or `TryNow` made no failed mail due.
-    let changes_nothing = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
-        || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
-        || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
-        || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
-        || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
-        || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, ended: 0, .. }))
-        || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
-    !changes_nothing
-}
-
-/// Whether more rows match than one run of the operation handles.
-pub(super) fn has_more(response: &OperationResponse) -> bool {
-    matches!(response, OperationResponse::Purge(done) if done.remaining > 0)
-        || matches!(response, OperationResponse::TryNow(done) if done.remaining > 0)
-        || matches!(response, OperationResponse::DiscardMany(done) if done.more)
-        || matches!(response, OperationResponse::RetryEvents(done) if done.has_more)
-        || matches!(response, OperationResponse::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
-}
-
-/// Whether the operation leaves something undone.
-pub(super) fn has_warning(response: &OperationResponse) -> bool {
-    matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
-        || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|addressee| addressee.left_out))
-        || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
-}
-
-/// Whether the operator's decision about a mail with an unknown outcome had already been recorded.
-const fn is_duplicate(resolved: &Resolved) -> bool {
-    match resolved {
-        Resolved::SentAgain(mail) => mail.duplicate,
-        Resolved::Closed(mail) => mail.duplicate,
-    }
-}
-
-/// Lists the personal data that the operation `forget` erases, such as "2 attachments".
-fn erased(removed: &Removed) -> Vec<String> {
-    let kinds = [
-        (removed.contents, "mail text"),
-        (removed.attachments, "attachment"),
-        (removed.quarantined, "unreadable input"),
-        // A request for a mail that an app has inserted directly into the database.
-        (removed.letterbox, "letterbox row"),
-        (removed.leads, "lead"),
-        (removed.applications, "application"),
-        (removed.invitations, "invitation"),
-        (removed.pledges, "pledge"),
-        (removed.form_submissions, "submitted form"),
-        // A stored batch request to the provider that contained one of the person's mails.
-        (removed.shared_calls.unwrap_or_default(), "shared call's text"),
-        (removed.refused_mails.unwrap_or_default(), "refused mail"),
-    ];
-    let found = kinds.into_iter().filter(|(count, _)| *count > 0);
-    found.map(|(count, thing)| counted(count, thing)).collect()
-}
-
-/// The results of retrying dead letters, which are mails that were stuck until an operator acted.
-#[derive(Default)]
-struct RetryCounts {
-    retried: i64,
-    /// The mails that were closed instead of retried, because they are expired, suppressed or replaced.
-    ended: i64,
-    unreadable: i64,
-}
-
-fn count_retries(response: &RetriedMails) -> RetryCounts {
-    let mut counts = RetryCounts::default();
-    for mail in &response.items {
-        match mail.result {
-            "retried" => counts.retried += 1,
-            "still_unreadable" => counts.unreadable += 1,
-            "not_dead" | "not_found" => {}
-            _ => counts.ended += 1,
-        }
-    }
-    counts
-}
-
 /// Describes the response of an operation, or of its dry run. `params` has the form fields that the operator submitted.
 pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
     let (be, be_plural) = match tense {
@@ -113,29 +32,26 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
         1 => format!("1 {thing} {be} {participle}."),
         _ => format!("{} {be_plural} {participle}.", counted(count, thing)),
     };
-    // A pause or suppression covers all mails, or one family (kind of mail).
-    let scope_text = |scope: &str| match scope {
-        "*" => "all mails".to_owned(),
-        family => format!("the family {family}"),
-    };
     let new_mail_link = |id: &Option<String>| {
         html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
     };
     let recipient = |hash: &str| {
         html! { @if params.has("address") { b { (untrusted(params.get("address"))) } } @else { (recipient_link(hash)) } }
     };
-    let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
     html! {
         @match response {
             OperationResponse::SendAgain(copy) => {
                 "A new mail " (be) " queued for "
                 @let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
                 @let reached = copy_recipients.iter().filter(|addressee| !addressee.left_out).count();
-                @match copy_recipients.len() {
-                    _ if params.has("to") => b { (untrusted(params.get("to"))) },
-                    _ if params.has("recipientHash") => "one recipient",
-                    0 | 1 => "the same recipient",
-                    all => b { (reached) " of its " (all) " recipients" },
+                @if params.has("to") {
+                    b { (untrusted(params.get("to"))) }
+                } @else if params.has("recipientHash") {
+                    "one recipient"
+                } @else if copy_recipients.len() > 1 {
+                    b { (reached) " of its " (copy_recipients.len()) " recipients" }
+                } @else {
+                    "the same recipient"
                 }
                 "."
                 // The setting `ALLOWED_RECIPIENTS` restricts the addresses that may get mail.
@@ -158,11 +74,8 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             )),
             OperationResponse::Purge(done) => {
                 (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
-                @for (index, group) in done.items.iter().enumerate() {
-                    (if index == 0 { " By family: " } else { ", " })
-                    (grouped(group.count)) " " (group.family)
-                    @if index.saturating_add(1) == done.items.len() { "." }
-                }
+                @let counts = Vec::from_iter(done.items.iter().map(|group| grouped(group.count) + " " + &group.family));
+                @if !counts.is_empty() { " By family: " (counts.join(", ")) "." }
                 @if done.scheduled > 0 { " Scheduled for later: " (grouped(done.scheduled)) "." }
                 @if done.passed_over > 0 {
                     " " (counted(done.passed_over, "mail")) " cannot be canceled any more, and may still go out."
@@ -261,4 +174,97 @@ pub(super) fn describe(params: &Fields, response: &OperationResponse, tense: Ten
             | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::Tokens(_) => {}
         }
     }
+}
+
+/// A pause or suppression covers all mails, or one family (kind of mail).
+fn scope_text(scope: &str) -> String {
+    match scope {
+        "*" => "all mails".to_owned(),
+        family => format!("the family {family}"),
+    }
+}
+
+fn until(Time(end): Time) -> String {
+    format!(", until {}", moment(&end.to_string()))
+}
+
+/// Whether the operation that gave this response changes anything.
+pub(super) fn has_effect(response: &OperationResponse) -> bool {
+    // Each line is an operation that found nothing to do. For example, `Purge` (a bulk cancellation) matched no mail,
+    // or `TryNow` made no failed mail due.
+    let changes_nothing = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
+        || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
+        || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
+        || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
+        || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(count_retries(done), RetryCounts { retried: 0, ended: 0, .. }))
+        || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
+    !changes_nothing
+}
+
+/// Whether more rows match than one run of the operation handles.
+pub(super) fn has_more(response: &OperationResponse) -> bool {
+    matches!(response, OperationResponse::Purge(done) if done.remaining > 0)
+        || matches!(response, OperationResponse::TryNow(done) if done.remaining > 0)
+        || matches!(response, OperationResponse::DiscardMany(done) if done.more)
+        || matches!(response, OperationResponse::RetryEvents(done) if done.has_more)
+        || matches!(response, OperationResponse::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
+}
+
+/// Whether the operation leaves something undone.
+pub(super) fn has_warning(response: &OperationResponse) -> bool {
+    matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
+        || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|addressee| addressee.left_out))
+        || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
+}
+
+/// Whether the operator's decision about a mail with an unknown outcome had already been recorded.
+const fn is_duplicate(resolved: &Resolved) -> bool {
+    match resolved {
+        Resolved::SentAgain(mail) => mail.duplicate,
+        Resolved::Closed(mail) => mail.duplicate,
+    }
+}
+
+/// Lists the personal data that the operation `forget` erases, such as "2 attachments".
+fn erased(removed: &Removed) -> Vec<String> {
+    let kinds = [
+        (removed.contents, "mail text"),
+        (removed.attachments, "attachment"),
+        (removed.quarantined, "unreadable input"),
+        // A request for a mail that an app has inserted directly into the database.
+        (removed.letterbox, "letterbox row"),
+        (removed.leads, "lead"),
+        (removed.applications, "application"),
+        (removed.invitations, "invitation"),
+        (removed.pledges, "pledge"),
+        (removed.form_submissions, "submitted form"),
+        // A stored batch request to the provider that contained one of the person's mails.
+        (removed.shared_calls.unwrap_or_default(), "shared call's text"),
+        (removed.refused_mails.unwrap_or_default(), "refused mail"),
+    ];
+    let found = kinds.into_iter().filter(|(count, _)| *count > 0);
+    found.map(|(count, thing)| counted(count, thing)).collect()
+}
+
+/// The results of retrying dead letters, which are mails that were stuck until an operator acted.
+#[derive(Default)]
+struct RetryCounts {
+    retried: i64,
+    /// The mails that were closed instead of retried, because they are expired, suppressed or replaced.
+    ended: i64,
+    unreadable: i64,
+}
+
+fn count_retries(response: &RetriedMails) -> RetryCounts {
+    let mut counts = RetryCounts::default();
+    for mail in &response.items {
+        match mail.result {
+            "retried" => counts.retried += 1,
+            "still_unreadable" => counts.unreadable += 1,
+            "not_dead" | "not_found" => {}
+            _ => counts.ended += 1,
+        }
+    }
+    counts
 }

@@ -13,10 +13,12 @@ use super::parts::{Tone, link, plain, table, tile};
 use super::{rates, summary, troubles};
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;
-use crate::http::responses::Items;
+use crate::http::responses::{Items, Paged};
 use crate::mail::time::Millis;
 use crate::operate::queues::FamilyStats;
+use crate::operate::rates::Rates;
 use crate::operate::reconciliation::ReconciledDay;
+use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 use crate::ports::database::SpaceReport;
 
@@ -40,29 +42,14 @@ const ROWS_PER_CAUSE: i64 = 8;
 /// Shows the overview.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, no_arguments) = (&context.visit, &Fields::default());
-    // `context.read` chooses its operation by the result's type: the rates, the events that the app has not accepted,
-    // and the daily checks.
     let (troubles, rates, events, days) = join4(
         troubles::read(context),
-        context.read(no_arguments),
-        context.read(no_arguments),
+        context.read::<Rates>(no_arguments),
+        context.read::<Paged<UndeliveredEvent>>(no_arguments),
         context.read::<Items<ReconciledDay>>(no_arguments),
     )
     .await;
     let (stats, samples) = (troubles.stats.as_ref(), &troubles.samples);
-    let age = |ms: Option<u64>| duration(ms.unwrap_or_default().saturating_as());
-    let stage = |name, count: i64, hint| {
-        let tone = if count == 0 { Tone::Plain } else { Tone::Info };
-        tile(name, WAITING, &grouped(count), hint, tone)
-    };
-    let family = |entry: &FamilyStats| {
-        let name = &entry.family;
-        vec![
-            link(&url("mails", &[("which", "waiting"), ("family", name)]), name),
-            plain(&grouped(entry.ready)),
-            plain(&age(entry.pending_age_ms)),
-        ]
-    };
     let reload = link("/dashboard", "Load the page again");
     let body = html! {
         // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
@@ -85,9 +72,9 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
                 (summary::tiles(Some(stats), None, events.ok()))
                 h2 { "Under way" }
                 ul.tiles {
-                    (stage("Waiting", stats.delayed, "for their time or a retry"))
-                    (stage("Due", stats.ready, "on their way to a Worker"))
-                    (stage("Being sent", stats.in_flight, "by a Worker, at this moment"))
+                    (stage_tile("Waiting", stats.delayed, "for their time or a retry"))
+                    (stage_tile("Due", stats.ready, "on their way to a Worker"))
+                    (stage_tile("Being sent", stats.in_flight, "by a Worker, at this moment"))
                     (tile("Longest wait", "", &age(stats.pending_age_ms), "of a mail that is due", Tone::Info))
                 }
                 @if stats.more {
@@ -107,7 +94,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             div {
                 @if let Some(stats) = stats.filter(|stats| !stats.families.is_empty()) {
                     h2 { "Due, by family" }
-                    (table(&["Family", "Mails", "Longest wait"], &stats.families, "", &family))
+                    (table(&["Family", "Mails", "Longest wait"], &stats.families, "", &family_row))
                 }
             }
             @if let Some(object) = context.world.database_object() {
@@ -122,6 +109,24 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         }
     };
     visit.page(200, "", &"Overview", &body)
+}
+
+fn stage_tile(name: &str, count: i64, hint: &str) -> Markup {
+    let tone = if count == 0 { Tone::Plain } else { Tone::Info };
+    tile(name, WAITING, &grouped(count), hint, tone)
+}
+
+fn family_row(entry: &FamilyStats) -> Vec<Markup> {
+    let name = &entry.family;
+    vec![
+        link(&url("mails", &[("which", "waiting"), ("family", name)]), name),
+        plain(&grouped(entry.ready)),
+        plain(&age(entry.pending_age_ms)),
+    ]
+}
+
+fn age(ms: Option<u64>) -> String {
+    duration(ms.unwrap_or_default().saturating_as())
 }
 
 /// Converts the rows that one refresh reads into a wait, at `MS_PER_ROW` each. `live.js` spaces its refreshes by this,

@@ -68,11 +68,9 @@ impl Revealed {
         if let Some(note) = &context.visit.reveal_note
             && !ids.is_empty()
         {
-            match context
-                .read(&Fields::of(&[("ids", &ids.join(" ")), ("note", note)]))
-                .await
-            {
-                Ok(Items::<RevealedMail> { items }) => revealed.mails = items,
+            let arguments = Fields::of(&[("ids", &ids.join(" ")), ("note", note)]);
+            match context.read::<Items<RevealedMail>>(&arguments).await {
+                Ok(list) => revealed.mails = list.items,
                 Err(refused) => revealed.alert = refusal_alert(&refused),
             }
         }

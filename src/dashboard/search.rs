@@ -60,14 +60,14 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
     let revealed = Revealed::of(context, &ids).await;
     let mut rows: Vec<_> = found.items.iter().map(MailRow::from).collect();
 
-    // The hash is empty unless the query names a recipient.
+    let is_recipient_page = found.recipient_hash.is_some();
     let hash = or_empty(&found.recipient_hash);
-    let recipient_result = match hash {
-        "" => None,
-        hash => Some(context.read::<Recipient>(&Fields::one("recipientHash", hash)).await),
+    let recipient_result = if is_recipient_page {
+        Some(context.read::<Recipient>(&Fields::one("recipientHash", hash)).await)
+    } else {
+        None
     };
     let recipient = recipient_result.as_ref().and_then(|result| result.as_ref().ok());
-    let is_recipient_page = recipient_result.is_some();
     let is_suppressed =
         recipient.is_some_and(|recipient| recipient.entries.iter().any(|suppression| suppression.in_force));
     if is_recipient_page && !is_suppressed {
@@ -80,11 +80,12 @@ pub(super) async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response
         && matches!(stored_address_of(context.world, visit.config, hash).await, Ok(Some(_)));
     let hash_to_erase = if can_erase_by_hash { hash } else { "" };
 
-    let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {
-        ("", _) if params.has("q") => plain("Search results"),
-        ("", _) => plain("Mails"),
-        (_, Some(address)) => html! { "Mails to " (address) },
-        (_, None) => html! { "Mails to recipient " (short(hash)) },
+    let title = if !is_recipient_page {
+        plain(if params.has("q") { "Search results" } else { "Mails" })
+    } else if let Some(address) = controls::address_of(visit, &revealed.mails, hash) {
+        html! { "Mails to " (address) }
+    } else {
+        html! { "Mails to recipient " (short(hash)) }
     };
     let text_if_empty = if found.next.is_some() {
         "None of the mails that were looked through matches. The next page looks further back."

@@ -1,11 +1,10 @@
 //! Handles the dashboard's search box, by redirecting to the page that best shows the result.
 //!
 //! There are two searches. The *exact search* looks up a whole id, idempotency key or email address, and runs first.
-//! The *word search* (`WordSearchResults`) looks for words in addresses, names and subjects. It reads personal data, so it
+//! The *word search* looks for words in addresses, names and subjects. It reads personal data, so it
 //! is written to the operator log.
 
 use super::fields::{Fields, url};
-use super::format::or_empty;
 use super::frame::{PageContext, redirect};
 use super::parts::{mail_url, refusal_with_link, search_url};
 use crate::http::message::Response;
@@ -46,16 +45,23 @@ pub(super) async fn redirect_to_result<W: World>(context: &PageContext<'_, W>) -
             return visit.page(status, "/mails", &"No mail found", &body);
         }
     };
-    if needs_word_search(context, text, &found).await {
+    let needs_word_search = match &found.recipient_hash {
+        Some(hash) => means_more_than_recipient(context, text, hash, &found).await,
+        None => found.items.is_empty() || means_more_than_key(context, text, &found).await,
+    };
+    if needs_word_search {
         // The words are passed in a cookie, and the URL has only a number that refers to them.
         let (cookie, number) = visit.session.remember_search(visit.cookies, text, visit.now);
         return redirect(&url("find", &[("search", &number)])).with_header("set-cookie", cookie);
     }
-    redirect(&match (or_empty(&found.recipient_hash), found.items.as_slice()) {
-        // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
-        ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
-        ("", _) => search_url(text),
-        (hash, _) => search_url(hash),
+    if let Some(hash) = &found.recipient_hash {
+        return redirect(&search_url(hash));
+    }
+    // A key with an address in it must stay out of the URL, so only its newest mail is shown.
+    let opens_one_mail = found.items.len() == 1 || text.contains('@');
+    redirect(&match found.items.first() {
+        Some(newest) if opens_one_mail => mail_url(&newest.id),
+        _ => search_url(text),
     })
 }
 
@@ -64,22 +70,26 @@ pub(super) async fn exact_search<W: World>(context: &PageContext<'_, W>, text: &
     context.read(&Fields::one("q", text)).await
 }
 
-/// Whether to show the word search instead of what the exact search has `found`.
-async fn needs_word_search<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
-    if let Some(hash) = &found.recipient_hash {
-        // The text has other words besides the recipient's address.
-        if text.contains(' ') && word_search_finds_more(context, text, found).await {
-            return true;
-        }
-        return found.items.is_empty() && text.contains('@') && is_part_of_an_address(context, text, hash).await;
-    }
-    if found.items.is_empty() {
-        return true;
-    }
-    // An id or a key has matched. Avoid the logged access to personal data if the operator has not asked for any, and
-    // has entered only the key: `4711`, but not `Re: #4711`, which `bare` reduces to `4711`.
+/// Whether a text in which the exact search has recognised a recipient is better served by the word search.
+async fn means_more_than_recipient<W: World>(
+    context: &PageContext<'_, W>,
+    text: &str,
+    hash: &str,
+    found: &FoundMails,
+) -> bool {
+    let has_other_words = text.contains(' ');
+    let is_address_without_mails = text.contains('@') && found.items.is_empty();
+    (has_other_words && word_search_finds_more(context, text, found).await)
+        || (is_address_without_mails && is_part_of_an_address(context, text, hash).await)
+}
+
+/// Whether a text that has matched an id or a key is better served by the word search.
+async fn means_more_than_key<W: World>(context: &PageContext<'_, W>, text: &str, found: &FoundMails) -> bool {
+    // `bare` reduces `Re: #4711` to `4711`.
+    let is_only_the_key = bare(text) == text;
     let wants_personal_data = context.visit.reveal_note.is_some() || context.visit.params.has("reveal");
-    (wants_personal_data || bare(text) != text) && word_search_finds_more(context, text, found).await
+    // A plain look-up of a key causes no logged access to personal data.
+    (wants_personal_data || !is_only_the_key) && word_search_finds_more(context, text, found).await
 }
 
 /// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in

@@ -103,7 +103,7 @@ impl<'a> Session<'a> {
     pub(super) fn begin(config: &Config, token: &Token, now: Millis) -> String {
         let proof = confirmation(
             &config.recipient_secret,
-            &session_data_to_sign(&token.name, &token.hash()),
+            &signed_data(&token.name, SESSION.purpose, &token.hash()),
             now.plus(SESSION.lifetime),
         );
         SESSION.set(config, &format!("{}.{proof}", token.name))
@@ -130,7 +130,7 @@ impl<'a> Session<'a> {
             token.name == name
                 && is_confirmed(
                     &config.recipient_secret,
-                    &session_data_to_sign(name, &token.hash()),
+                    &signed_data(name, SESSION.purpose, &token.hash()),
                     proof,
                     now,
                 )
@@ -208,29 +208,28 @@ impl<'a> Session<'a> {
     }
 
     fn sign(&self, purpose: &'static str, expiry: Millis) -> String {
-        confirmation(&self.config.recipient_secret, &self.data_to_sign(purpose), expiry)
+        confirmation(
+            &self.config.recipient_secret,
+            &signed_data(&self.operator.name, purpose, &self.proof),
+            expiry,
+        )
     }
 
     fn has_signed(&self, purpose: &'static str, proof: &str, now: Millis) -> bool {
-        is_confirmed(&self.config.recipient_secret, &self.data_to_sign(purpose), proof, now)
-    }
-
-    /// Returns the data to sign for this purpose. It includes the session's own proof, which ties the signature to the
-    /// session.
-    fn data_to_sign(&self, purpose: &'static str) -> ConfirmedRequest<'_> {
-        ConfirmedRequest {
-            operator: &self.operator.name,
-            path: purpose,
-            body: &self.proof,
-        }
+        is_confirmed(
+            &self.config.recipient_secret,
+            &signed_data(&self.operator.name, purpose, &self.proof),
+            proof,
+            now,
+        )
     }
 }
 
-/// Returns the data that the session cookie's signature covers.
-fn session_data_to_sign<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
+/// Returns what a proof signs: whose it is, what it is for, and the token or session that it is `bound_to`.
+const fn signed_data<'a>(operator: &'a str, purpose: &'a str, bound_to: &'a str) -> ConfirmedRequest<'a> {
     ConfirmedRequest {
-        operator: name,
-        path: SESSION.purpose,
-        body: token_hash,
+        operator,
+        path: purpose,
+        body: bound_to,
     }
 }

@@ -49,11 +49,12 @@ pub(super) fn step_tone(step: &str) -> Tone {
 /// Describes a mail's state, from the response of the operation `explain`. That operation's own text is replaced where
 /// it mentions fields of the API.
 pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
+    let is_replaced = explained.state_of.is_some();
+    let warns_of_possible_acceptance = explained.doubts > 0 && explained.why.text_if_maybe_accepted().is_some();
+    if is_replaced || warns_of_possible_acceptance {
+        return explained.text;
+    }
     match explained.why {
-        // Keep the operation's text if the state is that of a replacement mail (`state_of`), or if it warns that an
-        // earlier attempt may have been accepted (`doubts` counts such attempts).
-        _ if explained.state_of.is_some() => explained.text,
-        why if explained.doubts > 0 && why.text_if_maybe_accepted().is_some() => explained.text,
         // `recipients` is empty for an ordinary mail to one person. `Taken` means accepted by the provider, and
         // `Unwanted` marked as spam.
         Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {

@@ -67,42 +67,36 @@ fn configuration_tile(
     events: Option<Paged<UndeliveredEvent>>,
 ) -> Markup {
     // Only the first page of a list is counted. A "+" shows that there are more.
-    let mut has_more = false;
-    let mut lists = Vec::new();
-    if let Some(stats) = stats {
-        lists.push(("parking", stats.quarantined, "unreadable input"));
-    }
-    if let Some(page) = events {
-        lists.push((
+    let has_more = events.iter().any(|page| page.next.is_some()) || undelivered.iter().any(|page| page.next.is_some());
+    let input_count = stats.map(|stats| stats.quarantined);
+    let event_count = events.map(|page| page.items.len().saturating_as());
+    let mail_count = undelivered.map(|page| page.items.len().saturating_as());
+    let (mut total, mut descriptions, mut target) = (0_i64, Vec::new(), None);
+    for (count, path, description, tone) in [
+        (input_count, "parking", "unreadable input", Tone::Bad),
+        (
+            event_count,
             "undelivered_events",
-            page.items.len().saturating_as(),
             "events that the app refused",
-        ));
-        has_more |= page.next.is_some();
-    }
-    if let Some(page) = undelivered {
-        lists.push((
-            "undelivered",
-            page.items.len().saturating_as(),
-            "mails without a report",
-        ));
-        has_more |= page.next.is_some();
-    }
-    let Some(&(path, ..)) = lists.iter().find(|(_, count, _)| *count > 0).or(lists.first()) else {
-        return html! {};
-    };
-    let (mut total, mut descriptions) = (0_i64, Vec::new());
-    for (_, count, description) in lists {
-        total = total.saturating_add(count);
+            Tone::Bad,
+        ),
+        (mail_count, "undelivered", "mails without a report", Tone::Warn),
+    ] {
+        let Some(count) = count else { continue };
+        let is_first_with_entries = count > 0 && total == 0;
+        if target.is_none() || is_first_with_entries {
+            target = Some((path, tone));
+        }
         if count > 0 {
             descriptions.push(description);
         }
+        total = total.saturating_add(count);
     }
+    let Some((path, tone)) = target else { return html! {} };
     if descriptions.is_empty() {
         descriptions.push("reports, input and events");
     }
     let figure = grouped(total) + if has_more { "+" } else { "" };
-    let tone = if path == "undelivered" { Tone::Warn } else { Tone::Bad };
     task_tile("Check the set-up", path, &descriptions.join(", "), &figure, tone)
 }
 

@@ -1,9 +1,9 @@
 //! Renders the current problems at the top of the dashboard's overview, each with advice and links to its mails and its
 //! remedy.
 //!
-//! They come from three sources: the *causes* for which mails are held up (`Holdup`), the raised alarms, and the
-//! troubles that `/health` reports. Where several describe one problem, only the most specific is shown. For example, a
-//! cause with the provider's error hides the alarm "Mails are late".
+//! They come from three sources: the *holdups* (groups of mails that one cause keeps from going out), the raised
+//! alarms, and `/health`. Where several describe one problem, only the most specific is shown. For example, a holdup
+//! with the provider's error hides the alarm "Mails are late".
 //!
 //! The *relay* is the job that queues due mails every minute; one run is a *tick*.
 
@@ -26,7 +26,7 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::operate::alarms::RaisedAlarm;
 use crate::operate::causes::refused::RefusedMail;
 use crate::operate::causes::{Class, Holdup};
-use crate::operate::health::health;
+use crate::operate::health::{Health, health};
 use crate::operate::queues::{self, QueueStats};
 use crate::ports::World;
 
@@ -49,7 +49,7 @@ pub(super) struct Troubles {
     pub(super) held_mails_read: i64,
 }
 
-/// Reads the three sources, removes the overlap between them, and renders the problems, the harmless ones last.
+/// Reads the three sources, and renders their problems.
 pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let (visit, no_arguments) = (&context.visit, &Fields::default());
     let (stats, holdups, alarms) = join3(
@@ -62,75 +62,74 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let health = health(context.world, visit.config).await;
     let all_reads_succeeded = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
     let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
-    // The cause "alarms reach nobody" concerns no mails, so it is shown among the troubles of `/health` instead.
-    let mut causes = holdups.map(|all| all.items).unwrap_or_default();
-    causes.retain(|cause| cause.cause != ALARM_URL_FAILS);
-    // Only a cause that concerns stored mails has the id of one as its `example`.
-    let held_mails_read = causes
-        .iter()
-        .filter(|cause| cause.example.is_some())
-        .map(|cause| cause.mails)
-        .sum();
     let alarms = alarms.map(|all| all.items).unwrap_or_default();
-    let mut codes: Vec<&str> = health.troubles.iter().map(|trouble| trouble.as_str()).collect();
-    add_alarm_codes(&mut codes, &alarms, stats.as_ref());
+    let holdups = holdups.map(|all| all.items).unwrap_or_default();
+    // Only a holdup of stored mails has the id of one as its `example`.
+    let of_stored_mails = holdups.iter().filter(|holdup| holdup.example.is_some());
+    let held_mails_read = of_stored_mails.map(|holdup| holdup.mails).sum();
 
-    // The relay raises the alarms, so only its samples and `/health` can show that it has stopped.
-    let since_last_tick = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
-    let relay_has_stopped = since_last_tick
-        .is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
-        || codes.iter().any(|code| code.starts_with(RELAY));
-    // A stopped relay gets a card of its own, as does each cause.
-    codes.retain(|code| !code.starts_with(RELAY) && !is_explained(code, &causes));
-
-    let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
-    let (mut faults, mut on_purpose) = (Vec::new(), Vec::new());
-    // The causes arrive sorted so that equal titles are adjacent. Each such run is shown as one problem.
-    for group in causes.chunk_by(|cause, next| cause.title == next.title) {
-        let is_due_to_relay = relay_has_stopped && has_class(group, Class::Queue);
-        if has_class(group, Class::OnPurpose) {
-            on_purpose.push(group);
-        } else if !is_due_to_relay {
-            faults.push(group);
-        }
-    }
-    let shown = html! {
-        @if !all_reads_succeeded {
-            (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
-        }
-        @if relay_has_stopped { (relay_warning(since_last_tick.map(whole_ms), stats.as_ref())) }
-        @for group in &faults { (holdup_card(visit, group)) }
-        @for code in &codes { (alarm_card(visit, code, &alarms)) }
-        @if all_reads_succeeded && !relay_has_stopped && faults.is_empty() && codes.is_empty() {
-            p.note.good { "Mail is going out, and no alarm is raised." }
-        }
-        (holdup_card(visit, &typos))
-        @for group in on_purpose { (holdup_card(visit, group)) }
-    };
+    let codes = alarm_codes(&health, &alarms, stats.as_ref());
+    let relay_card = stopped_relay_card(visit, &samples, &codes, stats.as_ref());
     Troubles {
-        shown,
+        shown: render(visit, relay_card, holdups, codes, &alarms, all_reads_succeeded),
         stats,
         samples,
         held_mails_read,
     }
 }
 
-/// Adds the code of each raised alarm that `codes` lacks. Quarantined input counts even below its alarm's threshold.
-fn add_alarm_codes(codes: &mut Vec<&str>, raised: &[RaisedAlarm], stats: Option<&QueueStats>) {
-    let mut alarms = Vec::from_iter(raised.iter().map(|raised| raised.alarm));
-    if stats.is_some_and(|stats| stats.quarantined > 0) {
-        alarms.push(Alarm::InputQuarantined);
+/// Renders each problem once, the harmless ones last.
+fn render(
+    visit: &Visit<'_>,
+    relay_card: Option<Markup>,
+    mut holdups: Vec<Holdup>,
+    mut alarm_codes: Vec<&str>,
+    alarms: &[RaisedAlarm],
+    all_reads_succeeded: bool,
+) -> Markup {
+    // "Alarms reach nobody" concerns no mails, and `/health` reports it too.
+    holdups.retain(|holdup| holdup.cause != ALARM_URL_FAILS);
+    alarm_codes.retain(|code| !code.starts_with(RELAY) && !is_explained(code, &holdups));
+
+    let (typos, holdups): (Vec<_>, Vec<_>) = holdups.into_iter().partition(|holdup| is_typo(holdup, visit.now));
+    // Holdups with the same title arrive next to each other, and share a card.
+    let groups = holdups.chunk_by(|holdup, next| holdup.title == next.title);
+    let (on_purpose, mut harmful): (Vec<_>, Vec<_>) = groups.partition(|group| has_class(group, Class::OnPurpose));
+    if relay_card.is_some() {
+        // A stopped relay explains why mails are late in the queue.
+        harmful.retain(|group| !has_class(group, Class::Queue));
     }
-    for alarm in alarms {
+    let all_is_well = all_reads_succeeded && relay_card.is_none() && harmful.is_empty() && alarm_codes.is_empty();
+    html! {
+        @if !all_reads_succeeded {
+            (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
+        }
+        (relay_card.unwrap_or_default())
+        @for group in harmful { (holdup_card(visit, group)) }
+        @for code in alarm_codes { (alarm_card(visit, code, alarms)) }
+        @if all_is_well { p.note.good { "Mail is going out, and no alarm is raised." } }
+        (holdup_card(visit, &typos))
+        @for group in on_purpose { (holdup_card(visit, group)) }
+    }
+}
+
+/// Merges the codes of `/health` and of the raised alarms. Quarantined input counts even below its alarm's threshold.
+fn alarm_codes(health: &Health, raised: &[RaisedAlarm], stats: Option<&QueueStats>) -> Vec<&'static str> {
+    let mut codes = Vec::from_iter(health.troubles.iter().map(|trouble| trouble.as_str()));
+    let quarantine_alarm = stats
+        .is_some_and(|stats| stats.quarantined > 0)
+        .then_some(Alarm::InputQuarantined);
+    for alarm in raised.iter().map(|raised| raised.alarm).chain(quarantine_alarm) {
         if !codes.contains(&alarm.as_str()) {
             codes.push(alarm.as_str());
         }
     }
+    codes
 }
 
-/// Whether one of the causes explains this alarm or trouble of `/health` better.
-fn is_explained(code: &str, causes: &[Holdup]) -> bool {
-    let has = |class| has_class(causes, class);
+/// Whether one of the holdups explains this alarm or trouble of `/health` better.
+fn is_explained(code: &str, holdups: &[Holdup]) -> bool {
+    let has = |class| has_class(holdups, class);
     match code {
         "provider_down" => has(Class::Provider),
         "provider_fails" => has(Class::Provider) || has(Class::Recovering),
@@ -143,8 +142,30 @@ fn is_explained(code: &str, causes: &[Holdup]) -> bool {
     }
 }
 
-fn has_class(causes: &[Holdup], class: Class) -> bool {
-    causes.iter().any(|cause| cause.class == class)
+fn has_class(holdups: &[Holdup], class: Class) -> bool {
+    holdups.iter().any(|holdup| holdup.class == class)
+}
+
+/// Renders a warning if the relay has stopped. It raises the alarms, so only its samples and `/health` can show that.
+fn stopped_relay_card(
+    visit: &Visit<'_>,
+    samples: &[Sample],
+    codes: &[&str],
+    stats: Option<&QueueStats>,
+) -> Option<Markup> {
+    let since_last_tick = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
+    let has_stopped = since_last_tick
+        .is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
+        || codes.iter().any(|code| code.starts_with(RELAY));
+    let waiting = stats.map_or(0, |stats| stats.ready.saturating_add(stats.delayed));
+    let mails = html! {
+        p {
+            (link(&url("mails", &[("which", "waiting")]), &counted(waiting, "mail"))) " not sent yet"
+            @if let Some(time) = since_last_tick { " · last run " (duration(whole_ms(time))) " ago" }
+        }
+    };
+    let advice = "New mails still go out, but scheduled mails and retries do not. Look at the Worker's cron triggers in the Cloudflare dashboard, and for relay_tick and configuration_invalid in its log.";
+    has_stopped.then(|| trouble_card(&badge("Relay", Tone::Bad), "The relay has stopped", &mails, advice, &[]))
 }
 
 /// Shows the refused mails of one recipient.
@@ -170,17 +191,4 @@ pub(super) fn refused_mails(visit: &Visit<'_>, refused: &[RefusedMail]) -> Marku
         advice,
         &[],
     )
-}
-
-/// Renders the warning that the relay has stopped. `silent_ms` is the time since its last run.
-fn relay_warning(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
-    let waiting = stats.map_or(0, |stats| stats.ready.saturating_add(stats.delayed));
-    let mails = html! {
-        p {
-            (link(&url("mails", &[("which", "waiting")]), &counted(waiting, "mail"))) " not sent yet"
-            @if let Some(ms) = silent_ms { " · last run " (duration(ms)) " ago" }
-        }
-    };
-    let advice = "New mails still go out, but scheduled mails and retries do not. Look at the Worker's cron triggers in the Cloudflare dashboard, and for relay_tick and configuration_invalid in its log.";
-    trouble_card(&badge("Relay", Tone::Bad), "The relay has stopped", &mails, advice, &[])
 }

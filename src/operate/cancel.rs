@@ -10,6 +10,8 @@
 //! An operator may have sent the mail again, which creates a *copy* with its own id. One transaction cancels the mail
 //! and all its copies, so the request can be repeated after a crash. The queue message is left alone: its consumer will
 //! find a finished mail and acknowledge it.
+//!
+//! Each of those mails has its own `status`. The response has the `reported_status`, which sums them all up.
 
 use super::handler::{Context, Failure, no_such_intent};
 use crate::db::operate::cancel::{cancel_with_copies, is_canceled_on_request};
@@ -35,12 +37,6 @@ pub(crate) async fn cancel<W: World>(
 ) -> Result<Canceled, Failure> {
     let now = attribution.map_or_else(|| world.now(), |attribution| attribution.now);
     let rows = cancel_with_copies(world.database(), id, now, attribution).await?;
-    // Of the mail and its copies, the most relevant comes last: an unfinished one, or else a canceled one, or else the
-    // newest.
-    let mail = rows.last().ok_or_else(no_such_intent)?;
-    // The state that the API reports for the requested id, which may be that of another of these rows.
-    let status = mail.reported_status;
-    // Log the mails whose state this request changed.
     for row in rows.iter().filter(|row| row.was_changed) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
@@ -49,19 +45,20 @@ pub(crate) async fn cancel<W: World>(
             world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    let is_stopped =
-        mail.status == Status::Canceled || (mail.status == Status::Unknown && is_canceled_on_request(&mail.cause));
+    // The rows are sorted so that the last decides the response: an unfinished mail, or else a canceled one, or else
+    // the newest.
+    let deciding = rows.last().ok_or_else(no_such_intent)?;
+    let is_stopped = deciding.status == Status::Canceled
+        || (deciding.status == Status::Unknown && is_canceled_on_request(&deciding.cause));
     if is_stopped {
         return Ok(Canceled {
             id: id.to_owned(),
-            // `Settled` states are final. `External` means that another system has sent the mail.
-            canceled: status.phase() == Phase::Settled && !matches!(status, Status::Sent | Status::External),
-            status,
+            canceled: has_ended_unsent(deciding.reported_status),
+            status: deciding.reported_status,
         });
     }
-    let is_in_batch = mail.is_in_batch;
-    let problem = match mail.status.phase() {
-        Phase::Open if !is_in_batch => ProblemDocument::new(
+    let problem = match deciding.status.phase() {
+        Phase::Open if !deciding.is_in_batch => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
@@ -70,7 +67,14 @@ pub(crate) async fn cancel<W: World>(
             "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
         ),
     };
-    Err(problem.of_mail(status, &mail.reported_cause).into())
+    Err(problem
+        .of_mail(deciding.reported_status, &deciding.reported_cause)
+        .into())
+}
+
+fn has_ended_unsent(status: Status) -> bool {
+    // `External` means that another system has sent the mail.
+    status.phase() == Phase::Settled && !matches!(status, Status::Sent | Status::External)
 }
 
 responses! {

@@ -67,23 +67,19 @@ pub(crate) async fn step<W: World>(
     {
         return Ok(Step::Refused(already_applied()));
     }
-    let call_with = |name: &str, value: Value, note: Option<&str>| {
-        let mut arguments = arguments.clone();
-        arguments.insert(name.to_owned(), value);
-        if let Some(note) = note {
-            arguments.insert("note".to_owned(), note.into());
-        }
-        operation.call(&arguments)
-    };
+
+    let mut dry_arguments = arguments.clone();
+    dry_arguments.insert(DRY_RUN.to_owned(), true.into());
     // The dry run also runs when there is a token, to find out whether the result is still the same.
     let began = world.now();
-    let dry_run = match run_call(world, config, operator, &call_with(DRY_RUN, true.into(), None)?).await {
+    let dry_run = match run_call(world, config, operator, &operation.call(&dry_arguments)?).await {
         Ok(dry_run) => dry_run,
         Err(refusal) => return Ok(Step::Refused(refusal)),
     };
     let now = world.now();
+
     // The token signs the operator, the request and the dry run's result.
-    let body = format!(
+    let arguments_and_result = format!(
         "{}\n{}",
         call.body.as_deref().unwrap_or_default(),
         stable_part(&dry_run.response().body, began, now)
@@ -91,7 +87,7 @@ pub(crate) async fn step<W: World>(
     let signed_request = ConfirmedRequest {
         operator: &operator.name,
         path: &call.path,
-        body: &body,
+        body: &arguments_and_result,
     };
     // The secret that hashes recipients' addresses also serves as the signing key.
     let secret = &config.recipient_secret;
@@ -99,10 +95,14 @@ pub(crate) async fn step<W: World>(
     match token {
         None => Ok(Step::DryRun(dry_run, new_token())),
         Some(token) if is_confirmed(secret, &signed_request, token, now) => {
-            let confirmed = call_with(ORDER_ID, token.into(), note)?;
-            let done = run_call(world, config, operator, &confirmed).await;
+            let mut arguments = arguments.clone();
+            arguments.insert(ORDER_ID.to_owned(), token.into());
+            if let Some(note) = note {
+                arguments.insert("note".to_owned(), note.into());
+            }
+            let done = run_call(world, config, operator, &operation.call(&arguments)?).await;
             if done.is_ok() {
-                // Mark the token as used. A failure can be ignored: a single-transaction operation has already stored
+                // A failure can be ignored: a single-transaction operation has already stored
                 // its id, and any other operation is safe to repeat.
                 let _ = once::mark_used(world.database(), token, now).await;
             }

@@ -20,6 +20,11 @@ use crate::ports::database::DatabaseError;
 /// How often the mails are read again because a concurrent retry changed them.
 const ROUNDS_MAX: u32 = 3;
 
+// The API's codes for the `result` of a mail that is left unchanged.
+const IN_OTHER_STATE: &str = "not_dead";
+pub(super) const STAYS_ENDED: &str = "stays";
+pub(super) const WOULD_FAIL_AGAIN: &str = "still_unreadable";
+
 /// Retries the mails among `ids` that are in the state `expected`, and returns the decision for each. Unknown ids are
 /// left out.
 ///
@@ -33,7 +38,7 @@ pub(crate) async fn retry<W: World>(
     unsendable: &[i64],
     attribution: &Attribution<'_>,
 ) -> Result<Vec<RetryDecision>, DatabaseError> {
-    let mut retried: Vec<RetryDecision> = Vec::new();
+    let mut decided: Vec<RetryDecision> = Vec::new();
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
         // Load the mails, and the pauses, suppressions and settings that apply to them.
@@ -42,9 +47,8 @@ pub(crate) async fn retry<W: World>(
             .iter()
             .map(|mail| decide(mail, expected, unsendable, conditions.clone(), attribution.now))
             .collect();
-        // `not_dead` means that a mail is not in the expected state, so there is nothing to write.
-        if decisions.iter().all(|decision| decision.result == "not_dead") {
-            retried.extend(decisions);
+        if decisions.iter().all(|decision| decision.result == IN_OTHER_STATE) {
+            decided.extend(decisions);
             break;
         }
         // The write skips a mail whose state has changed since the read. Such a mail is decided again in the next
@@ -53,14 +57,14 @@ pub(crate) async fn retry<W: World>(
         let (done, outdated): (Vec<RetryDecision>, Vec<RetryDecision>) = decisions
             .into_iter()
             .partition(|decision| decision.status.is_none() || updated_ids.contains(&decision.id));
-        retried.extend(done);
+        decided.extend(done);
         ids.retain(|id| outdated.iter().any(|decision| decision.id == *id));
         if ids.is_empty() {
             break;
         }
     }
-    retried.order_by_key(|decision| decision.seq);
-    Ok(retried)
+    decided.order_by_key(|decision| decision.seq);
+    Ok(decided)
 }
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
@@ -71,17 +75,17 @@ fn decide(
     mut conditions: Conditions<'_>,
     now: Millis,
 ) -> RetryDecision {
-    // `result` and `why` are codes for the operator. A `status` of `None` leaves the mail unchanged.
-    let decision = |result, why, status| RetryDecision {
+    let decision = |result, why, new_status| RetryDecision {
         id: mail.id.clone(),
         seq: mail.seq,
         result,
         why,
         was: expected,
-        status,
+        status: new_status,
     };
+    let leave_unchanged = |result, why| decision(result, why, None);
     if mail.status != expected {
-        return decision("not_dead", mail.status.as_str(), None);
+        return leave_unchanged(IN_OTHER_STATE, mail.status.as_str());
     }
     conditions.is_dequeued = true;
     // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
@@ -91,18 +95,16 @@ fn decide(
         ..mail.clone()
     };
     match next_step(&reset_mail, &conditions, now) {
-        // A purged or failed mail that must not be sent already has a final state, and `stays` in it.
-        NextStep::Stop(_, cause) if expected != Status::DeadLetter => decision("stays", cause.as_str(), None),
-        // The mail would become a dead letter again at once. The result is `still_unreadable` whatever the cause.
-        NextStep::Stop(Status::DeadLetter, cause) => decision("still_unreadable", cause.as_str(), None),
+        // A purged or failed mail that must not be sent already has a final state.
+        NextStep::Stop(_, cause) if expected != Status::DeadLetter => leave_unchanged(STAYS_ENDED, cause.as_str()),
+        NextStep::Stop(Status::DeadLetter, cause) => leave_unchanged(WOULD_FAIL_AGAIN, cause.as_str()),
         NextStep::Stop(status, cause) => decision(status.as_str(), cause.as_str(), Some(status)),
         NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => {
             if unsendable.contains(&mail.seq) {
                 let stored_cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
-                decision(
-                    "still_unreadable",
+                leave_unchanged(
+                    WOULD_FAIL_AGAIN,
                     stored_cause.unwrap_or(&Cause::ContentMissing).as_str(),
-                    None,
                 )
             } else {
                 decision("retried", "retried_by_operator", Some(Status::Retry))

@@ -31,6 +31,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
     let stored = explanation_data(world.database(), id, config.send_settings())
         .await?
         .ok_or_else(no_such_intent)?;
+    // `mail` has what the sending rules need, and `row` the further columns of the same mail.
     let (mail, conditions, row) = (stored.mail, stored.conditions, stored.row);
     // Only a dead letter (a mail that was given up) is loaded with its content. Check its data, without attachments,
     // against the current template of its family (kind of mail).
@@ -40,24 +41,26 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         families.invalid_data(families.shape(&mail.family)?, &content, &[])
     });
     let explanation = explain(&mail, &conditions, now);
-    let text = match explanation.why.text_if_maybe_accepted() {
-        // `state_of` is the id of the mail's replacement.
-        _ if row.state_of.is_some() => SENT_AGAIN,
-        // `doubts` counts the attempts that the provider may have accepted.
-        Some(text) if row.doubts > 0 => text,
-        _ => explanation.why.text_for(mail.recipients.len()),
+    let is_replaced = row.state_of.is_some();
+    let may_be_accepted = row.doubts > 0;
+    let text = if is_replaced {
+        SENT_AGAIN
+    } else if may_be_accepted && let Some(warning) = explanation.why.text_if_maybe_accepted() {
+        warning
+    } else {
+        explanation.why.text_for(mail.recipients.len())
     };
     let expiry_advice = expiry_advice(&mail, row.created_at, stored.last_wait.as_deref());
     // If the mail was sent again as a new one, the response reports the state of that replacement.
-    let effective = effective_row(world.database(), &row).await?;
+    let reported = effective_row(world.database(), &row).await?;
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
-        status: effective.status,
-        cause: effective.cause,
+        status: reported.status,
+        cause: reported.cause,
         second_copy: second_copy(&row),
         state_of: row.state_of,
-        delivery: effective.delivery,
+        delivery: reported.delivery,
         why: explanation.why,
         text,
         advice: explanation

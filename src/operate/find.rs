@@ -4,6 +4,10 @@
 //! are found by index at any age. *Partial* matches on an address, name or subject need a scan, and each page scans
 //! only a bounded range of sequence numbers (`seq`).
 //!
+//! The first page also lists exact matches below its scanned range, so that a pasted id is found at once. For example,
+//! it scans down to mail 5000, and lists an exact match at 120. Its cursor is then `5000-120`: the next page scans
+//! below 5000, and skips the exact matches from 120 upwards. With nothing to skip, the cursor is just `5000`.
+//!
 //! The scan reads a search text that is stored with each mail. If a mail has none, the text is built from its content
 //! and saved for the next search. A crash is harmless: it leaves only the log line and some of those texts.
 
@@ -15,7 +19,6 @@ use crate::db::operate::find::{candidates, log_and_bound_scan, read_found, store
 use crate::db::operate::search::Filter;
 use crate::http::lists::{Page, query_invalid};
 use crate::http::responses::{Time, responses};
-use crate::mail::codes::RefusalCode;
 use crate::mail::search::query::words_of;
 use crate::mail::sorting::StableSort as _;
 use crate::pipeline::view::MailView;
@@ -26,89 +29,32 @@ const ROUND_ROWS: u8 = 101;
 /// The maximum number of round trips for one page. More than one is needed only for mails without a search text.
 const ROUNDS_MAX: usize = 10;
 
-/// Where a search continues, written as `SCAN_BELOW` or `SCAN_BELOW-LOWEST_LISTED`.
-///
-/// For example, the first page scans down to mail 5000, and also lists an exact match at 120. Its cursor is `5000-120`:
-/// the next page scans below 5000, and skips the exact matches from 120 upwards.
-struct Cursor {
-    /// An ordinary page cursor, which is validated with the filters. It is empty for the first page.
-    scan_below: String,
-    /// The lowest `seq` among the exact matches that the first page has listed ahead of the scan.
-    lowest_listed: Option<i64>,
-}
-
-impl Cursor {
-    fn parse(text: &str) -> Option<Self> {
-        let (scan_below, lowest_listed) = match text.split_once('-') {
-            Some(("", _)) => return None,
-            Some((scan_below, lowest_listed)) => (scan_below, Some(lowest_listed.parse().ok()?)),
-            None => (text, None),
-        };
-        Some(Self {
-            scan_below: scan_below.to_owned(),
-            lowest_listed,
-        })
-    }
-
-    /// Writes the cursor that follows this one, after a page with these mails.
-    fn next(&self, listed: &Scan) -> String {
-        let scan_below = listed.scanned_to;
-        match self.lowest_listed.or(listed.seqs.last().copied()) {
-            Some(lowest_listed) if lowest_listed < scan_below => format!("{scan_below}-{lowest_listed}"),
-            _ => scan_below.to_string(),
-        }
-    }
-}
-
-/// The matching mails of one page.
-struct Scan {
-    /// Their sequence numbers, highest first.
-    seqs: Vec<i64>,
-    /// The next page scans the mails below this `seq`.
-    scanned_to: i64,
-}
-
-impl Scan {
-    /// Adds the exact matches that belong on this page, and cuts the result to the page's size.
-    fn merge(&mut self, exact: &Matches, cursor: &Cursor, page: &Page) {
-        // The first page also lists exact matches that are older than its scanned range, so that a pasted id is found
-        // at once. Later pages list only those within their own range that the first page has not shown.
-        let lowest_exact_seq = if page.after.is_some() { self.scanned_to } else { 0 };
-        let range = lowest_exact_seq..cursor.lowest_listed.unwrap_or(i64::MAX);
-        self.seqs
-            .extend(exact.rows.iter().map(|row| row.seq).filter(|seq| range.contains(seq)));
-        self.seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
-        if self.seqs.len() > page.limit {
-            self.seqs.truncate(page.limit);
-            // The next page has to scan the mails again that did not fit.
-            self.scanned_to = self.scanned_to.max(self.seqs.last().copied().unwrap_or(0));
-        }
-    }
-}
-
 /// Logs the search, and responds with a page of mails.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSearchResults, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
-    let cursor = Cursor::parse(arguments.after.as_deref().unwrap_or_default()).ok_or_else(query_invalid)?;
-    let page = Page::new(arguments.limit, Some(cursor.scan_below.clone()))?;
+    let cursor = arguments.after.as_deref().unwrap_or_default();
+    let (scan_below, skip_exact_from) = parse_cursor(cursor).ok_or_else(query_invalid)?;
+    let page = Page::new(arguments.limit, Some(scan_below.to_owned()))?;
+    let is_first_page = page.after.is_none();
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let filter = arguments.filter(apps.as_deref(), &page)?;
     let words = words_of(text);
     if words.is_empty() {
-        return Err(Failure::refused(
-            RefusalCode::QueryInvalid,
-            "Send q with at least one word.",
-        ));
+        return Err(Failure::invalid_query("Send q with at least one word."));
     }
     let attribution = context.attribution(arguments.note.as_deref())?;
-    let lowest_seq = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
+    let scan_floor = log_and_bound_scan(world.database(), filter.before, &attribution).await?;
 
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let exact = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
-    let mut listed = scan(&context, &words, filter, lowest_seq, &exact, page.limit).await?;
-    listed.merge(&exact, &cursor, &page);
+    let mut listed = scan(&context, &words, filter, scan_floor, &exact, page.limit).await?;
+    let exact_floor = if is_first_page { 0 } else { listed.scanned_to };
+    let exact_range = exact_floor..skip_exact_from.unwrap_or(i64::MAX);
+    let exact_seqs = exact.rows.iter().map(|row| row.seq);
+    listed.seqs.extend(exact_seqs.filter(|seq| exact_range.contains(seq)));
+    listed.keep_newest(page.limit);
 
     let (rows, looked_back_to) = read_found(world.database(), &listed.seqs, listed.scanned_to).await?;
     // Sequence numbers start at 1.
@@ -122,40 +68,80 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<WordSea
         },
     );
     let refused = match recipient_hash {
-        Some(hash) if page.after.is_none() => refusals::of_recipient(world.database(), hash).await?,
+        Some(hash) if is_first_page => refusals::of_recipient(world.database(), hash).await?,
         _ => Vec::new(),
     };
     Ok(WordSearchResults {
         items: items.collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
-        next: has_older_mails.then(|| cursor.next(&listed)),
+        next: has_older_mails.then(|| listed.next_cursor(skip_exact_from)),
         looked_back_to: looked_back_to.map(time),
     })
 }
 
-/// Scans from `filter.before` down to `lowest_seq` for mails that have all the words and are not among `exact`. It
-/// stops early once it has more than `limit` of them.
+/// Splits `SCAN_BELOW` or `SCAN_BELOW-SKIP_EXACT_FROM`. The first part is validated later, with the filters.
+fn parse_cursor(cursor: &str) -> Option<(&str, Option<i64>)> {
+    match cursor.split_once('-') {
+        None => Some((cursor, None)),
+        Some(("", _)) => None,
+        Some((scan_below, skip_exact_from)) => Some((scan_below, Some(skip_exact_from.parse().ok()?))),
+    }
+}
+
+/// The mails that one page lists.
+struct Listed {
+    /// Their sequence numbers, highest first.
+    seqs: Vec<i64>,
+    /// The next page scans the mails below this `seq`.
+    scanned_to: i64,
+}
+
+impl Listed {
+    fn keep_newest(&mut self, limit: usize) {
+        self.seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
+        if self.seqs.len() > limit {
+            self.seqs.truncate(limit);
+            // The next page has to scan the mails again that did not fit.
+            self.scanned_to = self.scanned_to.max(self.seqs.last().copied().unwrap_or(0));
+        }
+    }
+
+    /// Writes the next page's cursor. It carries `skip_exact_from` along until the scan has passed it.
+    fn next_cursor(&self, skip_exact_from: Option<i64>) -> String {
+        let scan_below = self.scanned_to;
+        let oldest_listed = self.seqs.last().copied();
+        match skip_exact_from.or(oldest_listed) {
+            Some(skip_exact_from) if skip_exact_from < scan_below => format!("{scan_below}-{skip_exact_from}"),
+            _ => scan_below.to_string(),
+        }
+    }
+}
+
+/// Scans from `filter.before` down to `scan_floor` for mails that have all the words and are not among `exact`. It
+/// stops early once it has more than `limit` of them. Each word comes in two spellings.
 async fn scan<W: World>(
     context: &Context<'_, W>,
     words: &[[String; 2]],
     mut filter: Filter<'_>,
-    lowest_seq: i64,
+    scan_floor: i64,
     exact: &Matches,
     limit: usize,
-) -> Result<Scan, Failure> {
+) -> Result<Listed, Failure> {
     let Context { world, config, .. } = *context;
     let readable_families = config.policy.readable_families();
     filter.rows_max = ROUND_ROWS.into();
     let mut seqs = Vec::new();
     for _ in 0..ROUNDS_MAX {
-        let rows = candidates(world.database(), words, &readable_families, filter, lowest_seq).await?;
+        let rows = candidates(world.database(), words, &readable_families, filter, scan_floor).await?;
         let mut new_texts = Vec::new();
         for row in &rows {
             // SQL has either matched the mail's stored search text, or the mail has none and is matched here.
             let text = MailView::of(&row.mail, config)
                 .map(|view| view.search_text())
                 .unwrap_or_default();
-            if (row.is_match || text.has_all(words)) && exact.rows.iter().all(|exact_row| exact_row.seq != row.seq) {
+            let has_words = row.is_match || text.has_all(words);
+            let is_exact_match = exact.rows.iter().any(|exact_row| exact_row.seq == row.seq);
+            if has_words && !is_exact_match {
                 seqs.push(row.seq);
             }
             new_texts.extend(text.into_stored().map(|text| (row.seq, text)));
@@ -167,16 +153,16 @@ async fn scan<W: World>(
         }
         if rows.len() != usize::from(ROUND_ROWS) {
             // No candidates are left in the range.
-            return Ok(Scan {
+            return Ok(Listed {
                 seqs,
-                scanned_to: lowest_seq,
+                scanned_to: scan_floor,
             });
         }
         if seqs.len() > limit {
             break;
         }
     }
-    Ok(Scan {
+    Ok(Listed {
         seqs,
         scanned_to: filter.before,
     })

@@ -139,6 +139,14 @@ impl Failure {
         Self::Refused(Response::problem(code, detail))
     }
 
+    pub(super) fn invalid_query(detail: &'static str) -> Self {
+        Self::refused(RefusalCode::QueryInvalid, detail)
+    }
+
+    pub(super) fn invalid_selection(detail: &'static str) -> Self {
+        Self::refused(RefusalCode::SelectionInvalid, detail)
+    }
+
     /// Converts the failure to an HTTP response, for endpoints outside the operators' API.
     pub(crate) fn respond<W: World>(self, world: &W) -> Response {
         match self {

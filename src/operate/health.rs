@@ -31,105 +31,6 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// For how long it is reported that a request was refused for lack of memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause affects enough mail to be reported. Its `scope` is `*` (all mail), a family (kind of mail), or
-/// `provider:NAME`.
-fn is_relevant(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
-    let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) else {
-        // A pause of all mail always counts. A family's counts if it began automatically, or with the restore of a
-        // backup.
-        return pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str();
-    };
-    let is_paused = |provider| {
-        all_pauses
-            .iter()
-            .any(|other| other.scope == pause_scope(provider) && !other.is_lifted())
-    };
-    // A provider's pause counts if it leaves some family without a working provider. Without a fallback, such a pause
-    // is a leftover, which the relay's next run deletes.
-    config.providers.fallback.is_some()
-        && config.policy.families().any(|family| {
-            let providers = || config.providers.candidates_for(family.name);
-            providers().any(|provider| provider == paused_provider) && providers().all(is_paused)
-        })
-}
-
-/// Whether a pause is still active, and either needs an operator or has lasted too long.
-fn is_serious(pause: &Pause, config: &Config, now: Millis) -> bool {
-    let mut ends_at = Millis::new(pause.until);
-    if pause.set_by == "system" {
-        // The next probe may renew an automatic pause.
-        ends_at = ends_at.plus(config.timing.tick.saturating_mul(PROBE_TICKS));
-    }
-    // A provider's pause lasts until a probe succeeds.
-    let is_active = !pause.is_lifted() && (ends_at > now || pause.scope.starts_with(PAUSE_PREFIX));
-    is_active && (alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX)
-}
-
-/// Checks the stored data and the settings. The troubles are in the order of the response.
-fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
-    let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
-    // The database supports Workers whose `SCHEMA_VERSION` lies from `schema_serves_from` to `schema_version`. During a
-    // move or a restore, the former has the special value `CLOSED`, which blocks all writes.
-    let is_closed = stored.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
-    let is_too_old = stored.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
-    let is_too_new = stored.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
-    let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
-    let stops_sending = |pause| is_relevant(pause, pauses, config) && is_serious(pause, config, now);
-    let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
-    let checks = [
-        (Trouble::DatabaseClosed, is_closed),
-        (Trouble::SchemaMismatch, !is_closed && (is_too_old || is_too_new)),
-        (Trouble::RelayStopped, is_older(stored.last_tick_at, tick_gap_max)),
-        (Trouble::RelayNeverRan, stored.last_tick_at.is_none()),
-        (Trouble::RowsLate, is_older(stored.oldest_due_at, LATE_MAX)),
-        // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
-        (Trouble::LetterboxLate, is_older(stored.letterbox_at, LATE_MAX)),
-        (Trouble::QueueRefuses, stored.broker_error.is_some()),
-        (Trouble::SendingPaused, pauses.iter().any(stops_sending)),
-        (Trouble::UrgentMailHeld, stored.holds_urgent_mail),
-        // The quarantine holds input that could not be parsed. A threshold of 0 disables this check.
-        (
-            Trouble::InputQuarantined,
-            config.quarantined_alarm_at > 0 && stored.quarantined >= i64::from(config.quarantined_alarm_at),
-        ),
-        // `alarms_unheard` counts failed posts. Without `ALARM_URL`, alarms go only to the log.
-        (
-            Trouble::AlarmsNotDelivered,
-            config.alarm_url.is_some() && stored.alarms_unheard > 0,
-        ),
-        // No app is configured, so nobody can submit mail.
-        (Trouble::AppEndpointClosed, config.app_tokens.names().next().is_none()),
-        (Trouble::AppWithoutToken, config.names_an_app_without_token()),
-        (
-            Trouble::OperatorRuleWithoutToken,
-            config.operators.roles_of_missing_tokens().next().is_some(),
-        ),
-        (Trouble::ProviderEventSecretInvalid, is_secret_malformed),
-        (
-            Trouble::ProviderEventEndpointClosed,
-            !is_secret_malformed && !config.gets_events(),
-        ),
-    ];
-    checks
-        .into_iter()
-        .filter_map(|(trouble, applies)| applies.then_some(trouble))
-        .collect()
-}
-
-const fn trouble_of(error: &DatabaseError) -> Trouble {
-    match error {
-        DatabaseError::Busy => Trouble::DatabaseBusy,
-        DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
-        DatabaseError::Full => Trouble::DatabaseFull,
-        DatabaseError::Closed => Trouble::DatabaseClosed,
-        DatabaseError::SchemaMismatch => Trouble::SchemaMismatch,
-        DatabaseError::Constraint { .. } => Trouble::DatabaseConstraint,
-        DatabaseError::Failed { .. } => Trouble::DatabaseStatementFailed,
-        DatabaseError::Ambiguous => Trouble::DatabaseAmbiguous,
-        DatabaseError::Shape => Trouble::DatabaseRowShape,
-    }
-}
-
 /// Responds with 200 if there are no troubles, and with 503 otherwise. Only operators get the details.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
@@ -196,6 +97,105 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         version: env!("CARGO_PKG_VERSION"),
         deployment: config.deployment.clone(),
         details,
+    }
+}
+
+/// Checks the stored data and the settings. The troubles are in the order of the response.
+fn find_troubles(stored: &HealthData, pauses: &[Pause], config: &Config, now: Millis) -> Vec<Trouble> {
+    let is_older = |at: Option<i64>, age| at.is_some_and(|at| now.since(Millis::new(at)) > age);
+    // The database supports Workers whose `SCHEMA_VERSION` lies from `schema_serves_from` to `schema_version`. During a
+    // move or a restore, the former has the special value `CLOSED`, which blocks all writes.
+    let is_closed = stored.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some();
+    let is_too_old = stored.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
+    let is_too_new = stored.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
+    let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
+    let stops_sending = |pause| affects_enough_mail(pause, pauses, config) && needs_attention(pause, config, now);
+    let is_secret_malformed = matches!(config.webhooks, WebhookSecrets::Malformed);
+    let checks = [
+        (Trouble::DatabaseClosed, is_closed),
+        (Trouble::SchemaMismatch, !is_closed && (is_too_old || is_too_new)),
+        (Trouble::RelayStopped, is_older(stored.last_tick_at, tick_gap_max)),
+        (Trouble::RelayNeverRan, stored.last_tick_at.is_none()),
+        (Trouble::RowsLate, is_older(stored.oldest_due_at, LATE_MAX)),
+        // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
+        (Trouble::LetterboxLate, is_older(stored.letterbox_at, LATE_MAX)),
+        (Trouble::QueueRefuses, stored.broker_error.is_some()),
+        (Trouble::SendingPaused, pauses.iter().any(stops_sending)),
+        (Trouble::UrgentMailHeld, stored.holds_urgent_mail),
+        // The quarantine holds input that could not be parsed. A threshold of 0 disables this check.
+        (
+            Trouble::InputQuarantined,
+            config.quarantined_alarm_at > 0 && stored.quarantined >= i64::from(config.quarantined_alarm_at),
+        ),
+        // `alarms_unheard` counts failed posts. Without `ALARM_URL`, alarms go only to the log.
+        (
+            Trouble::AlarmsNotDelivered,
+            config.alarm_url.is_some() && stored.alarms_unheard > 0,
+        ),
+        // No app is configured, so nobody can submit mail.
+        (Trouble::AppEndpointClosed, config.app_tokens.names().next().is_none()),
+        (Trouble::AppWithoutToken, config.names_an_app_without_token()),
+        (
+            Trouble::OperatorRuleWithoutToken,
+            config.operators.roles_of_missing_tokens().next().is_some(),
+        ),
+        (Trouble::ProviderEventSecretInvalid, is_secret_malformed),
+        (
+            Trouble::ProviderEventEndpointClosed,
+            !is_secret_malformed && !config.gets_events(),
+        ),
+    ];
+    checks
+        .into_iter()
+        .filter_map(|(trouble, applies)| applies.then_some(trouble))
+        .collect()
+}
+
+/// Whether a pause affects enough mail to be reported. Its `scope` is `*` (all mail), a family (kind of mail), or
+/// `provider:NAME`.
+fn affects_enough_mail(pause: &Pause, all_pauses: &[Pause], config: &Config) -> bool {
+    let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) else {
+        // A pause of all mail always counts. A family's counts if it began automatically, or with the restore of a
+        // backup.
+        return pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str();
+    };
+    let is_paused = |provider| {
+        all_pauses
+            .iter()
+            .any(|other| other.scope == pause_scope(provider) && !other.is_lifted())
+    };
+    // A provider's pause counts if it leaves some family without a working provider. Without a fallback, such a pause
+    // is a leftover, which the relay's next run deletes.
+    config.providers.fallback.is_some()
+        && config.policy.families().any(|family| {
+            let providers = || config.providers.candidates_for(family.name);
+            providers().any(|provider| provider == paused_provider) && providers().all(is_paused)
+        })
+}
+
+/// Whether a pause is still active, and either needs an operator or has lasted too long.
+fn needs_attention(pause: &Pause, config: &Config, now: Millis) -> bool {
+    let mut ends_at = Millis::new(pause.until);
+    if pause.set_by == "system" {
+        // The next probe may renew an automatic pause.
+        ends_at = ends_at.plus(config.timing.tick.saturating_mul(PROBE_TICKS));
+    }
+    // A provider's pause lasts until a probe succeeds.
+    let is_active = !pause.is_lifted() && (ends_at > now || pause.scope.starts_with(PAUSE_PREFIX));
+    is_active && (alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX)
+}
+
+const fn trouble_of(error: &DatabaseError) -> Trouble {
+    match error {
+        DatabaseError::Busy => Trouble::DatabaseBusy,
+        DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
+        DatabaseError::Full => Trouble::DatabaseFull,
+        DatabaseError::Closed => Trouble::DatabaseClosed,
+        DatabaseError::SchemaMismatch => Trouble::SchemaMismatch,
+        DatabaseError::Constraint { .. } => Trouble::DatabaseConstraint,
+        DatabaseError::Failed { .. } => Trouble::DatabaseStatementFailed,
+        DatabaseError::Ambiguous => Trouble::DatabaseAmbiguous,
+        DatabaseError::Shape => Trouble::DatabaseRowShape,
     }
 }
 

@@ -4,7 +4,6 @@ use super::handler::{Context, Failure, optional_time, time};
 use crate::db::operate::mails::{ListedMail, MailFilter, MailList, beginning, mails};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Paged, Time, responses};
-use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
 /// Lists mails.
@@ -22,8 +21,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     // The cursor is `TIME.SEQ`: the time by which this list is sorted (`place`), and the mail's sequence number.
     let after = page.after_place(beginning(which)).ok_or_else(query_invalid)?;
     let invalid_time = || {
-        Failure::refused(
-            RefusalCode::QueryInvalid,
+        Failure::invalid_query(
             "Send settledFrom and settledUntil as RFC 3339 times with an offset, with which=sent or which=unreached.",
         )
     };
@@ -36,10 +34,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     let family = request.parameter("family");
     let cause = request.parameter("cause").filter(|cause| !cause.is_empty());
     if cause.is_some() && which != MailList::Waiting {
-        return Err(Failure::refused(
-            RefusalCode::QueryInvalid,
-            "Send cause only with which=waiting.",
-        ));
+        return Err(Failure::invalid_query("Send cause only with which=waiting."));
     }
     let mail_filter = MailFilter {
         family: family.as_deref(),

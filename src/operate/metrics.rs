@@ -19,128 +19,6 @@ const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// Milliseconds of a second.
 const MS_PER_SECOND: i64 = 1_000;
 
-/// Responds with the metrics.
-pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
-    let now = world.now();
-    let metrics = metrics(world.database(), now, config.policy.is_held_by_family()).await?;
-    Ok(Response {
-        content_type: CONTENT_TYPE,
-        content: Some(RawBody::Text(text(&metrics, now) + &rates_text(&metrics.rates)).into()),
-        ..Response::json(200, serde_json::Value::Null).uncached()
-    })
-}
-
-/// Formats all metrics except those of `rates_text`.
-fn text(metrics: &Metrics, now: Millis) -> String {
-    let Metrics {
-        figures,
-        counters,
-        claims_ms,
-        ..
-    } = metrics;
-    let age = |since: Option<i64>| seconds(since.map_or(0, |at| now.get().saturating_sub(at).max(0)));
-    let mut text = Exposition(String::new());
-    text.single(
-        "sealpost_claims_minted_total",
-        "counter",
-        "Mails recorded in total, including corrected and resent ones.",
-        &figures.minted,
-    );
-    text.metric(
-        "sealpost_duplicates_suppressed_total",
-        "counter",
-        "Repeated requests that created no mail, by how the duplicate was detected.",
-    );
-    text.counters("sealpost_duplicates_suppressed_total", "by", &DUPLICATES, counters);
-    for (metric, name, help) in UNSENT {
-        text.metric(metric, "counter", help);
-        text.families(metric, name, None, counters);
-    }
-    // Despite its name, this metric counts mails with an unknown outcome, and not quarantined input.
-    text.single(
-        "sealpost_quarantine",
-        "gauge",
-        "Unresolved mails with an unknown outcome, counted up to 1000.",
-        &figures.quarantine,
-    );
-    text.metric(
-        "sealpost_claim_to_settle_p99_seconds",
-        "gauge",
-        "The 99th percentile of the time from claiming a mail until it was sent or failed, over the newest 100 such mails.",
-    );
-    // The index of the 99th percentile: 99% of the length, rounded up, minus one.
-    if let Some(ms) = claims_ms.get((claims_ms.len() * 99).saturating_sub(1) / 100) {
-        text.sample("sealpost_claim_to_settle_p99_seconds", &[], &seconds(*ms));
-    }
-    text.single(
-        "sealpost_claim_to_settle_claims",
-        "gauge",
-        "The number of samples behind that percentile.",
-        &claims_ms.len(),
-    );
-    text.single(
-        "sealpost_pending_age_seconds",
-        "gauge",
-        "How long the oldest mail that is ready to send has waited; 0 if there is none.",
-        &age(figures.waiting_since),
-    );
-    text.single(
-        "sealpost_bulk_pending_age_seconds",
-        "gauge",
-        "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
-        &age(figures.bulk_waiting_since),
-    );
-    // In shadow mode, a family's mails are recorded but never sent, as a trial.
-    text.metric(
-        "sealpost_shadow_would_suppress_total",
-        "counter",
-        "Mails of families in shadow mode that would not have gone out, by the reason.",
-    );
-    text.counters("sealpost_shadow_would_suppress_total", "reason", &SHADOW, counters);
-    text.metric(
-        "sealpost_large_requests_refused_total",
-        "counter",
-        "Large requests that arrived too slowly, or got no memory in time, by the code of the refusal.",
-    );
-    for code in [RefusalCode::UploadTooSlow, RefusalCode::WorkerBusy].map(RefusalCode::as_str) {
-        let counter = counters.iter().find(|counter| counter.name == code);
-        let count = counter.map_or(0, |counter| counter.value);
-        text.sample("sealpost_large_requests_refused_total", &[("code", code)], &count);
-    }
-    text.0
-}
-
-/// Formats the all-time delivery counts and the latency histogram of each family (kind of mail).
-fn rates_text(rows: &[RateRow]) -> String {
-    let mut families: BTreeMap<&str, Counts> = BTreeMap::new();
-    for row in rows {
-        families.entry(&row.family).or_default().add(&row.counts);
-    }
-    let mut text = Exposition(String::new());
-    for (metric, kind, count, help) in OUTCOMES {
-        text.metric(metric, kind, help);
-        for (family, counts) in &families {
-            text.sample(metric, &[("family", family)], &count(counts));
-        }
-    }
-    text.metric(
-        "sealpost_accept_seconds",
-        "histogram",
-        "The time from the 202, or from the time for which a mail was scheduled, until the provider accepted it.",
-    );
-    for (family, counts) in &families {
-        let family = ("family", *family);
-        // `within` has the cumulative count for each bound, and `timed` counts all measured mails.
-        let buckets = WAIT_BOUNDS_MS.map(seconds).into_iter().zip(counts.within);
-        for (bound, mails) in buckets.chain([("+Inf".to_owned(), counts.timed)]) {
-            text.sample("sealpost_accept_seconds_bucket", &[family, ("le", &bound)], &mails);
-        }
-        text.sample("sealpost_accept_seconds_sum", &[family], &seconds(counts.waited_ms));
-        text.sample("sealpost_accept_seconds_count", &[family], &counts.timed);
-    }
-    text.0
-}
-
 /// A delivery metric: its name, its Prometheus type, the function that reads its value, and its help text.
 type Outcome = (&'static str, &'static str, fn(&Counts) -> i64, &'static str);
 
@@ -196,11 +74,147 @@ const UNSENT: [(&str, &str, &str); 2] = [
     ),
 ];
 
+/// Responds with the metrics.
+pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
+    let now = world.now();
+    let metrics = metrics(world.database(), now, config.policy.is_held_by_family()).await?;
+    Ok(Response {
+        content_type: CONTENT_TYPE,
+        content: Some(RawBody::Text(text(&metrics, now) + &rates_text(&metrics.rates)).into()),
+        ..Response::json(200, serde_json::Value::Null).uncached()
+    })
+}
+
+/// Formats all metrics except those of `rates_text`.
+fn text(metrics: &Metrics, now: Millis) -> String {
+    let Metrics {
+        figures,
+        counters,
+        claims_ms,
+        ..
+    } = metrics;
+    let age = |since: Option<i64>| seconds(since.map_or(0, |at| now.get().saturating_sub(at).max(0)));
+    let mut text = Exposition(String::new());
+    text.declare_with_value(
+        "sealpost_claims_minted_total",
+        "counter",
+        "Mails recorded in total, including corrected and resent ones.",
+        &figures.minted,
+    );
+    text.declare(
+        "sealpost_duplicates_suppressed_total",
+        "counter",
+        "Repeated requests that created no mail, by how the duplicate was detected.",
+    );
+    for (name, label) in DUPLICATES {
+        text.write_per_family(
+            "sealpost_duplicates_suppressed_total",
+            name,
+            Some(("by", label)),
+            counters,
+        );
+    }
+    for (metric, name, help) in UNSENT {
+        text.declare(metric, "counter", help);
+        text.write_per_family(metric, name, None, counters);
+    }
+    // Despite its name, this metric counts mails with an unknown outcome, and not quarantined input.
+    text.declare_with_value(
+        "sealpost_quarantine",
+        "gauge",
+        "Unresolved mails with an unknown outcome, counted up to 1000.",
+        &figures.quarantine,
+    );
+    text.declare(
+        "sealpost_claim_to_settle_p99_seconds",
+        "gauge",
+        "The 99th percentile of the time from claiming a mail until it was sent or failed, over the newest 100 such mails.",
+    );
+    // The index of the 99th percentile: 99% of the length, rounded up, minus one.
+    if let Some(ms) = claims_ms.get((claims_ms.len() * 99).saturating_sub(1) / 100) {
+        text.write_sample("sealpost_claim_to_settle_p99_seconds", &[], &seconds(*ms));
+    }
+    text.declare_with_value(
+        "sealpost_claim_to_settle_claims",
+        "gauge",
+        "The number of samples behind that percentile.",
+        &claims_ms.len(),
+    );
+    text.declare_with_value(
+        "sealpost_pending_age_seconds",
+        "gauge",
+        "How long the oldest mail that is ready to send has waited; 0 if there is none.",
+        &age(figures.waiting_since),
+    );
+    text.declare_with_value(
+        "sealpost_bulk_pending_age_seconds",
+        "gauge",
+        "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
+        &age(figures.bulk_waiting_since),
+    );
+    // In shadow mode, a family's mails are recorded but never sent, as a trial.
+    text.declare(
+        "sealpost_shadow_would_suppress_total",
+        "counter",
+        "Mails of families in shadow mode that would not have gone out, by the reason.",
+    );
+    for (name, label) in SHADOW {
+        text.write_per_family(
+            "sealpost_shadow_would_suppress_total",
+            name,
+            Some(("reason", label)),
+            counters,
+        );
+    }
+    text.declare(
+        "sealpost_large_requests_refused_total",
+        "counter",
+        "Large requests that arrived too slowly, or got no memory in time, by the code of the refusal.",
+    );
+    for code in [RefusalCode::UploadTooSlow, RefusalCode::WorkerBusy].map(RefusalCode::as_str) {
+        let counter = counters.iter().find(|counter| counter.name == code);
+        let count = counter.map_or(0, |counter| counter.value);
+        text.write_sample("sealpost_large_requests_refused_total", &[("code", code)], &count);
+    }
+    text.0
+}
+
+/// Formats the all-time delivery counts and the latency histogram of each family (kind of mail).
+fn rates_text(rows: &[RateRow]) -> String {
+    let mut families: BTreeMap<&str, Counts> = BTreeMap::new();
+    for row in rows {
+        families.entry(&row.family).or_default().add(&row.counts);
+    }
+    let mut text = Exposition(String::new());
+    for (metric, kind, count, help) in OUTCOMES {
+        text.declare(metric, kind, help);
+        for (family, counts) in &families {
+            text.write_sample(metric, &[("family", family)], &count(counts));
+        }
+    }
+    text.declare(
+        "sealpost_accept_seconds",
+        "histogram",
+        "The time from the 202, or from the time for which a mail was scheduled, until the provider accepted it.",
+    );
+    for (family, counts) in &families {
+        let family = ("family", *family);
+        // `within` has the cumulative count for each bound, and `timed` counts all measured mails.
+        let buckets = WAIT_BOUNDS_MS.map(seconds).into_iter().zip(counts.within);
+        for (bound, mails) in buckets.chain([("+Inf".to_owned(), counts.timed)]) {
+            text.write_sample("sealpost_accept_seconds_bucket", &[family, ("le", &bound)], &mails);
+        }
+        text.write_sample("sealpost_accept_seconds_sum", &[family], &seconds(counts.waited_ms));
+        text.write_sample("sealpost_accept_seconds_count", &[family], &counts.timed);
+    }
+    text.0
+}
+
 /// A builder for the Prometheus text. Writing to a `String` cannot fail, so those results are ignored.
 struct Exposition(String);
 
 impl Exposition {
-    fn metric(&mut self, name: &str, kind: &str, help: &str) {
+    fn declare(&mut self, name: &str, kind: &str, help: &str) {
         let _ = writeln!(
             self.0,
             "# HELP {name} {}\n# TYPE {name} {kind}",
@@ -208,13 +222,12 @@ impl Exposition {
         );
     }
 
-    /// Declares a metric, and writes its only sample.
-    fn single(&mut self, name: &str, kind: &str, help: &str, value: &dyn Display) {
-        self.metric(name, kind, help);
-        self.sample(name, &[], value);
+    fn declare_with_value(&mut self, name: &str, kind: &str, help: &str, value: &dyn Display) {
+        self.declare(name, kind, help);
+        self.write_sample(name, &[], value);
     }
 
-    fn sample(&mut self, name: &str, labels: &[(&str, &str)], value: &dyn Display) {
+    fn write_sample(&mut self, name: &str, labels: &[(&str, &str)], value: &dyn Display) {
         self.0.push_str(name);
         for (index, (label, value)) in labels.iter().enumerate() {
             let open = if index == 0 { '{' } else { ',' };
@@ -224,19 +237,12 @@ impl Exposition {
         let _ = writeln!(self.0, "{close} {value}");
     }
 
-    /// Writes several stored counters as one metric. `names` maps each counter to its value for `label`.
-    fn counters(&mut self, metric: &str, label: &str, names: &[(&str, &str)], counters: &[Counter]) {
-        for (name, label_value) in names {
-            self.families(metric, name, Some((label, label_value)), counters);
-        }
-    }
-
     /// Writes each family's counter of this name.
-    fn families(&mut self, metric: &str, name: &str, extra_label: Option<(&str, &str)>, counters: &[Counter]) {
+    fn write_per_family(&mut self, metric: &str, name: &str, extra_label: Option<(&str, &str)>, counters: &[Counter]) {
         for counter in counters.iter().filter(|counter| counter.name == name) {
             let mut labels = vec![("family", counter.family.as_str())];
             labels.extend(extra_label);
-            self.sample(metric, &labels, &counter.value);
+            self.write_sample(metric, &labels, &counter.value);
         }
     }
 }

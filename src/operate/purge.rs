@@ -14,7 +14,6 @@ use crate::db::operate::dead_letters::DeadClass;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
 use crate::http::responses::{Time, responses};
-use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
 /// The most rows of one purge. One transaction changes them all, and writes an event and a log line for each.
@@ -49,8 +48,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     let (scope, family, class) = (arguments.scope, arguments.family.as_deref(), arguments.class);
     let rows_max = arguments.limit.unwrap_or(PURGES_MAX);
     let invalid = || {
-        Failure::refused(
-            RefusalCode::SelectionInvalid,
+        Failure::invalid_selection(
             "Send limit as 1 to 1000, recordedFrom and recordedUntil as RFC 3339 times with an offset, and class with scope dead alone.",
         )
     };
@@ -63,8 +61,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     let note = required_note(arguments.note)?;
     let app = arguments.app.as_deref();
     if app.is_some_and(|app| !is_name(app)) {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        return Err(Failure::invalid_selection(
             "Send app as the name or the id of an app's token.",
         ));
     }

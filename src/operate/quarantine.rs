@@ -8,9 +8,9 @@ use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::dead_letters::retry;
+use super::dead_letters::{WOULD_FAIL_AGAIN, retry};
 use super::handler::{Context, Done, Failure, time};
-use super::quarantined_body::without_secrets;
+use super::quarantined_body::{PROVIDER_EVENT, STORED_MAIL, without_secrets};
 use super::retry_dead;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
@@ -33,19 +33,6 @@ const DISCARDS_MAX: usize = 100;
 const MAIL_PREFIX: &str = "row-";
 /// The corresponding prefix for a letterbox row.
 const LETTERBOX_PREFIX: &str = "box-";
-
-/// Checks that a text from a request has the format of an entry's name.
-///
-/// # Errors
-/// The "not found" response if it does not.
-fn entry_name(text: &str) -> Result<&str, Failure> {
-    let row = text.strip_prefix(MAIL_PREFIX);
-    let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
-        Some(id) => is_outbox_id(id),
-        None => is_sha256(text),
-    };
-    if is_name { Ok(text) } else { Err(no_such_entry()) }
-}
 
 pub(crate) async fn list<W: World>(
     Context { world, request, .. }: Context<'_, W>,
@@ -113,8 +100,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
     let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
     // An empty request is refused, so that nobody discards everything by accident.
     if (arguments.source.is_none() && arguments.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        return Err(Failure::invalid_selection(
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
     }
@@ -164,11 +150,10 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
-    // `outbox` is the table of stored mails, and `receipts` is the stored name for provider events.
     Ok(match stored.entry.source.as_str() {
         "queue" | "dead_letter_queue" => replay_envelope(world, name, &stored.body, &attribution).await?.into(),
-        "outbox" => replay_mail(world, config, &stored.entry, &attribution).await?.into(),
-        "receipts" => replay_event(world, config, &stored, &attribution).await?.into(),
+        STORED_MAIL => replay_mail(world, config, &stored.entry, &attribution).await?.into(),
+        PROVIDER_EVENT => replay_event(world, config, &stored, &attribution).await?.into(),
         "letterbox" => replay_letterbox_row(world, config, &stored.entry, &attribution).await?,
         _ => return Err(still_unreadable()),
     })
@@ -214,7 +199,6 @@ async fn replay_event<W: World>(
         | EventOutcome::StillUnmatched
         | EventOutcome::Skipped => {}
     }
-    // Close the entry as replayed.
     let entry = quarantine::mark_event_replayed(world.database(), &stored.entry.hash, attribution)
         .await?
         .ok_or_else(entry_closed)?;
@@ -224,7 +208,7 @@ async fn replay_event<W: World>(
     })
 }
 
-/// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
+/// Replays an unreadable stored mail by retrying it. The mail's change of state closes the entry.
 async fn replay_mail<W: World>(
     world: &W,
     config: &Config,
@@ -233,14 +217,16 @@ async fn replay_mail<W: World>(
 ) -> Result<ReplayedInput, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
     // An unreadable mail has the state `DeadLetter`. The empty list means that no mail is ruled out in advance.
-    let retried = retry(world, config, &[id], Status::DeadLetter, &[], attribution).await?;
-    let row = retried.first().filter(|row| row.result != "still_unreadable");
-    let row = row.ok_or_else(still_unreadable)?;
+    let decisions = retry(world, config, &[id], Status::DeadLetter, &[], attribution).await?;
+    let decision = decisions
+        .first()
+        .filter(|decision| decision.result != WOULD_FAIL_AGAIN)
+        .ok_or_else(still_unreadable)?;
     let stored = quarantine::read_entry(world.database(), &entry.hash)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(ReplayedInput {
-        row: Some(retry_dead::item(row)),
+        row: Some(retry_dead::item(decision)),
         ..replay_response(&stored.entry)
     })
 }
@@ -257,7 +243,8 @@ async fn replay_letterbox_row<W: World>(
     // The operator log is written first, so that nothing is recorded without its line.
     quarantine::log_replay(world.database(), &entry.hash, attribution).await?;
     let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
-    // A dry run leaves the entry open, so the adoption's result shows whether the row was valid.
+    // If the operator asked for a dry run, the adoption was rolled back and the entry is still open. Then only the
+    // adoption's result shows that the row was valid.
     let was_adopted = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
     let stored = quarantine::read_entry(world.database(), &entry.hash).await?;
     let stored = stored.filter(|stored| was_adopted || stored.entry.state == State::Replayed);
@@ -265,6 +252,19 @@ async fn replay_letterbox_row<W: World>(
         to_publish: adopted.to_publish,
         ..replay_response(&stored.ok_or_else(still_unreadable)?.entry).into()
     })
+}
+
+/// Checks that a text from a request has the format of an entry's name.
+///
+/// # Errors
+/// The "not found" response if it does not.
+fn entry_name(text: &str) -> Result<&str, Failure> {
+    let mail_id = text.strip_prefix(MAIL_PREFIX);
+    let is_name = match mail_id.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
+        Some(id) => is_outbox_id(id),
+        None => is_sha256(text),
+    };
+    if is_name { Ok(text) } else { Err(no_such_entry()) }
 }
 
 fn no_such_entry() -> Failure {

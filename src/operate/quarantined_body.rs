@@ -18,22 +18,27 @@ use crate::ports::database::{Database, DatabaseError};
 /// How many strings of a provider event are tried as mail ids at most. A real event has about fifty.
 const IDS_MAX: usize = 500;
 
-/// Returns the redacted body of a quarantine entry. Its `source` is `receipts` for a provider event, and `outbox` for
-/// an entry that only points to an unreadable stored mail.
+/// The `source` of an entry that holds a provider's event.
+pub(super) const PROVIDER_EVENT: &str = "receipts";
+/// The `source` of an entry that only points to an unreadable stored mail.
+pub(super) const STORED_MAIL: &str = "outbox";
+
+/// Returns the redacted body of a quarantine entry.
 pub(super) async fn without_secrets(
     database: &impl Database,
     config: &Config,
     source: &str,
     body: &str,
 ) -> Result<String, DatabaseError> {
-    // These bodies have no mail text to withhold. Like an `outbox` entry, an `Envelope` (a queue message) only refers
-    // to a mail.
-    if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
+    // An `Envelope` is a queue message, which only refers to a mail.
+    let has_no_mail_text = body.is_empty() || source == STORED_MAIL || Envelope::read(Some(body)).is_ok();
+    if has_no_mail_text {
         return Ok(mask_secret_field(body));
     }
     // Input whose family cannot be determined is treated as sensitive if any family is.
     let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
-    if source != "receipts" {
+    let may_be_intent = source != PROVIDER_EVENT;
+    if may_be_intent {
         let intent: Value = serde_json::from_str(body).unwrap_or_default();
         let family = intent.get("family").and_then(Value::as_str);
         let is_sensitive = family.map_or(may_be_sensitive, |family| config.policy.is_sensitive(family));

@@ -7,7 +7,6 @@ use super::handler::{Context, Failure};
 use crate::db::monitoring::rates::of_days;
 use crate::http::lists::refuse_unknown_family;
 use crate::http::responses::responses;
-use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, as_percent, first_day};
 use crate::mail::sorting::Gather;
 use crate::mail::time::{DAY_MS, Millis};
@@ -28,7 +27,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
         world, config, request, ..
     } = context;
     let Ok(days @ 1..=DAYS_MAX) = request.parameter("days").map_or(Ok(DAYS_DEFAULT), |text| text.parse()) else {
-        return Err(Failure::refused(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
+        return Err(Failure::invalid_query("Send days as 1 to 366."));
     };
     let family = request.parameter("family");
     let is_selected = |name: &str| family.as_deref().is_none_or(|family| family == name);

@@ -124,7 +124,7 @@ pub(crate) async fn undelivered<W: World>(
         .parameter("hours")
         .map_or(Ok(HOURS_DEFAULT), |text| text.parse())
     else {
-        return Err(Failure::refused(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
+        return Err(Failure::invalid_query("Send hours as 1 to 168."));
     };
     // The cursor is (time of sending, sequence number), and the first page starts at (0, 0).
     let after = page.after_place((0, 0)).ok_or_else(query_invalid)?;

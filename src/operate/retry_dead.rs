@@ -15,7 +15,6 @@ use crate::db::operate::dead_letters::{DeadClass, Filter, RetryDecision, id_of, 
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists;
 use crate::http::responses::{OrNull, responses};
-use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
 use crate::ports::World;
 
@@ -89,8 +88,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
         None | Some("dead") if !arguments.has_app_or_time() => {
             retry_dead_letters(&context, &arguments, attribution).await
         }
-        _ => Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        _ => Err(Failure::invalid_selection(
             "Send scope as dead, purged or failed. Only the last two take app and times.",
         )),
     }
@@ -102,8 +100,7 @@ async fn retry_dead_letters<W: World>(
     attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
     if !arguments.is_valid_selection() {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        return Err(Failure::invalid_selection(
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
     }
@@ -173,11 +170,7 @@ async fn select<W: World>(context: &Context<'_, W>, arguments: &RetryArguments) 
         let has_more = mails.len() > limit;
         mails.truncate(limit);
         selection = Selection {
-            next: Some(OrNull(if has_more {
-                mails.last().map(|last| last.seq)
-            } else {
-                None
-            })),
+            next: Some(OrNull(mails.last().filter(|_| has_more).map(|last| last.seq))),
             unsendable: mails
                 .iter()
                 .filter(|mail| mail.is_unsendable)

@@ -27,6 +27,60 @@ use crate::ports::World;
 /// An operation's result, or its error response.
 pub(crate) type Outcome = Result<Done<OperationResponse>, Response>;
 
+/// Runs an operator's request, or its dry run if the body has `dryRun`. `path_parameter` is the variable part of the
+/// URL's path, such as a mail's id.
+pub(crate) async fn operate<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    operator: &Operator,
+    operation: &Operation,
+    path_parameter: &str,
+) -> Outcome {
+    operator.require(operation.role)?;
+    let options = options(request)?;
+    if options.dry && operation.effect == Effect::Reveals {
+        // A dry run would show personal data and then roll back the log line that records the access.
+        return Err(Response::problem(
+            RefusalCode::OperationInvalid,
+            "An operation that shows personal data has no dry run.",
+        ));
+    }
+    let operation_world = OperationWorld::new(world, &options, operation);
+    let context = Context {
+        world: &operation_world,
+        config,
+        request: &options.remove_from(request),
+        operator,
+        path_parameter,
+        operation_id: options.id.as_deref(),
+    };
+    let done = handle(operation, context).await.map_err(|failure| match failure {
+        Failure::Refused(refusal) => refusal.uncached(),
+        Failure::Database(error) if operation.method == Method::Post => {
+            operation_failed(&operation_world, &options, &error)
+        }
+        Failure::Database(error) => database_failed(world, &error),
+    })?;
+    Ok(options.finish(done))
+}
+
+/// Runs an operation for the dashboard or `/mcp`.
+pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Outcome {
+    let request = Request {
+        method: call.method.as_str(),
+        path: &call.path,
+        query: Some(&call.query),
+        content_type: Some("application/json"),
+        body: call.body.as_deref().map(str::as_bytes),
+        ..Request::default()
+    };
+    match Operation::at(request.method, request.path) {
+        Some((operation, value)) => operate(world, config, &request, operator, operation, value).await,
+        None => Err(Response::no_such_endpoint()),
+    }
+}
+
 impl Done<OperationResponse> {
     /// Serialises the result as a JSON response.
     pub(crate) fn response(&self) -> Response {
@@ -65,10 +119,9 @@ pub(crate) async fn run_for_app<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
-    // `isolated_caller` is set if the calling app is restricted to its own mails. `origin` then finds only a mail of
-    // that app, and any other is reported as not found.
-    if let Some(names) = &config.isolated_caller()
-        && origin(world.database(), id, names).await?.is_none()
+    // To an app that is restricted to its own mails, any other mail does not exist.
+    if let Some(app_names) = &config.isolated_caller()
+        && origin(world.database(), id, app_names).await?.is_none()
     {
         return Ok(no_such_intent());
     }
@@ -116,58 +169,4 @@ async fn cancel_for_app<W: World>(
         Err(Failure::Database(error)) => Ok(operation_failed(&operation_world, &options, &error)),
         Err(refusal) => Err(refusal),
     }
-}
-
-/// Runs an operation for the dashboard or `/mcp`.
-pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Outcome {
-    let request = Request {
-        method: call.method.as_str(),
-        path: &call.path,
-        query: Some(&call.query),
-        content_type: Some("application/json"),
-        body: call.body.as_deref().map(str::as_bytes),
-        ..Request::default()
-    };
-    match Operation::at(request.method, request.path) {
-        Some((operation, value)) => operate(world, config, &request, operator, operation, value).await,
-        None => Err(Response::no_such_endpoint()),
-    }
-}
-
-/// Runs an operator's request, or its dry run if the body has `dryRun`. `path_parameter` is the variable part of the
-/// URL's path, such as a mail's id.
-pub(crate) async fn operate<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-    operator: &Operator,
-    operation: &Operation,
-    path_parameter: &str,
-) -> Outcome {
-    operator.require(operation.role)?;
-    let options = options(request)?;
-    if options.dry && operation.effect == Effect::Reveals {
-        // A dry run would show personal data and then roll back the log line that records the access.
-        return Err(Response::problem(
-            RefusalCode::OperationInvalid,
-            "An operation that shows personal data has no dry run.",
-        ));
-    }
-    let operation_world = OperationWorld::new(world, &options, operation);
-    let context = Context {
-        world: &operation_world,
-        config,
-        request: &options.remove_from(request),
-        operator,
-        path_parameter,
-        operation_id: options.id.as_deref(),
-    };
-    let done = handle(operation, context).await.map_err(|failure| match failure {
-        Failure::Refused(refusal) => refusal.uncached(),
-        Failure::Database(error) if operation.method == Method::Post => {
-            operation_failed(&operation_world, &options, &error)
-        }
-        Failure::Database(error) => database_failed(world, &error),
-    })?;
-    Ok(options.finish(done))
 }

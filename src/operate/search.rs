@@ -40,10 +40,7 @@ impl SearchArguments {
     pub(super) fn text(&self) -> Result<&str, Failure> {
         let text = self.q.as_deref().unwrap_or_default().trim();
         if text.len() > KEY_TEXT_BYTES_MAX {
-            return Err(Failure::refused(
-                RefusalCode::QueryInvalid,
-                "Send q with at most 2048 bytes.",
-            ));
+            return Err(Failure::invalid_query("Send q with at most 2048 bytes."));
         }
         Ok(text)
     }
@@ -52,17 +49,12 @@ impl SearchArguments {
     pub(super) fn filter<'a>(&'a self, apps: Option<&'a [String]>, page: &Page) -> Result<Filter<'a>, Failure> {
         let state = self.state.as_deref();
         if state.is_some_and(|state| !STATES.contains(&state)) {
-            return Err(Failure::refused(
-                RefusalCode::QueryInvalid,
+            return Err(Failure::invalid_query(
                 "Send a state that search results can have, such as waiting, delivered or bounced.",
             ));
         }
-        let invalid_time = || {
-            Failure::refused(
-                RefusalCode::QueryInvalid,
-                "Send recordedFrom and recordedUntil as RFC 3339 times with an offset.",
-            )
-        };
+        let invalid_time =
+            || Failure::invalid_query("Send recordedFrom and recordedUntil as RFC 3339 times with an offset.");
         let before = page.after.as_deref().map_or(Ok(i64::MAX), str::parse);
         Ok(Filter {
             family: self.family.as_deref(),
@@ -92,7 +84,7 @@ impl SearchArguments {
             && config.app_tokens.names().all(|name| name != app)
         {
             let detail = "Nothing of this app was found, and no app's token has that name.";
-            return Err(Failure::refused(RefusalCode::QueryInvalid, detail));
+            return Err(Failure::invalid_query(detail));
         }
         Ok(refuse_unknown_family(config, self.family.as_deref(), rows_found)?)
     }
@@ -111,17 +103,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     let page = Page::new(arguments.limit, arguments.after.clone())?;
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let filter = arguments.filter(apps.as_deref(), &page)?;
-    let (mut matches, mut next) = (Matches::default(), None);
-    if text.is_empty() {
+    let (mut rows, mut next, recipient_hash) = if text.is_empty() {
         // One page scans only a bounded range of mails, so even an empty page may have a next one.
-        (matches.rows, next) = newest(world.database(), filter).await?;
+        let (rows, unscanned_below) = newest(world.database(), filter).await?;
+        (rows, unscanned_below, None)
     } else {
-        matches = exact_matches(world, config, text, filter).await?;
-    }
-    let Matches {
-        mut rows,
-        recipient_hash,
-    } = matches;
+        let matches = exact_matches(world, config, text, filter).await?;
+        (matches.rows, None, matches.recipient_hash)
+    };
     arguments.refuse_unknown(config, rows.len(), next.is_none())?;
     if rows.len() > page.limit {
         rows.truncate(page.limit);
@@ -138,7 +127,6 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
 }
 
 /// The mails that match a search, newest first.
-#[derive(Default)]
 pub(super) struct Matches {
     pub(super) rows: Vec<FoundRow>,
     /// Set if the search text identifies a recipient.
@@ -172,8 +160,8 @@ pub(super) async fn exact_matches<W: World>(
     };
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
-    // (`outcomes.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
-    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.outcomes.of(hash.as_deref()).hash.is_empty());
+    let lacks_recipient = |row: &FoundRow| row.outcomes.of(hash.as_deref()).hash.is_empty();
+    let is_message_id = !rows.is_empty() && rows.iter().all(lacks_recipient);
     Ok(Matches {
         rows,
         recipient_hash: if is_message_id { None } else { hash },

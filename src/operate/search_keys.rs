@@ -26,11 +26,13 @@ pub(super) fn key_hashes(config: &Config, text: &str, only_family: Option<&str>)
     // The Resend-compatible API hashes an `Idempotency-Key` as `POSITION key TEXT`. Position 0 finds a single mail, or
     // the first mail of a batch.
     let resend_key = Identity::Caller(format!("0 key {text}"));
-    let apps = config
-        .app_tokens
-        .names()
-        .flat_map(|name| config.app_tokens.names_of(name));
-    let resend_keys = Vec::from_iter(apps.map(|app| (format!("{app}/"), resend_key.clone())));
+    let mut resend_keys = Vec::new();
+    for app in config.app_tokens.names() {
+        // Its namespace is `APP/`, with any of the names under which the app's mails are stored.
+        for stored_name in config.app_tokens.names_of(app) {
+            resend_keys.push((format!("{stored_name}/"), resend_key.clone()));
+        }
+    }
     let family_keys = family_keys(config, text, only_family);
     let mut hashes = Vec::new();
     for revision in 0..REVISIONS {
@@ -71,7 +73,8 @@ fn family_keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<(S
     keys
 }
 
-/// Builds a key from the text for every combination of string and number values of these key fields.
+/// Builds a key from the text for every combination of string and number values of these key fields. For example,
+/// `7 ada` gives `("7", "ada")` and `(7, "ada")`.
 fn field_keys(fields: &[&str], text: &str) -> Vec<Identity> {
     let values = field_values(fields, text);
     if fields.is_empty() || values.len() != fields.len() {
@@ -82,8 +85,8 @@ fn field_keys(fields: &[&str], text: &str) -> Vec<Identity> {
         // Only a number's canonical spelling counts: `007` can only have been a string.
         let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
         let mut extended_tuples = Vec::new();
-        for part in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
-            let member = [((*field).to_owned(), part)];
+        for interpretation in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
+            let member = [((*field).to_owned(), interpretation)];
             extended_tuples.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
         }
         extended_tuples.truncate(INTERPRETATIONS_MAX);

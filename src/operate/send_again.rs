@@ -35,58 +35,6 @@ use crate::pipeline::intake::{Families, build_response, new_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// Why a mail is not sent again.
-type Obstacle = (RefusalCode, &'static str);
-
-const UNFINISHED: Obstacle = (
-    RefusalCode::NotFinished,
-    "This mail is still on its way. Wait for it, or cancel it first.",
-);
-const OUTCOME_UNKNOWN: Obstacle = (
-    RefusalCode::NotFinished,
-    "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
-);
-const CHANGED: Obstacle = (
-    RefusalCode::NotFinished,
-    "The state of this mail has just changed, perhaps because somebody retried it or sent it again. Look at it first.",
-);
-const REPLACED: Obstacle = (
-    RefusalCode::AlreadySentAgain,
-    "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
-);
-const CONTENT_GONE: Obstacle = (
-    RefusalCode::ContentGone,
-    "The text of this mail is no longer stored. The app has to send it anew.",
-);
-const UNREADABLE: Obstacle = (
-    RefusalCode::ContentUnreadable,
-    "The stored text of this mail cannot be read. The app has to send it anew.",
-);
-const TOO_LATE: Obstacle = (
-    RefusalCode::WindowClosed,
-    "The time in which this mail could be sent is over. The app has to send a new one.",
-);
-const NOT_SENDABLE: Obstacle = (
-    RefusalCode::NotSendable,
-    "This mail no longer fits its family, its template, its provider or the rules of its app. The app has to send it anew.",
-);
-const HAS_SECRET: Obstacle = (
-    RefusalCode::SecretForOtherRecipient,
-    "This mail has a one-time code or link, or its family is sensitive, so it goes to no other address. The app has to send a new one.",
-);
-const NO_RECIPIENT: Obstacle = (
-    RefusalCode::OperationInvalid,
-    "Send as recipientHash the hash of one of this mail's recipients, and leave out to.",
-);
-const SUPPRESSED: Obstacle = (
-    RefusalCode::RecipientSuppressed,
-    "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
-);
-const ORDER_ID_REUSED: Obstacle = (
-    RefusalCode::OperationKnown,
-    "With this orderId the mail was sent to other recipients. Nothing was changed now; choose a new orderId.",
-);
-
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct SendAgainArguments {
@@ -98,11 +46,14 @@ struct SendAgainArguments {
     note: Option<String>,
 }
 
-/// The one person whom the operator has chosen to get the copy.
-struct SoleRecipient {
-    hash: String,
-    /// `None` if the operator gave only the hash.
-    address: Option<Address>,
+/// Whom the operator has chosen to get the copy.
+enum Audience {
+    AllRecipients,
+    /// `address` is `None` if the operator gave only its hash.
+    OnePerson {
+        hash: String,
+        address: Option<Address>,
+    },
 }
 
 /// Sends a mail again.
@@ -124,21 +75,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     };
 
     let identity = copy_key(&context, id);
-    let sole_recipient = match (to, arguments.recipient_hash) {
-        (Some(_), Some(_)) => return Err(refused(NO_RECIPIENT)),
-        (Some(to), None) => Some(SoleRecipient {
-            hash: recipient_hash(&config.recipient_secret, &to),
-            address: Some(to),
-        }),
-        (None, hash) => hash.map(|hash| SoleRecipient {
-            hash: hash.to_ascii_lowercase(),
-            address: None,
-        }),
-    };
+    let audience = choose_audience(config, to, arguments.recipient_hash).map_err(refused)?;
     let replaces_dead_letter =
         source_mail.status == Status::DeadLetter || Cause::ReplacedByCopy == source_mail.cause.as_str();
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
-        if !has_requested_recipients(copy, &source_mail, sole_recipient.as_ref()) {
+        if !went_to(copy, &audience, &source_mail) {
             return Err(refused(ORDER_ID_REUSED));
         }
         return Ok(Done::from(NewCopy {
@@ -154,13 +95,16 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
 
     let now = world.now();
     let (family, mut content) = check_sendable(world, config, &source_mail, now).map_err(refused)?;
-    let logged_result = match sole_recipient {
-        Some(sole_recipient) => readdress(&mut content, sole_recipient, family, config).map_err(refused)?,
-        None => "same_address",
-    };
+    let has_new_address = readdress(&mut content, audience, family, config).map_err(refused)?;
     let recipients = predict_recipients(world, config, id, &content, now).await?;
     let intent = copy_intent(&source_mail, family, identity, content, now);
     let copy_row = new_row(world, config, &source_mail, intent, now)?;
+
+    let logged_result = if has_new_address {
+        "other_address"
+    } else {
+        "same_address"
+    };
     let attribution = context.operator.attribution(note.as_deref(), now);
     let recorded = record_copy(
         world.database(),
@@ -200,6 +144,16 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     })
 }
 
+fn choose_audience(config: &Config, to: Option<Address>, hash: Option<String>) -> Result<Audience, Obstacle> {
+    let hash = match (&to, hash) {
+        (None, None) => return Ok(Audience::AllRecipients),
+        (Some(_), Some(_)) => return Err(NO_RECIPIENT),
+        (Some(address), None) => recipient_hash(&config.recipient_secret, address),
+        (None, Some(hash)) => hash.to_ascii_lowercase(),
+    };
+    Ok(Audience::OnePerson { hash, address: to })
+}
+
 /// Builds the copy's deduplication key from the original's id and the operation's id, so that a repeated request finds
 /// the same copy. Without an operation id, every request makes a new copy.
 fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
@@ -208,45 +162,6 @@ fn copy_key<W: World>(context: &Context<'_, W>, id: &str) -> Identity {
         .map_or_else(|| request_id(context.world.random()), str::to_owned);
     // This cannot collide with an app's key, because their field names never contain a space.
     Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(operation_id))])
-}
-
-/// Whether an earlier copy went to those whom this request names: the chosen person alone, or else everybody.
-fn has_requested_recipients(copy: &CopyRow, source_mail: &Original, sole_recipient: Option<&SoleRecipient>) -> bool {
-    // `further_recipients` counts those after the first, and is `None` if even the original has only one.
-    match sole_recipient {
-        Some(sole_recipient) => copy.recipient_hash == sole_recipient.hash && copy.further_recipients.unwrap_or(0) == 0,
-        None => copy.recipient_hash == source_mail.recipient_hash && copy.further_recipients != Some(0),
-    }
-}
-
-/// Makes the chosen person the content's only recipient. Returns the operator log's code for whether they were a
-/// recipient before.
-fn readdress(
-    content: &mut MailContent,
-    sole_recipient: SoleRecipient,
-    family: &Family,
-    config: &Config,
-) -> Result<&'static str, Obstacle> {
-    let stored_address = content
-        .recipients
-        .iter()
-        .map(|(_, address)| address)
-        .find(|address| recipient_hash(&config.recipient_secret, address) == sole_recipient.hash)
-        .cloned();
-    let logged_result = if stored_address.is_some() {
-        "same_address"
-    } else {
-        "other_address"
-    };
-    let address = match sole_recipient.address {
-        // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
-        // with the same hash could be another mailbox.
-        Some(_) if config.policy.has_secrets(family.name, content) => stored_address.ok_or(HAS_SECRET)?,
-        Some(address) => address,
-        None => stored_address.ok_or(NO_RECIPIENT)?,
-    };
-    content.recipients = address.into();
-    Ok(logged_result)
 }
 
 /// Finds the copy that an earlier request made with this deduplication key (`identity`). A mail's `idempotency_key`
@@ -262,6 +177,47 @@ fn find_earlier_copy<'a>(
         let key = business_key(secret, &source_mail.stored.family, identity, 0);
         copies.iter().find(|copy| copy.idempotency_key.contains(&key))
     })
+}
+
+/// Whether an earlier copy went to exactly this audience.
+fn went_to(copy: &CopyRow, audience: &Audience, source_mail: &Original) -> bool {
+    let original_has_several = copy.further_recipients.is_some();
+    let copy_has_several = copy.further_recipients.unwrap_or(0) > 0;
+    // A mail's `recipient_hash` is that of its first recipient.
+    match audience {
+        Audience::OnePerson { hash, .. } => copy.recipient_hash == *hash && !copy_has_several,
+        Audience::AllRecipients => {
+            copy.recipient_hash == source_mail.recipient_hash && copy_has_several == original_has_several
+        }
+    }
+}
+
+/// Addresses the content to the audience. Returns whether that is somebody who was not a recipient before.
+fn readdress(
+    content: &mut MailContent,
+    audience: Audience,
+    family: &Family,
+    config: &Config,
+) -> Result<bool, Obstacle> {
+    let Audience::OnePerson { hash, address } = audience else {
+        return Ok(false);
+    };
+    let stored_address = content
+        .recipients
+        .iter()
+        .map(|(_, address)| address)
+        .find(|address| recipient_hash(&config.recipient_secret, address) == hash)
+        .cloned();
+    let is_new = stored_address.is_none();
+    let address = match address {
+        // A mail with secrets, such as a login code, goes only to the address as it is stored, because another spelling
+        // with the same hash could be another mailbox.
+        Some(_) if config.policy.has_secrets(family.name, content) => stored_address.ok_or(HAS_SECRET)?,
+        Some(address) => address,
+        None => stored_address.ok_or(NO_RECIPIENT)?,
+    };
+    content.recipients = address.into();
+    Ok(is_new)
 }
 
 /// To whom a mail can be sent again. Suppressions are not considered here.
@@ -335,29 +291,26 @@ async fn predict_recipients<W: World>(
     } else {
         None
     };
-    let (mut predictions, mut suppressed) = (Vec::new(), Vec::new());
-    for (position, (_, address)) in content.recipients.iter().enumerate() {
-        let hash = recipient_hash(&config.recipient_secret, address);
-        let suppression = mails_and_conditions
-            .as_ref()
-            .and_then(|(mails, conditions)| conditions.suppression_of_one(&hash, mails.first()?, now));
-        suppressed.extend(suppression.map(|_| position));
-        predictions.push(CopyRecipient {
-            recipient_hash: hash,
-            left_out: true,
-            suppressed_for: suppression.map(|entry| entry.family.clone()),
-        });
-    }
-    // `select` returns `None` if the mail can go to nobody, and everybody then stays marked as left out.
-    if let Some((_, left_out)) = content
+    let hash_of = |address| recipient_hash(&config.recipient_secret, address);
+    let suppression_of = |address| {
+        let (mails, conditions) = mails_and_conditions.as_ref()?;
+        conditions.suppression_of_one(&hash_of(address), mails.first()?, now)
+    };
+    let recipients = || content.recipients.iter().enumerate();
+    let suppressed_positions =
+        Vec::from_iter(recipients().filter_map(|(position, (_, address))| suppression_of(address).and(Some(position))));
+    // This is `None` if the mail can go to nobody.
+    let selection = content
         .recipients
-        .select(&suppressed, config.allowed_recipients.as_ref())
-    {
-        for (position, entry) in predictions.iter_mut().enumerate() {
-            entry.left_out = left_out.contains(&position);
-        }
-    }
-    Ok(predictions)
+        .select(&suppressed_positions, config.allowed_recipients.as_ref());
+    let predictions = recipients().map(|(position, (_, address))| CopyRecipient {
+        recipient_hash: hash_of(address),
+        left_out: selection
+            .as_ref()
+            .is_none_or(|(_, left_out)| left_out.contains(&position)),
+        suppressed_for: suppression_of(address).map(|suppression| suppression.family.clone()),
+    });
+    Ok(predictions.collect())
 }
 
 /// Builds the mail request (*intent*) for the copy, as an app would have submitted it.
@@ -429,6 +382,58 @@ fn new_row<W: World>(
         ..row
     })
 }
+
+/// Why a mail is not sent again.
+type Obstacle = (RefusalCode, &'static str);
+
+const UNFINISHED: Obstacle = (
+    RefusalCode::NotFinished,
+    "This mail is still on its way. Wait for it, or cancel it first.",
+);
+const OUTCOME_UNKNOWN: Obstacle = (
+    RefusalCode::NotFinished,
+    "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
+);
+const CHANGED: Obstacle = (
+    RefusalCode::NotFinished,
+    "The state of this mail has just changed, perhaps because somebody retried it or sent it again. Look at it first.",
+);
+const REPLACED: Obstacle = (
+    RefusalCode::AlreadySentAgain,
+    "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
+);
+const CONTENT_GONE: Obstacle = (
+    RefusalCode::ContentGone,
+    "The text of this mail is no longer stored. The app has to send it anew.",
+);
+const UNREADABLE: Obstacle = (
+    RefusalCode::ContentUnreadable,
+    "The stored text of this mail cannot be read. The app has to send it anew.",
+);
+const TOO_LATE: Obstacle = (
+    RefusalCode::WindowClosed,
+    "The time in which this mail could be sent is over. The app has to send a new one.",
+);
+const NOT_SENDABLE: Obstacle = (
+    RefusalCode::NotSendable,
+    "This mail no longer fits its family, its template, its provider or the rules of its app. The app has to send it anew.",
+);
+const HAS_SECRET: Obstacle = (
+    RefusalCode::SecretForOtherRecipient,
+    "This mail has a one-time code or link, or its family is sensitive, so it goes to no other address. The app has to send a new one.",
+);
+const NO_RECIPIENT: Obstacle = (
+    RefusalCode::OperationInvalid,
+    "Send as recipientHash the hash of one of this mail's recipients, and leave out to.",
+);
+const SUPPRESSED: Obstacle = (
+    RefusalCode::RecipientSuppressed,
+    "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
+);
+const ORDER_ID_REUSED: Obstacle = (
+    RefusalCode::OperationKnown,
+    "With this orderId the mail was sent to other recipients. Nothing was changed now; choose a new orderId.",
+);
 
 responses! {
     /// A recipient of the new mail.

@@ -7,7 +7,6 @@ use serde_json::json;
 use super::handler::{Context, Done, Failure, are_mail_ids};
 use crate::db::operate::try_now::{Woken, try_now};
 use crate::http::lists::{refuse_unknown_family, selection};
-use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
 #[derive(Deserialize)]
@@ -23,8 +22,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
     context.require_main_queue()?;
     let TryNowArguments { family, ids, note } = context.request.json_body()?;
     if !ids.as_deref().is_none_or(are_mail_ids) {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        return Err(Failure::invalid_selection(
             "Send 1 to 100 ids, or a family, or neither for everything that waits for its next try.",
         ));
     }

@@ -7,7 +7,7 @@
 use az::SaturatingAs;
 use serde_json::json;
 
-use super::dead_letters::retry;
+use super::dead_letters::{STAYS_ENDED, retry};
 use super::handler::{Context, Failure, optional_time};
 use super::retry_dead::{RETRIES_MAX, RetriedMail, RetriedMails, RetryArguments, item};
 use crate::config::{Role, is_name};
@@ -15,7 +15,6 @@ use crate::db::operate::dead_letters::{Ended, next_ended};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::{refuse_unknown_family, selection};
 use crate::http::responses::{OrNull, Time};
-use crate::mail::codes::RefusalCode;
 use crate::mail::status::Status;
 use crate::ports::World;
 
@@ -45,8 +44,7 @@ pub(super) async fn retry_ended<W: World>(
     let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
     let limit = arguments.limit.unwrap_or(RETRIES_MAX);
     let invalid = || {
-        Failure::refused(
-            RefusalCode::SelectionInvalid,
+        Failure::invalid_selection(
             "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
         )
     };
@@ -55,16 +53,17 @@ pub(super) async fn retry_ended<W: World>(
         return Err(invalid());
     }
     // An app's mails are stored under its name or the id of one of its tokens.
-    let names = app.map(|app| config.app_tokens.names_of(app));
+    let app_names = app.map(|app| config.app_tokens.names_of(app));
     let filter = Ended {
         status,
         family,
-        app: names.as_deref(),
+        app: app_names.as_deref(),
         recorded_from: optional_time(arguments.recorded_from.as_deref(), invalid)?,
         recorded_until: optional_time(arguments.recorded_until.as_deref(), invalid)?,
         ended_from: optional_time(arguments.ended_from.as_deref(), invalid)?,
         ended_until: optional_time(arguments.ended_until.as_deref(), invalid)?,
     };
+
     let candidates = next_ended(
         world.database(),
         &filter,
@@ -76,28 +75,30 @@ pub(super) async fn retry_ended<W: World>(
     if arguments.after.is_none() {
         refuse_unknown_family(config, family, candidates.len())?;
     }
-    let selection = selection(json!({
+
+    let logged_filter = selection(json!({
         "scope": arguments.scope, "family": family, "app": app,
         "recordedFrom": filter.recorded_from.map(Time), "recordedUntil": filter.recorded_until.map(Time),
         "endedFrom": filter.ended_from.map(Time), "endedUntil": filter.ended_until.map(Time),
     }));
-    let attribution = attribution.with_selection(&selection);
-    let ids = Vec::from_iter(
+    let attribution = attribution.with_selection(&logged_filter);
+    let retryable_ids = Vec::from_iter(
         candidates
             .iter()
             .filter(|mail| mail.why_not_retryable.is_none())
             .map(|mail| mail.id.as_str()),
     );
-    // The empty list means that none of these mails is known in advance to fail again.
-    let retried = retry(world, config, &ids, status, &[], &attribution).await?;
+    let known_unsendable = &[];
+    let decisions = retry(world, config, &retryable_ids, status, known_unsendable, &attribution).await?;
+
     let items = candidates
         .iter()
-        .map(|mail| match retried.iter().find(|row| row.id == mail.id) {
-            Some(row) => item(row),
+        .map(|mail| match decisions.iter().find(|decision| decision.id == mail.id) {
+            Some(decision) => item(decision),
             None => RetriedMail {
                 id: Some(mail.id.clone()),
                 seq: Some(mail.seq),
-                result: "stays",
+                result: STAYS_ENDED,
                 why: NOT_RETRYABLE_REASONS
                     .into_iter()
                     .find(|reason| mail.why_not_retryable.as_deref() == Some(reason)),

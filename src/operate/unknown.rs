@@ -74,16 +74,7 @@ impl Verdict {
     /// Parses and checks the request.
     fn parse(request: &Request<'_>) -> Result<Self, Failure> {
         let mut verdict: Self = request.json_body()?;
-        // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
-        // form. `parse_message_id_header` recognises a `Message-ID` that Sealpost generated. That is not a provider's
-        // id, so it is left to fail the check below.
-        if let Some(id) = &mut verdict.message_id
-            && id.starts_with('<')
-            && id.contains('@')
-            && parse_message_id_header(id).is_none()
-        {
-            *id = stored_message_id(id).unwrap_or_default();
-        }
+        verdict.message_id = verdict.message_id.map(to_stored_form);
         if note(Some(verdict.note.clone()))?.is_none() {
             return Err(Failure::refused(
                 RefusalCode::NoteRequired,
@@ -103,6 +94,18 @@ impl Verdict {
                 "The verdict `sent` needs the provider's id of the mail as `messageId`, Cloudflare's as '<id@domain>'; the others take none.",
             ))
         }
+    }
+}
+
+/// Converts an id of Cloudflare's mail service, which is a `Message-ID` in angle brackets, to its stored form.
+fn to_stored_form(id: String) -> String {
+    let is_header_value = id.starts_with('<') && id.contains('@');
+    // Sealpost's own `Message-ID` is no provider's id. It stays as it is, and so fails validation.
+    let is_our_own = parse_message_id_header(&id).is_some();
+    if is_header_value && !is_our_own {
+        stored_message_id(&id).unwrap_or_default()
+    } else {
+        id
     }
 }
 
@@ -193,9 +196,10 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
-    // A `MailToPublish` in `to_publish` makes the caller queue the new mail after responding. `publish_count` already
-    // includes that first queueing. It is 0 only for a bulk mail, which is queued later as the rate limit allows.
-    let reservation = (!duplicate && resend.publish_count != 0).then_some(MailToPublish {
+    // The caller queues the new mail after responding, which `publish_count` already includes. Only a bulk mail is
+    // queued later, as the rate limit allows.
+    let is_bulk = resend.publish_count == 0;
+    let to_publish = (!duplicate && !is_bulk).then_some(MailToPublish {
         id: resend.id,
         publish_count: 1,
         claim_count: 0,
@@ -205,7 +209,7 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
     });
     Done {
         status: if duplicate { 200 } else { 202 },
-        to_publish: reservation.into_iter().collect(),
+        to_publish: to_publish.into_iter().collect(),
         ..Resolved::SentAgain(response).into()
     }
 }

@@ -8,7 +8,6 @@ use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
-use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
 /// `GET /v1/webhook/undelivered`
@@ -44,12 +43,8 @@ struct RetryArguments {
 /// `POST /v1/webhook/retry`
 pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEvents, Failure> {
     let arguments: RetryArguments = context.request.json_body()?;
-    let invalid_id = || {
-        Failure::refused(
-            RefusalCode::SelectionInvalid,
-            "Send the id of an event, which begins with evt_, or none for all events.",
-        )
-    };
+    let invalid_id =
+        || Failure::invalid_selection("Send the id of an event, which begins with evt_, or none for all events.");
     let event = arguments
         .event
         .as_deref()

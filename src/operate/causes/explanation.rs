@@ -46,19 +46,14 @@ pub(super) const fn explained_as(
 }
 
 /// Chooses the explanation for a group of held-up mails, by its category and then its cause.
-pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanation {
+pub(super) fn explain_group(group: &HeldGroup, providers: &Providers) -> Explanation {
     let cause = group.cause.as_str();
     // With several providers, a recent response does not prove recovery, because it may be from another provider.
     let has_one_provider = !providers.are_several();
     // A pause's scope is `*` for all mail, a family (kind of mail), or `provider:NAME`.
     let family_or_scope = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
     let paused_provider = family_or_scope.strip_prefix(PAUSE_PREFIX);
-    let is_unexplained = group.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
-    // Prefer the advice of the provider concerned: the paused one, or else the one that this family uses. `REFUSES_ALL`
-    // is the general advice for a provider that refuses many mails.
-    let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family_or_scope)))
-        .and_then(|provider| provider.remedy(group.reason.as_deref().unwrap_or(cause)))
-        .or(is_unexplained.then_some(REFUSES_ALL));
+    let advice = provider_advice(group, paused_provider.unwrap_or(providers.of_family(family_or_scope)));
     match group.category.as_str() {
         "failing" if has_one_provider && group.responds_again == Some(true) => explained_as(
             Class::Recovering,
@@ -72,9 +67,9 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[Remedy::TryNow],
         ),
-        // `has_run_out` means that the pause's end time has passed. If there is a `remedy`, the fault needs an operator
+        // `has_run_out` means that the pause's end time has passed. If there is `advice`, the fault needs an operator
         // however much time passes, so the next arm shows that advice instead.
-        "paused" if paused_provider.is_some() && group.has_run_out && remedy.is_none() => explained_as(
+        "paused" if paused_provider.is_some() && group.has_run_out && advice.is_none() => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
             "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
@@ -83,10 +78,10 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
         "paused" if paused_provider.is_some() => explained_as(
             Class::Provider,
             "A provider is paused, and the other one takes over",
-            remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
+            advice.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
             &[Remedy::LiftPause],
         ),
-        "paused" => explain_pause(group, remedy),
+        "paused" => explain_pause(group, advice),
         // A family's mode is `live` (send), `hold` (keep for later) or `shadow` (only record).
         "held" => explained_as(
             Class::OnPurpose,
@@ -126,16 +121,25 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
         _ if cause == "testing_recipient" => explained_as(
             Class::Ours,
             "The provider does not let us write to these recipients",
-            remedy.unwrap_or(FIX_THE_SET_UP),
+            advice.unwrap_or(FIX_THE_SET_UP),
             &[Remedy::TryNow],
         ),
         _ => explain_lateness(cause),
     }
 }
 
-/// Explains a pause by its reason. `remedy` is the provider-specific advice for that reason.
-fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
-    let remedy = remedy.unwrap_or(FIX_THE_SET_UP);
+/// Returns a provider's advice for the group's pause, or else for its cause.
+fn provider_advice(group: &HeldGroup, provider_name: &str) -> Option<&'static str> {
+    let pause_reason = group.reason.as_deref();
+    let own_advice =
+        provider::named(provider_name).and_then(|provider| provider.remedy(pause_reason.unwrap_or(&group.cause)));
+    let is_unexplained = pause_reason == Some(ProviderCode::RefusalUnexplained.as_str());
+    own_advice.or(is_unexplained.then_some(REFUSES_ALL))
+}
+
+/// Explains a pause by its reason. `advice` comes from the provider concerned.
+fn explain_pause(group: &HeldGroup, advice: Option<&'static str>) -> Explanation {
+    let advice = advice.unwrap_or(FIX_THE_SET_UP);
     let mut class = Class::Paused;
     let (title, text) = match group.reason.as_deref().unwrap_or_default() {
         "provider_day_quota" | "provider_month_quota" => (
@@ -147,24 +151,24 @@ fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation
             "It goes on by itself when the break is over. If this comes again and again, lower PACE_PER_SECOND.",
         ),
         "missing_api_key" | "invalid_api_key" | "restricted_api_key" | "suspended_api_key" | "unauthorized" => {
-            ("Sending is paused: the provider refuses our key", remedy)
+            ("Sending is paused: the provider refuses our key", advice)
         }
-        "domain_not_verified" => ("Sending is paused: the sender's domain is not verified", remedy),
-        "sending_not_ready" => ("Sending is paused: the sender's domain is not ready yet", remedy),
+        "domain_not_verified" => ("Sending is paused: the sender's domain is not verified", advice),
+        "sending_not_ready" => ("Sending is paused: the sender's domain is not ready yet", advice),
         "testing_recipient" => (
             "Bulk mails and retries are paused: the provider lets us write to some recipients only",
-            remedy,
+            advice,
         ),
-        "account_suspended" => ("Sending is paused: the provider has suspended our account", remedy),
+        "account_suspended" => ("Sending is paused: the provider has suspended our account", advice),
         "payment_required" => (
             "Sending is paused: the provider asks for payment",
             "Settle the account's bill at the provider, and then lift the pause.",
         ),
         "tls_failed" => (
             "Sending is paused: the connection to the mail server is not secure",
-            remedy,
+            advice,
         ),
-        "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
+        "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", advice),
         "bounces_high" => ("A family is paused: too many of its mails bounce", PAUSED_FOR_RATE),
         "complaints_high" => (
             "A family is paused: too many of its mails are marked as spam",
@@ -178,7 +182,7 @@ fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation
             "Sending is paused: the provider fails",
             "Its last response was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
-        reason if is_provider_code(reason) || reason == "provider_refuses" => (
+        reason if ProviderCode::of(reason).is_some() || reason == "provider_refuses" => (
             "Bulk mails and retries are paused: the provider refuses our mails",
             REFUSES_ALL,
         ),
@@ -202,11 +206,6 @@ fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation
 /// late with this cause, the refusal came from a provider that is no longer in use.
 fn is_account_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
-}
-
-/// Whether the code stands for a provider's response.
-fn is_provider_code(code: &str) -> bool {
-    ProviderCode::of(code).is_some()
 }
 
 /// Explains mails that are late for a reason other than a provider outage.
@@ -285,7 +284,7 @@ fn explain_lateness(cause: &str) -> Explanation {
             REFUSES_ALL,
             &[],
         ),
-        cause if is_provider_code(cause) => explained_as(
+        cause if ProviderCode::of(cause).is_some() => explained_as(
             Class::Provider,
             "The provider refuses these mails",
             REFUSES_ONE,

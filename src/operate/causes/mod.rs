@@ -7,7 +7,7 @@ pub(crate) mod refused;
 use futures_util::future::try_join;
 use serde::Serialize;
 
-use self::explanation::{EVERYTHING, Explanation, explained_as, explanation};
+use self::explanation::{EVERYTHING, Explanation, explain_group, explained_as};
 use super::handler::{Context, Failure, time};
 use crate::config::Config;
 use crate::db::monitoring::alarms;
@@ -48,7 +48,7 @@ pub(crate) enum Class {
 
 /// The categories of dead letters (mails that were given up until an operator acts): a fault on our side, or a mail
 /// that the provider kept declining.
-const DEAD: [&str; 2] = ["pipeline", "recipient"];
+const DEAD_CATEGORIES: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
@@ -94,19 +94,22 @@ fn base_entry(explanation: &Explanation, cause: String, since: i64) -> Holdup {
 
 /// The entry for a group of stored mails.
 fn group_entry(group: HeldGroup, config: &Config) -> Holdup {
-    let explanation = explanation(&group, &config.providers);
-    // A scope is `*`, `provider:NAME`, or a family (kind of mail). Keep it only if it is a family.
-    let scope = group
+    let explanation = explain_group(&group, &config.providers);
+    // A scope is `*`, `provider:NAME`, or a family (kind of mail).
+    let family_of_scope = group
         .scope
         .clone()
         .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
+    // A family on hold has a scope too, but no reason.
+    let is_pause = group.reason.is_some();
     Holdup {
         mails: group.mails,
-        family: group.family.or(scope),
+        family: group.family.or(family_of_scope),
         example: group.example,
-        dead_class: DEAD.contains(&group.category.as_str()).then_some(group.category),
-        // Only a pause has a `reason`. A family on hold has a scope too, but is not paused.
-        paused_for: group.reason.as_ref().and(group.scope),
+        dead_class: DEAD_CATEGORIES
+            .contains(&group.category.as_str())
+            .then_some(group.category),
+        paused_for: if is_pause { group.scope } else { None },
         pause_reason: group.reason,
         until: group.until.map(time),
         link: group.caused_by.map(|id| mail_page(config.public_url.as_deref(), &id)),
@@ -140,7 +143,7 @@ fn refusal_entry(refused: Refused) -> Holdup {
         mails: if is_about_mails { refused.count } else { 0 },
         requests: (!is_about_mails).then_some(refused.count),
         app: Some(refused.app),
-        explanation: is_about_mails.then(|| refused::explanation(&refused.code)),
+        explanation: is_about_mails.then(|| refused::describe_code(&refused.code)),
         last_at: Some(time(refused.last_at)),
         ..base_entry(
             &explained_as(Class::Refused, title, text, &[]),
@@ -150,8 +153,8 @@ fn refusal_entry(refused: Refused) -> Holdup {
     }
 }
 
-// In a `Holdup`, `may` lists the actions that an operator can take, `dead_class` is one of `DEAD`, and `paused_for` is
-// the scope of the pause that holds the mails back.
+// In a `Holdup`, `may` lists the actions that an operator can take, `dead_class` is one of `DEAD_CATEGORIES`, and
+// `paused_for` is the scope of the pause that holds the mails back.
 responses! {
     /// The mails that one cause keeps from going out.
     struct Holdup {

@@ -48,19 +48,28 @@ const OTHER: &str =
     "The request does not have the form that Sealpost expects. The error that the app got names the field.";
 
 /// Returns a plain-text explanation: from `FIELDS` for a field error, or else from the code's documentation.
-pub(super) fn explanation(code: &str) -> String {
-    // A `RefusalCode` is about the whole request, and a `FieldCode` about one field. `ROWS` pairs each documentation
-    // text with the codes that it describes. A code of both kinds, or of neither, is tried as a field error first.
-    let request_row = RefusalCode::ROWS
+pub(super) fn describe_code(code: &str) -> String {
+    // A `RefusalCode` is about the whole request, and a `FieldCode` about one field. A code can be both.
+    let documentation = RefusalCode::ROWS
         .iter()
-        .find(|(_, codes)| codes.iter().any(|candidate| *candidate == code));
-    let is_field = request_row.is_none() || FieldCode::of(code).is_some();
-    let field_row = FIELDS
-        .iter()
-        .find(|(prefixes, _)| is_field && prefixes.split(' ').any(|prefix| code.starts_with(prefix)));
-    let text = field_row.map(|(_, text)| *text).or(request_row.map(|(text, _)| *text));
-    // The documentation is Markdown. Keep the text of each link, and drop its target and all backticks.
-    let mut parts = text.unwrap_or(OTHER).trim().split("](");
+        .find_map(|(text, codes)| codes.iter().any(|candidate| *candidate == code).then_some(*text));
+    let field_text = FIELDS.iter().find_map(|(prefixes, text)| {
+        prefixes
+            .split(' ')
+            .any(|prefix| code.starts_with(prefix))
+            .then_some(*text)
+    });
+    let text = if FieldCode::of(code).is_some() {
+        field_text.or(documentation)
+    } else {
+        documentation.or(field_text)
+    };
+    strip_markdown(text.unwrap_or(OTHER))
+}
+
+/// Keeps the text of each link, and drops its target and all backticks.
+fn strip_markdown(text: &str) -> String {
+    let mut parts = text.trim().split("](");
     let first = parts.next();
     let after_links = parts.map(|part| part.split_once(')').map_or(part, |(_, rest)| rest));
     String::from_iter(first.into_iter().chain(after_links)).replace(['[', '`'], "")
@@ -69,7 +78,7 @@ pub(super) fn explanation(code: &str) -> String {
 impl From<RefusedFor> for RefusedMail {
     fn from(row: RefusedFor) -> Self {
         Self {
-            explanation: explanation(&row.code),
+            explanation: describe_code(&row.code),
             app: row.app,
             family: Some(row.family).filter(|family| !family.is_empty()),
             code: row.code,
@@ -95,18 +104,18 @@ responses! {
 
 #[cfg(test)]
 mod tests {
-    use super::{FIELDS, FieldCode, RefusalCode, explanation};
+    use super::{FIELDS, FieldCode, RefusalCode, describe_code};
 
     #[test]
     fn each_row_explains_a_code_and_none_points_to_a_file_of_the_docs() {
         for (prefixes, text) in FIELDS {
             assert!(
-                FieldCode::ALL.iter().any(|code| explanation(code.as_str()) == *text),
+                FieldCode::ALL.iter().any(|code| describe_code(code.as_str()) == *text),
                 "{prefixes}"
             );
         }
         for code in RefusalCode::ALL {
-            assert!(!explanation(code.as_str()).contains(".md"), "{code}");
+            assert!(!describe_code(code.as_str()).contains(".md"), "{code}");
         }
     }
 }

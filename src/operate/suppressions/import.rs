@@ -42,8 +42,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
     let (id, is_undo) = (arguments.import_id.as_deref(), arguments.undo == Some(true));
     // An import's id is optional, but an undo needs it. It has the same format as an operation's id.
     if id.map_or(is_undo, |id| !is_operation_id(id)) {
-        return Err(Failure::refused(
-            RefusalCode::SelectionInvalid,
+        return Err(Failure::invalid_selection(
             "Send importId as 8 to 100 letters, digits, dots, hyphens or underscores. An undo needs that of its import.",
         ));
     }

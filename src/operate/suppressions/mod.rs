@@ -40,25 +40,25 @@ pub(crate) async fn list<W: World>(
     // The list is sorted newest first, and its cursor is `HASH.FAMILY.CREATED_AT`. The first page starts at the latest
     // possible time. A cursor without the time is accepted too, and continues in hash order.
     let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
-    let (at, recipient_hash, family) = match parts[..] {
+    let (cursor_time, recipient_hash, family) = match parts[..] {
         [] => (Some(i64::MAX), "", ""),
         [hash, family] => (None, hash, family),
         [hash, family, at] => (Some(at.parse().map_err(|_| query_invalid())?), hash, family),
         _ => return Err(query_invalid().into()),
     };
-    // A `SuppressionKey` identifies one suppression.
-    let after = (at, SuppressionKey { recipient_hash, family });
+    let after = (cursor_time, SuppressionKey { recipient_hash, family });
     let now = world.now();
     let entries = suppressions::list(world.database(), now, includes_ended, after, page.rows_max()).await?;
-    Ok(page.respond(
-        &entries,
-        |entry| {
-            // The next cursor has the time, unless the request's cursor lacked it.
-            let at = at.map(|_| format!(".{}", entry.created_at)).unwrap_or_default();
-            format!("{}.{}{at}", entry.recipient_hash, entry.family)
-        },
-        |entry| describe_suppression(entry, now),
-    ))
+    let cursor_of = |Entry {
+                         recipient_hash,
+                         family,
+                         created_at,
+                         ..
+                     }: &Entry| match cursor_time {
+        Some(_) => format!("{recipient_hash}.{family}.{created_at}"),
+        None => format!("{recipient_hash}.{family}"),
+    };
+    Ok(page.respond(&entries, cursor_of, |entry| describe_suppression(entry, now)))
 }
 
 /// Names a recipient by exactly one of the two members.
