@@ -36,7 +36,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     // (`isolated_caller` is set), and no other app sees those (`isolated_apps`). `families` is set if it is
     // restricted to some kinds of mail.
     let isolated_caller = config.isolated_caller();
-    let request = FeedRequest {
+    let feed_request = FeedRequest {
         after,
         limit: page.limit,
         isolated_caller: isolated_caller.as_deref(),
@@ -45,14 +45,14 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         apps: &Vec::from_iter(config.app_tokens.names()),
         kept_since: world.now().minus(config.timing.retention),
     };
-    Ok(match feed::read(world.database(), &request).await? {
+    Ok(match feed::read(world.database(), &feed_request).await? {
         Feed::Page { events, next, has_more } => {
-            let page = EventPage {
+            let body = EventPage {
                 items: events.iter().filter_map(|row| app_event(row, config)).collect(),
                 next: next.to_string(),
                 has_more,
             };
-            Response::json(200, page).uncached()
+            Response::json(200, body).uncached()
         }
         Feed::Expired => Response::problem(
             RefusalCode::CursorExpired,

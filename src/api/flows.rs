@@ -105,14 +105,14 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
             Response::json(202, Decided { id, decision, mail }).then_publish(to_publish)
         }
         Outcome::Unknown => no_such_application(),
-        Outcome::Otherwise(earlier_decision, mail) => {
+        Outcome::Conflict { decision, mail_id } => {
             let problem = ProblemDocument::new(
                 RefusalCode::DecidedOtherwise,
                 "Another decision exists; see decision. Nothing was written. To change it, set replaces to this response's mailId.",
             );
             ProblemDocument {
-                decision: Some(earlier_decision.as_str()),
-                mail_id: Some(OrNull(mail)),
+                decision: Some(decision.as_str()),
+                mail_id: Some(OrNull(mail_id)),
                 ..problem
             }
             .into()

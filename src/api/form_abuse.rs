@@ -34,43 +34,38 @@ pub(crate) async fn check_sender<W: World>(
         // Turnstile is switched off.
         return Ok(());
     };
-    // `is_human` is `None` if the check itself failed, for example because Turnstile did not respond.
-    let mut is_human = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
-        None => Some(false),
-        Some(token) => {
+    let check_unavailable = || {
+        world.log().write(Level::Warn, LogCode::VisitorCheckFailed, &[]);
+        Response::problem(
+            RefusalCode::CheckUnavailable,
+            "Nothing was written. Send the form again.",
+        )
+        .with_header("retry-after", "5")
+    };
+    if let Some(token) = token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
+        let proof = Proof {
+            url: &config.forms.turnstile_url,
+            secret,
+            token: &token,
+            visitor,
             // Turnstile accepts a token a second time only with the idempotency key of its first check. Deriving that
             // key from the submission's id and the token lets the visitor retry this submission, but not use the token
             // for another.
-            let key = uuid_of(&format!("{submission_id} {token}"));
-            let proof = Proof {
-                url: &config.forms.turnstile_url,
-                secret,
-                token: &token,
-                visitor,
-                key: &key,
-            };
-            world.gate().is_person(proof).await
+            key: &uuid_of(&format!("{submission_id} {token}")),
+        };
+        if world.gate().is_person(proof).await.ok_or_else(check_unavailable)? {
+            return Ok(());
         }
-    };
-    if is_human == Some(false) {
-        // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
-        // response. That records nothing, so it needs no valid token.
-        is_human = is_recorded(world.database(), submission_id).await.ok();
     }
-    match is_human {
-        Some(true) => Ok(()),
-        Some(false) => Err(Response::problem(
+    // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
+    // response. That records nothing, so it needs no valid token.
+    match is_recorded(world.database(), submission_id).await {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(Response::problem(
             RefusalCode::TurnstileFailed,
             "Let the person pass the check again, then send the form.",
         )),
-        None => {
-            world.log().write(Level::Warn, LogCode::VisitorCheckFailed, &[]);
-            let refusal = Response::problem(
-                RefusalCode::CheckUnavailable,
-                "Nothing was written. Send the form again.",
-            );
-            Err(refusal.with_header("retry-after", "5"))
-        }
+        Err(_) => Err(check_unavailable()),
     }
 }
 

@@ -59,7 +59,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         return Ok(refusal.with_header("allow", allowed));
     };
     let require_app = || auth::app(&config.app_tokens, request);
-    let operator = || auth::operator(&config.operators, request);
+    let require_operator = || auth::operator(&config.operators, request);
     // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
     if request.bound_app.is_some() {
         require_app()?;
@@ -74,7 +74,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             require_app()?;
         }
         Access::Operator => {
-            operator()?;
+            require_operator()?;
         }
         Access::Form | Access::ByHandler => {}
     }
@@ -87,31 +87,30 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     let app_config = require_app().ok().map(|name| config.for_app(name));
     let app_config = app_config.as_ref().unwrap_or(config);
     Ok(match endpoint {
-        // Both apps and operators may call these operations. If the caller is neither, the app's refusal is returned,
-        // unless the operators' tokens are misconfigured.
-        Endpoint::Operation(operation, id) if operation.for_apps => match (require_app(), operator()) {
-            (Err(_), Err(refusal)) if refusal.code() == Some(RefusalCode::SettingInvalid) => refusal,
-            (Err(refusal), Err(_)) => refusal,
-            (Ok(_), _) if !is_outbox_id(id) => no_such_intent(),
-            (Ok(_), _) => run_for_app(world, app_config, request, operation, id).await?,
-            (Err(_), Ok(operator)) => {
-                to_response(operate(world, config, request, &operator, operation, id).await, None)
-            }
+        // Both apps and operators may call these operations.
+        Endpoint::Operation(operation, id) if operation.for_apps => match require_app() {
+            Ok(_) if is_outbox_id(id) => run_for_app(world, app_config, request, operation, id).await?,
+            Ok(_) => no_such_intent(),
+            Err(refusal_as_app) => match require_operator() {
+                Ok(operator) => to_response(operate(world, config, request, &operator, operation, id).await, None),
+                Err(misconfigured) if misconfigured.code() == Some(RefusalCode::SettingInvalid) => misconfigured,
+                Err(_) => refusal_as_app,
+            },
         },
         // The other operations are for operators only. `value` is the path's parameter, such as a mail's id.
         Endpoint::Operation(operation, value) => to_response(
-            operate(world, config, request, &operator()?, operation, value).await,
+            operate(world, config, request, &require_operator()?, operation, value).await,
             request.header("accept"),
         ),
         Endpoint::Backup(step) => {
-            backup::respond(world, config, request, operator()?.require(Role::Admin)?, step).await?
+            backup::respond(world, config, request, require_operator()?.require(Role::Admin)?, step).await?
         }
         Endpoint::Dashboard(rest) => dashboard::respond(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::respond(world, app_config, request, endpoint).await?,
         Endpoint::Events => events::respond(world, app_config, request).await?,
         Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow).await?,
         Endpoint::Health => health::respond(world, config, request).await,
-        Endpoint::Mcp => mcp::respond(world, config, request, &operator()?).await,
+        Endpoint::Mcp => mcp::respond(world, config, request, &require_operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::ResendProxy(target) => emails::proxy_to_resend(world, app_config, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),

@@ -15,6 +15,7 @@ use core::pin::pin;
 use core::time::Duration;
 
 use futures_util::future::{Either, select};
+use futures_util::stream::{Stream, StreamExt as _, repeat};
 
 use super::bodies::{Body, BodyReader};
 use super::routes::for_caller;
@@ -73,6 +74,7 @@ pub async fn with_body<W: World>(
         request,
         holder: None,
         budget: None,
+        speed_checks: SPEED_CHECKS,
     };
     match upload.receive(parts).await {
         // Shares expire unless they are renewed, which `holding` does while the handler runs.
@@ -89,41 +91,26 @@ struct Upload<'a, W> {
     holder: Option<MemoryReservation>,
     /// The budget in which memory is reserved for the rest of the body.
     budget: Option<Budget>,
+    speed_checks: [SpeedCheck; 3],
 }
 
 impl<W: World> Upload<'_, W> {
     async fn receive(&mut self, mut parts: impl BodyParts) -> Result<Body, Refusal> {
-        let clock = self.world.clock();
         let mut reader = BodyReader::new(self.config, self.request);
-        let mut speed_checks = SPEED_CHECKS;
-        // The timer starts only when it is first polled, so a small body never starts it.
-        let mut timer = pin!(clock.sleep(STEP));
+        // A timer starts only when it is awaited, so a small body starts none.
+        let mut ticks = pin!(repeat(STEP).then(|step| self.world.clock().sleep(step)));
         loop {
-            let mut next = pin!(parts.next());
-            // Wait for the next chunk. While a share is held, wake up every `STEP` to renew it and to check the speed.
-            let part = loop {
-                let (Some(holder), Some(budget)) = (&self.holder, self.budget) else {
-                    break next.await;
-                };
-                holder.renew(clock.now());
-                if let Either::Left((part, _)) = select(next.as_mut(), timer.as_mut()).await {
-                    break part;
-                }
-                timer.set(clock.sleep(STEP));
-                let waiter = holder.waiter(budget, clock.now());
-                for check in &mut speed_checks {
-                    check.add_step(waiter)?;
-                }
-            };
-            match part {
-                Ok(Some(part)) if reader.push(&part) => {
-                    for check in &mut speed_checks {
-                        check.add_bytes(part.len());
-                    }
-                }
-                // The body has ended, or is too long to read any further.
-                Ok(_) => break,
+            let part = match self.while_checking_speed(parts.next(), &mut ticks).await? {
+                Ok(Some(part)) => part,
+                Ok(None) => break,
                 Err(BrokeOff) => return Ok(Body::default()),
+            };
+            let may_read_on = reader.push(&part);
+            if !may_read_on {
+                break;
+            }
+            for check in &mut self.speed_checks {
+                check.add_bytes(part.len());
             }
             self.reserve_for_rest(&reader).await?;
         }
@@ -132,20 +119,27 @@ impl<W: World> Upload<'_, W> {
         Ok(body)
     }
 
-    /// Reserves memory for writing a large body to the database.
-    async fn reserve_for_copies(&mut self, body: &Body) -> Result<(), Refusal> {
-        let bytes = body.database_bytes(self.world.file_store());
-        if bytes > UNRESERVED_BYTES_MAX {
-            let bytes = bytes.saturating_mul(COPIES);
-            // The copies of the largest batches do not fit into an isolate together with the largest files. Reserving
-            // the excess from the files' budget keeps the two from running at the same time.
-            let excess = bytes.saturating_sub(Budget::Copies.share_bytes_max());
-            if excess > 0 && self.budget != Some(Budget::Files) {
-                self.wait_for(Budget::Files, excess, None).await?;
+    /// Waits for `next_part`. While a share is held, renews it and checks the upload's speed at each of the `ticks`.
+    async fn while_checking_speed<T>(
+        &mut self,
+        next_part: impl Future<Output = T>,
+        mut ticks: impl Stream + Unpin,
+    ) -> Result<T, Refusal> {
+        let (Some(holder), Some(budget)) = (&self.holder, self.budget) else {
+            return Ok(next_part.await);
+        };
+        let clock = self.world.clock();
+        let mut next_part = pin!(next_part);
+        loop {
+            holder.renew(clock.now());
+            if let Either::Left((part, _)) = select(&mut next_part, ticks.next()).await {
+                return Ok(part);
             }
-            self.wait_for(Budget::Copies, bytes, None).await?;
+            let waiter = holder.waiter(budget, clock.now());
+            for check in &mut self.speed_checks {
+                check.add_step(waiter)?;
+            }
         }
-        Ok(())
     }
 
     /// Reserves memory for the whole body once it has grown large: from the files' budget if its files are large, and
@@ -166,19 +160,43 @@ impl<W: World> Upload<'_, W> {
             }
             // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
             // the files' budget.
-            self.wait_for(Budget::Files, length, Some(Budget::Text)).await?;
+            let give_way_in = Some(Budget::Text);
+            self.wait_for_share(Budget::Files, length, give_way_in).await?;
+            self.budget = Some(Budget::Files);
             if let Some(holder) = &self.holder {
                 holder.shrink(Budget::Text, 0);
             }
         } else if text_bytes > UNRESERVED_BYTES_MAX && self.budget.is_none() {
-            self.wait_for(Budget::Text, length.min(reader.text_bytes_max()), None)
+            self.wait_for_share(Budget::Text, length.min(reader.text_bytes_max()), None)
                 .await?;
+            self.budget = Some(Budget::Text);
         }
         Ok(())
     }
 
-    /// Waits for a share of `budget`. Gives up early if another request is waiting for our share of `held_budget`.
-    async fn wait_for(&mut self, budget: Budget, bytes: usize, held_budget: Option<Budget>) -> Result<(), Refusal> {
+    /// Reserves memory for writing a large body to the database.
+    async fn reserve_for_copies(&mut self, body: &Body) -> Result<(), Refusal> {
+        let bytes = body.database_bytes(self.world.file_store());
+        if bytes > UNRESERVED_BYTES_MAX {
+            let bytes = bytes.saturating_mul(COPIES);
+            // The copies of the largest batches do not fit into an isolate together with the largest files. Reserving
+            // the excess from the files' budget keeps the two from running at the same time.
+            let excess = bytes.saturating_sub(Budget::Copies.share_bytes_max());
+            if excess > 0 && self.budget != Some(Budget::Files) {
+                self.wait_for_share(Budget::Files, excess, None).await?;
+            }
+            self.wait_for_share(Budget::Copies, bytes, None).await?;
+        }
+        Ok(())
+    }
+
+    /// Waits for a share of `budget`. Gives up early if another request is waiting for our share of `give_way_in`.
+    async fn wait_for_share(
+        &mut self,
+        budget: Budget,
+        bytes: usize,
+        give_way_in: Option<Budget>,
+    ) -> Result<(), Refusal> {
         let Some(memory) = self.world.memory() else {
             return Ok(());
         };
@@ -186,13 +204,12 @@ impl<W: World> Upload<'_, W> {
         let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
         let gives_up_at = clock.now().plus(WAIT_MAX);
         while !holder.ask(budget, bytes, clock.now()) {
-            let blocks_others = held_budget.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
+            let blocks_others = give_way_in.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
             if blocks_others || clock.now() >= gives_up_at {
                 return Err(Refusal::Busy);
             }
             clock.sleep(POLL).await;
         }
-        self.budget = Some(budget);
         Ok(())
     }
 

@@ -145,11 +145,7 @@ pub(super) fn read(
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
-        let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
-        let target = forwarding_target(&mut endpoints, apps).ok_or(SettingError::invalid(FORWARD, rule))?;
-        // Forward only to the shared endpoint or to a known app. An unknown name such as `shpo` may be a typo for
-        // `shop`, which may be restricted to its own mails.
-        target.gets_forwarded = target.name == SHARED || app_tokens.has_name(&target.name);
+        enable_forwarding(&mut endpoints, app_tokens, apps)?;
     }
     Ok(endpoints)
 }
@@ -186,12 +182,17 @@ fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Resu
 
 /// Chooses where forwarded events go: to the only endpoint, or else to the shared one. They belong to no app, so they
 /// must not reach an *isolated* app, which may see only its own mails (`mails=own`).
-fn forwarding_target<'a>(endpoints: &'a mut [AppEndpoint], apps: &[App]) -> Option<&'a mut AppEndpoint> {
+fn enable_forwarding(endpoints: &mut [AppEndpoint], app_tokens: &TokenList, apps: &[App]) -> Result<(), SettingError> {
     let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
     let is_only_endpoint = endpoints.len() == 1;
-    endpoints
+    let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
+    let target = endpoints
         .iter_mut()
         .find(|endpoint| endpoint.name == SHARED || (is_only_endpoint && !is_isolated(&endpoint.name)))
+        .ok_or(SettingError::invalid(FORWARD, rule))?;
+    // An unknown app gets nothing, because a name such as `shpo` may be a typo for the isolated app `shop`.
+    target.gets_forwarded = target.name == SHARED || app_tokens.has_name(&target.name);
+    Ok(())
 }
 
 /// The name of an app's own binding, such as `APP_EVENTS_MY_SHOP` for `my-shop`.

@@ -19,7 +19,7 @@ use super::read::{self, Lookup, SettingError};
 const BINDING: &str = "APP_EVENTS";
 
 /// An endpoint, and the binding of the handler that serves it.
-#[derive(Clone, serde::Serialize)]
+#[derive(serde::Serialize)]
 pub(super) struct Handler {
     /// The app's name, or empty for the shared endpoint. Waiting events are stored under this name, so they still
     /// arrive after an app changes from a webhook to a handler, or back.
@@ -41,42 +41,41 @@ pub(super) fn read(
             binding: binding.to_owned(),
         })
     };
-    let shares_binding =
-        |list: &[Handler], handler: &Handler| list.iter().any(|other| other.binding == handler.binding);
 
     // First, the apps that have a binding of their own.
-    let mut configured = Vec::new();
+    let mut handlers: Vec<Handler> = Vec::new();
     for app_handler in bound
         .iter()
         .filter_map(|app| handler_if_set(app, &binding_of(BINDING, app)))
     {
-        if shares_binding(&configured, &app_handler) {
+        if handlers.iter().any(|other| other.binding == app_handler.binding) {
             let rule = "has names that differ only in case, - and _, whose events would reach one handler";
             return Err(SettingError::invalid("BINDING_APPS", rule));
         }
-        configured.push(app_handler);
+        handlers.push(app_handler);
     }
 
     // Then the default handler: for the only bound app, and for the shared endpoint.
-    let mut serves_isolated_app = false;
-    if let [only_app] = bound
-        && configured.is_empty()
-    {
-        configured.extend(handler_if_set(only_app, BINDING));
-        serves_isolated_app = apps.iter().any(|app| app.name == *only_app && app.has_own_mails);
-    }
-    if !serves_isolated_app {
-        configured.extend(handler_if_set(SHARED, BINDING));
+    match bound {
+        [only_app] if handlers.is_empty() => {
+            handlers.extend(handler_if_set(only_app, BINDING));
+            let is_isolated = apps.iter().any(|app| app.name == *only_app && app.has_own_mails);
+            if !is_isolated {
+                handlers.extend(handler_if_set(SHARED, BINDING));
+            }
+        }
+        _ => handlers.extend(handler_if_set(SHARED, BINDING)),
     }
 
     // A webhook URL takes precedence over a handler. If that leaves a binding unused, the settings are a mistake.
-    let mut handlers = configured.clone();
-    handlers.retain(|handler| webhooks.iter().all(|webhook| webhook.name != handler.name));
-    if !configured.iter().all(|handler| shares_binding(&handlers, handler)) {
+    let has_webhook = |handler: &Handler| webhooks.iter().any(|webhook| webhook.name == handler.name);
+    let (overridden, active): (Vec<_>, _) = handlers.into_iter().partition(has_webhook);
+    let has_unused_binding = |handler: &Handler| active.iter().all(|other| other.binding != handler.binding);
+    if overridden.iter().any(has_unused_binding) {
         let rule = "would get no event, because APP_WEBHOOK_URL or APP_WEBHOOK takes them. Remove one of the two, or give an app of BINDING_APPS a binding of its own, such as APP_EVENTS_SHOP";
         return Err(SettingError::invalid(BINDING, rule));
     }
-    Ok(handlers)
+    Ok(active)
 }
 
 #[cfg(test)]

@@ -56,7 +56,8 @@ fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
     match Config::read(settings) {
         // `Config::read` checks these two last, so if they are merely hidden, all other settings were valid.
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if settings.is_hidden(name) => {}
-        read => drop(read?),
+        Err(error) => return Err(error),
+        Ok(_) => {}
     }
     // The Worker tolerates a malformed value, but a deployment should still report it.
     if let WebhookSecrets::Malformed = WebhookSecrets::parse(read::list(settings, "WEBHOOK_SECRETS").as_deref()) {
@@ -100,26 +101,24 @@ pub fn parse<T: serde::Serialize>(
     let faults = &mut Vec::new();
     value_or_report(faults, read::mailbox(settings, "MAIL_FROM"));
 
-    // `app_tokens` holds the apps' tokens. Its `bound` lists the apps that may call by service binding, without a
-    // token.
     let app_tokens = value_or_report(faults, apps::app_tokens(settings)).unwrap_or_default();
     let apps = value_or_report(faults, apps::read(settings, &app_tokens)).unwrap_or_default();
-    let endpoints = app_endpoints::webhook_settings(settings);
+    let webhooks = app_endpoints::webhook_settings(settings);
     let handlers = value_or_report(
         faults,
-        app_handlers::read(settings, &app_tokens.bound, &apps, &endpoints),
+        app_handlers::read(settings, &app_tokens.bound, &apps, &webhooks),
     );
-    let endpoint_names = Vec::from_iter(endpoints.iter().map(|endpoint| endpoint.name.as_str()));
+    let webhook_names = Vec::from_iter(webhooks.iter().map(|webhook| webhook.name.as_str()));
     let tokens = value_or_report(faults, Operators::read(settings))
-        .map(|operators| list_tokens(&app_tokens, &apps, &endpoint_names, &operators));
+        .map(|operators| list_tokens(&app_tokens, &apps, &webhook_names, &operators));
 
     // Only the apps in `PRODUCER_RULES` are listed, and not those whose rules are stored with a token.
-    let apps = apps.iter().filter(|app| app.is_in_settings).map(
+    let apps_json = apps.iter().filter(|app| app.is_in_settings).map(
         |app| json!({ "name": app.name, "rules": app.rules, "families": app.families(), "resend": app.resend_areas }),
     );
     // `Operators::read` above has already reported any error. A rule names a token, an address or an `@domain`.
     let roles = operators::rules(settings).unwrap_or_default();
-    let roles = roles.iter().map(|(name, role)| {
+    let roles_json = roles.iter().map(|(name, role)| {
         json!({
             "name": name,
             "role": role.as_str(),
@@ -135,10 +134,11 @@ pub fn parse<T: serde::Serialize>(
     let providers = value_or_report(faults, providers::read_assignment(settings))
         .map(|assignment| Vec::from_iter(assignment.in_use()));
     json!({
-        "apps": Vec::from_iter(apps),
-        "operators": Vec::from_iter(roles),
-        "endpoints": endpoints,
+        "apps": Vec::from_iter(apps_json),
+        "operators": Vec::from_iter(roles_json),
+        "endpoints": webhooks,
         "handlers": handlers.unwrap_or_default(),
+        // The apps that may call by service binding, without a token.
         "boundApps": app_tokens.bound,
         // The event endpoints that have a signing secret.
         "signed": app_endpoints::names_with_secret(settings),

@@ -67,23 +67,23 @@ impl Owners {
         [family.to_owned()].into_iter().chain(private_spaces).collect()
     }
 
-    /// Returns the spaces for `name`: a family or, for an invitation, the id of the programme that it invites to.
-    pub fn key_spaces(&self, name: &str) -> KeySpaces {
+    /// Returns the spaces for `scope`: a family or, for an invitation, the id of the programme that it invites to.
+    pub fn key_spaces(&self, scope: &str) -> KeySpaces {
         match &self.caller {
             Some(app) if app.has_own_mails => KeySpaces {
-                shared: Some(name.to_owned()),
-                ..private_spaces(app, name)
+                shared: Some(scope.to_owned()),
+                ..private_spaces(app, scope)
             },
             _ => KeySpaces {
-                current: name.to_owned(),
-                lookup_only: self.own.iter().map(|owner| format!("{owner}/{name}")).collect(),
+                current: scope.to_owned(),
+                lookup_only: self.own.iter().map(|owner| format!("{owner}/{scope}")).collect(),
                 ..KeySpaces::default()
             },
         }
     }
 
     /// Returns the spaces for the Resend-compatible `/emails`. They are always private to the app, and span all
-    /// families, so the family's name is empty.
+    /// families, so their scope is empty.
     pub fn emails_key_spaces(&self) -> KeySpaces {
         self.caller
             .as_ref()
@@ -93,8 +93,8 @@ impl Owners {
 }
 
 /// The spaces under an app's name and token ids. The slash is a safe separator, since neither has one.
-fn private_spaces(app: &App, name: &str) -> KeySpaces {
-    let space = |owner| format!("{owner}/{name}");
+fn private_spaces(app: &App, scope: &str) -> KeySpaces {
+    let space = |owner| format!("{owner}/{scope}");
     KeySpaces {
         current: space(&app.name),
         stored: app.tokens.iter().map(space).collect(),

@@ -48,12 +48,12 @@ impl Policy {
     pub fn of(versions: Vec<FamilyVersion>) -> Self {
         let mut known = Vec::new();
         let mut held = serde_json::Map::new();
-        for kind in &versions {
+        for entry in &versions {
             let Family {
                 name, template, mode, ..
-            } = kind.family;
-            if kind.can_be_rendered() {
-                known.push(json!({ "family": name, "template": template, "version": kind.version }));
+            } = entry.family;
+            if entry.can_be_rendered() {
+                known.push(json!({ "family": name, "template": template, "version": entry.version }));
             }
             // Shadow counts as held: another system sends such a family, so mails recorded while it was live must not
             // go out as well.
@@ -78,7 +78,7 @@ impl Policy {
 
     /// Every family of this deployment.
     pub fn families(&self) -> impl Iterator<Item = &Family> {
-        self.versions.iter().map(|kind| &kind.family)
+        self.versions.iter().map(|entry| &entry.family)
     }
 
     /// The family of this name.
@@ -133,8 +133,8 @@ impl Policy {
     pub fn version_of(&self, template: &str) -> Option<&'static str> {
         self.versions
             .iter()
-            .find(|kind| kind.family.template == Some(template))
-            .and_then(|kind| kind.version)
+            .find(|entry| entry.family.template == Some(template))
+            .and_then(|entry| entry.version)
     }
 
     /// JSON array of `{family, template, version}` for each family that this deployment can render.

@@ -50,7 +50,7 @@ pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingE
     })
 }
 
-/// Returns the providers with their capabilities, and the URL and credentials (`Access`) of each configured one.
+/// Returns the providers with their capabilities, and the URL and credentials of each configured one.
 ///
 /// A configured provider stays usable even if no family uses it, because requests that were stored for it may still
 /// need retries.
@@ -68,27 +68,23 @@ pub(super) fn read(
         // Bad credentials are an error only for a provider in use. A hidden setting is a deployed secret that the check
         // before a deployment cannot read, and so cannot validate.
         let access = match provider.access(&SettingsLookup(lookup)) {
-            Err(BadSetting::Missing(name)) if is_needed => return Err(SettingError::Missing(name)),
-            Err(BadSetting::Invalid(name, rule)) if is_needed && !lookup.is_hidden(name) => {
-                return Err(SettingError::invalid(name, rule));
+            Err(BadSetting::Missing(setting)) if is_needed => return Err(SettingError::Missing(setting)),
+            Err(BadSetting::Invalid(setting, rule)) if is_needed && !lookup.is_hidden(setting) => {
+                return Err(SettingError::invalid(setting, rule));
             }
             access => access.ok(),
         };
-        let rate_limit = provider.rate_limit_setting();
-        // Without a rate limit of its own (`None`), the provider gets the general one. The default of 0 is never used.
-        let rate_limit =
-            read::optional(lookup, rate_limit).map(|_| read::number(lookup, rate_limit, 0, (0, CALLS_PER_SECOND_MAX)));
+        // Without a rate limit of its own, the provider gets the general one.
+        let own_rate_limit = read::optional_number(lookup, provider.rate_limit_setting(), (0, CALLS_PER_SECOND_MAX))?;
         providers.accounts.push(Account {
             provider: name,
-            // Whether the provider is configured, so that mails can go out through it.
             is_configured: access.is_some(),
             // How long the provider recognises a retry by its idempotency key.
             key_lifetime: timing.window_of(provider.idempotency_key_lifetime()),
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
-            // True for SMTP, where an outage shows before the mail is transmitted.
             uses_smtp: provider.uses_smtp(),
-            calls_per_second: rate_limit.transpose()?.map(az::saturating_cast),
+            calls_per_second: own_rate_limit.map(az::saturating_cast),
         });
         credentials.extend(access.map(|access| (name, access)));
     }

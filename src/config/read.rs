@@ -245,15 +245,21 @@ pub(super) fn number(
     lookup: &dyn Lookup,
     name: &'static str,
     default: u64,
-    (least, most): (u64, u64),
+    bounds: (u64, u64),
 ) -> Result<u64, SettingError> {
-    match optional(lookup, name) {
-        None => Ok(default),
-        Some(text) => text
-            .parse()
-            .ok()
-            .filter(|value| (least..=most).contains(value))
-            .ok_or(SettingError::OutOfBounds { name, least, most }),
+    Ok(optional_number(lookup, name, bounds)?.unwrap_or(default))
+}
+
+/// A whole number within its bounds; `None` if it is not set.
+pub(super) fn optional_number(
+    lookup: &dyn Lookup,
+    name: &'static str,
+    (least, most): (u64, u64),
+) -> Result<Option<u64>, SettingError> {
+    match optional(lookup, name).map(|text| text.parse()) {
+        None => Ok(None),
+        Some(Ok(value)) if (least..=most).contains(&value) => Ok(Some(value)),
+        Some(_) => Err(SettingError::OutOfBounds { name, least, most }),
     }
 }
 

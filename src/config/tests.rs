@@ -97,20 +97,22 @@ fn the_documented_bounds_and_defaults_match_the_code() {
         // their defaults. The third is the absolute minimum.
         let mut documented_bounds = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
         let (documented_min, documented_max) = (documented_bounds.next().unwrap(), documented_bounds.next().unwrap());
-        assert_eq!(
-            (documented_bounds.next().unwrap_or(documented_min), documented_max),
-            (least, most),
-            "{name}"
-        );
+        let absolute_min = documented_bounds.next().unwrap_or(documented_min);
+        assert_eq!((absolute_min, documented_max), (least, most), "{name}");
         for value in [documented_min, documented_max] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
         // Setting the documented default must change nothing. If the default names another setting, use that one's.
-        let default = documented_settings()
-            .remove(default.trim_matches('`'))
-            .map_or(default, |(theirs, _)| theirs);
-        let default = if default == "none" { "" } else { &default };
-        assert_eq!(read(&[(&name, default)]).unwrap().timing, default_timing, "{name}");
+        let resolved_default = match documented_settings().remove(default.trim_matches('`')) {
+            Some((other_default, _)) => other_default,
+            None => default,
+        };
+        let value = if resolved_default == "none" {
+            ""
+        } else {
+            &resolved_default
+        };
+        assert_eq!(read(&[(&name, value)]).unwrap().timing, default_timing, "{name}");
     }
     assert!(numbers >= 16, "only {numbers} numbers are in the table");
 }
@@ -169,6 +171,7 @@ fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
                 .map(|token| operators.is_blocked_by_misspelt_rule(token)),
         )
     };
+    // The second unnamed token and `helpdesk` are blocked.
     assert_eq!(
         blocked_tokens("ada: role=admin; helpdsk: role=support"),
         [false, true, true, false]

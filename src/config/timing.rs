@@ -13,7 +13,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use super::policy::Policy;
-use super::read::{Lookup, SettingError, number};
+use super::read::{Lookup, SettingError, number, optional_number};
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER_COST, Subrequests};
@@ -24,7 +24,7 @@ pub const BATCH_MAX: usize = 100;
 /// no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The minimum of `LEASE_MS`, which is the shortest possible claim: one call and two database requests of 100 ms each,
-/// and `CLAIM_MARGIN`.
+/// and `CLAIM_SPARE_TIME`.
 const LEASE_MS_MIN: u64 = 1_300;
 /// The default of `LEASE_MS`, unless a claim lasts longer.
 const LEASE_MS_DEFAULT: u64 = 300_000;
@@ -32,11 +32,11 @@ const LEASE_MS_DEFAULT: u64 = 300_000;
 const CONNECTIONS_MAX: usize = 6;
 /// Slots are spaced 1/50 further apart than the rate limit requires. Timers fire a little late, and a late call must
 /// not come too close to the next Worker's first.
-const SLOT_MARGIN_DIVISOR: i64 = 50;
+const SLOT_PADDING_DIVISOR: i64 = 50;
 /// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
 const LAST_REPLY_TIMEOUTS: u32 = 3;
 /// The time that a claim allows for scheduling and rendering, on top of its waits and timeouts.
-const CLAIM_MARGIN: Duration = Duration::from_secs(1);
+const CLAIM_SPARE_TIME: Duration = Duration::from_secs(1);
 
 /// The highest configurable rate limit, in calls a second.
 pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;
@@ -145,11 +145,10 @@ impl Timing {
             pause: ms("PAUSE_MS", 60_000, (10, HOUR_MS))?,
         };
         timing.claim_time = timing.needed_claim_time();
-        let lease_default = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
-        timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
-        // Defaults are not checked against the bounds, so 0 can stand for "never delete".
-        let days = count("DELETE_AFTER_DAYS", 0, (DELETE_AFTER_DAYS_MIN, 36_500))?;
-        timing.delete_after = (days > 0).then(|| DAY.saturating_mul(days).max(timing.retention));
+        let default_ms = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
+        timing.lease = ms("LEASE_MS", default_ms, (LEASE_MS_MIN, LEASE_MS_MAX))?;
+        let days = optional_number(lookup, "DELETE_AFTER_DAYS", (DELETE_AFTER_DAYS_MIN, 36_500))?;
+        timing.delete_after = days.map(|days| DAY.saturating_mul(days.saturating_as()).max(timing.retention));
         timing.check()?;
         Ok(timing)
     }
@@ -163,7 +162,7 @@ impl Timing {
             .saturating_add(self.provider_timeout)
             .saturating_add(storing_result)
             .saturating_add(self.skew)
-            .saturating_add(CLAIM_MARGIN)
+            .saturating_add(CLAIM_SPARE_TIME)
     }
 
     /// Reserves part of the rate limit for urgent mails, if any family (kind of mail) is urgent and the limit is at
@@ -243,10 +242,10 @@ impl Timing {
     /// The time between two slots for urgent or for ordinary mails, as `lane` selects, in ms; 0 for no limit.
     pub fn slot_interval_ms(&self, lane: Lane) -> i64 {
         let interval = interval_ms(1_000, self.per_second(lane));
-        interval.saturating_add(interval / SLOT_MARGIN_DIVISOR)
+        interval.saturating_add(interval / SLOT_PADDING_DIVISOR)
     }
 
-    /// The minimum time between one Worker's calls in a lane. Unlike the interval of slots, it has no margin.
+    /// The minimum time between one Worker's calls in a lane. Unlike the interval of slots, it has no padding.
     pub fn min_time_between_calls(&self, lane: Lane) -> Duration {
         Duration::from_millis(interval_ms(1_000, self.per_second(lane)).unsigned_abs())
     }

@@ -41,7 +41,7 @@ pub struct Token {
     /// What its holder is called in the operator log: the name that it was given, or the first eight digits of its hash.
     pub name: String,
     hash: [u8; 32],
-    /// The name (not the value) of the Worker secret that holds the token's hash, such as `OPERATOR_TOKENS`.
+    /// The name of the Worker secret that holds the token's hash, such as `OPERATOR_TOKENS`.
     pub secret_name: String,
     /// The restrictions, such as `role=support`, that follow the hash in a single-token secret; otherwise empty.
     pub(super) rules: String,
@@ -144,12 +144,12 @@ impl TokenList {
     /// `sealpost token remove` may leave a placeholder that preserves a token's name, id and rules under a made-up
     /// hash. Nobody can authenticate with a placeholder, so it is skipped.
     pub fn usable_names(&self) -> Vec<String> {
-        // A placeholder's hash has 16 zero bytes after the id, which is bytes 0 to 3.
-        let real = self
-            .tokens
+        // A placeholder's hash has 16 zero bytes after the 4 bytes of its id.
+        let is_placeholder = |token: &Token| token.hash[4..20] == [0; 16];
+        self.tokens
             .iter()
-            .filter(|token| token.hash.get(4..20) != Some(&[0; 16]));
-        real.flat_map(|token| [token.name.clone(), token_id(&token.hash)])
+            .filter(|token| !is_placeholder(token))
+            .flat_map(|token| [token.name.clone(), token_id(&token.hash)])
             .chain(self.bound.iter().flat_map(|name| self.names_of(name)))
             .collect()
     }

@@ -65,13 +65,13 @@ kinds! {
 }
 
 /// Records an application. No mail is sent until it is decided.
-pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
+pub async fn apply<W: World>(world: &W, config: &Config, body: &Value) -> Result<Done, IntakeError> {
     let now = world.now();
     let ApplicationRequest {
         form,
         programme,
         message,
-    } = ApplicationRequest::parse(form)?;
+    } = ApplicationRequest::parse(body)?;
     let Form { id, name, email, .. } = form;
     // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
@@ -109,8 +109,13 @@ pub enum Outcome {
     },
     /// There is no such application.
     Unknown,
-    /// Another decision is in force, and the request does not replace it. Holds that decision and its mail's id.
-    Otherwise(Decision, Option<String>),
+    /// Another decision is in force, and the request does not replace it.
+    Conflict {
+        /// The decision in force.
+        decision: Decision,
+        /// The id of its mail.
+        mail_id: Option<String>,
+    },
 }
 
 /// Records a decision and the mail that announces it.
@@ -131,28 +136,28 @@ pub async fn decide_application<W: World>(
         let Some(current) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
-        if let Some(outcome) = outcome_without_writing(&current, &request) {
-            return Ok(outcome);
+        if let Some(decision) = current.decision {
+            let replaces_current_mail = request.replaces == current.outbox_id;
+            if decision == request.decision
+                && let (Some(mail_id), Some(seq), Some(status)) = (&current.outbox_id, current.mail_seq, current.status)
+            {
+                let needs_new_mail = replaces_current_mail && status.reached_nobody();
+                if !needs_new_mail {
+                    return Ok(repeated_decision(decision, mail_id.clone(), seq, status));
+                }
+            }
+            if !replaces_current_mail {
+                return Ok(Outcome::Conflict {
+                    decision,
+                    mail_id: current.outbox_id,
+                });
+            }
         }
-        if let Some(outcome) = decide_once(world, config, &current, &request).await? {
+        if let Some(outcome) = write_if_unchanged(world, config, &current, &request).await? {
             return Ok(outcome);
         }
     }
     Err(DatabaseError::Busy.into())
-}
-
-/// Returns the outcome of a request that repeats or contradicts the current decision. Returns `None` for a first
-/// decision or a valid replacement, which must be written.
-fn outcome_without_writing(current: &Application, request: &DecisionRequest) -> Option<Outcome> {
-    let decision = current.decision?;
-    let replaces_current_mail = request.replaces == current.outbox_id;
-    if decision == request.decision
-        && let (Some(id), Some(seq), Some(status)) = (&current.outbox_id, current.mail_seq, current.status)
-    {
-        let needs_new_mail = replaces_current_mail && status.reached_nobody();
-        return (!needs_new_mail).then(|| repeated_decision(decision, id.clone(), seq, status));
-    }
-    (!replaces_current_mail).then(|| Outcome::Otherwise(decision, current.outbox_id.clone()))
 }
 
 /// The outcome of a repeated decision, with the id, sequence number and status of its earlier mail.
@@ -183,7 +188,7 @@ fn decision(value: &Value) -> Result<Decision, Fault> {
 }
 
 /// Writes the decision and its mail. Returns `None` if the application has changed since it was read.
-async fn decide_once<W: World>(
+async fn write_if_unchanged<W: World>(
     world: &W,
     config: &Config,
     current: &Application,

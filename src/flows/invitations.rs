@@ -11,7 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::request::{Id, Kind, Line, Message, flow_request, kinds, required};
-use super::{build_mail_results, parse_drafts, text};
+use super::{FlowMail, build_mail_results, parse_drafts, text};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
@@ -127,8 +127,118 @@ kinds! {
 struct Colleague {
     invitation_id: String,
     address: Address,
+    /// Their positions in the request, which may list them more than once.
+    listed_at: Vec<usize>,
     /// The ids and mail keys that this invitation would have had in former key spaces.
     former: Vec<FormerInvitation>,
+}
+
+/// Invites colleagues. An invalid address does not hold back the others.
+pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
+    let now = world.now();
+    let request = InvitationsRequest::parse(request)?;
+    let owners = Owners::of_caller(config);
+    // The programme's id within the app's current key space.
+    let scoped_programme_id = owners.key_spaces(&request.programme_id).current;
+    let mut colleagues = distinct_colleagues(config, &owners, &request, &scoped_programme_id);
+    let programme = Programme {
+        id: &request.programme_id,
+        scoped_id: &scoped_programme_id,
+        name: &request.programme,
+        inviter: &request.inviter_name,
+    };
+    let (new, recorded) = record(world, config, &request, programme, &mut colleagues, now).await?;
+    let (mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
+    let entries = request.colleagues.into_iter().enumerate();
+    let items = entries.filter_map(|(position, entry)| match entry {
+        Ok(_) => result_at(position, &colleagues, &mails),
+        Err(error) => Some(Item::Refused { error }),
+    });
+    Ok(Done {
+        items: items.collect(),
+        to_publish,
+    })
+}
+
+/// Returns each colleague with a valid address once.
+fn distinct_colleagues(
+    config: &Config,
+    owners: &Owners,
+    request: &InvitationsRequest,
+    scoped_programme_id: &str,
+) -> Vec<Colleague> {
+    let mut colleagues: Vec<Colleague> = Vec::new();
+    for (position, entry) in request.colleagues.iter().enumerate() {
+        let Ok(address) = entry else { continue };
+        let invitation_id = invitation_id(&config.recipient_secret, scoped_programme_id, address);
+        match colleagues.iter_mut().find(|other| other.invitation_id == invitation_id) {
+            Some(colleague) => colleague.listed_at.push(position),
+            None => colleagues.push(Colleague {
+                invitation_id,
+                address: address.clone(),
+                listed_at: vec![position],
+                former: former_invitations(config, owners, request, address),
+            }),
+        }
+    }
+    colleagues
+}
+
+/// Returns the result for the valid address at this position of the request. Each colleague has one of the `mails`.
+fn result_at(position: usize, colleagues: &[Colleague], mails: &[FlowMail]) -> Option<Item> {
+    let (colleague, mail) = colleagues
+        .iter()
+        .zip(mails)
+        .find(|(colleague, _)| colleague.listed_at.contains(&position))?;
+    let is_listed_earlier = colleague.listed_at.first() != Some(&position);
+    let duplicate = mail.accepted_intent.duplicate || is_listed_earlier;
+    let invitation = Invitation {
+        invitation_id: colleague.invitation_id.clone(),
+        accepted_intent: AcceptedIntent {
+            duplicate,
+            ..mail.accepted_intent.clone()
+        },
+    };
+    Some(if duplicate {
+        Item::AlreadyInvited(invitation)
+    } else {
+        Item::Invited(invitation)
+    })
+}
+
+/// Records the invitations, and returns their mails as submitted and as stored.
+///
+/// A colleague who was invited under a former id gets that id back, because it is in their link and in the
+/// deduplication key of their mail.
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    request: &InvitationsRequest,
+    programme: Programme<'_>,
+    colleagues: &mut [Colleague],
+    now: Millis,
+) -> Result<(Vec<NewIntent>, Vec<RecordedIntent>), IntakeError> {
+    let database = world.database();
+    let rows = Rows::of(world, config, request, colleagues, now)?;
+    if rows.mails.is_empty() {
+        return Ok(Default::default());
+    }
+    let settings_allow_all = rows.intents.iter().all(|intent| intent.refusal.is_none());
+    // Try the current ids first. `invite` writes nothing and returns `None` if somebody has a former id.
+    if settings_allow_all && let Some(recorded) = invite(database, programme, &rows.invited, &rows.mails, now).await? {
+        return Ok((rows.mails, recorded));
+    }
+    // Rebuild the rows with the stored ids. Only then is it known which mails are duplicates, and those are accepted
+    // even if the current settings would refuse them.
+    let ids = ids_in_use(database, programme, &rows.invited, &rows.mails).await?;
+    for (colleague, id) in colleagues.iter_mut().zip(ids) {
+        colleague.invitation_id = id;
+    }
+    let rows = Rows::of(world, config, request, colleagues, now)?;
+    refuse_unless_duplicate(world, &rows.intents, &rows.mails).await?;
+    let recorded = invite(database, programme, &rows.invited, &rows.mails, now).await?;
+    // `None` now means that a concurrent request has changed the ids in use. The caller may retry.
+    Ok((rows.mails, recorded.ok_or(DatabaseError::Busy)?))
 }
 
 /// The data to record. Each list has one entry for each colleague, in the same order.
@@ -167,99 +277,6 @@ impl Rows {
     }
 }
 
-/// Invites colleagues. An invalid address does not hold back the others.
-pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
-    let now = world.now();
-    let request = InvitationsRequest::parse(request)?;
-    let owners = Owners::of_caller(config);
-    // The programme's id within the app's current key space.
-    let scoped_programme_id = owners.key_spaces(&request.programme_id).current;
-    let mut colleagues: Vec<Colleague> = Vec::new();
-    // The request may list somebody twice. Each entry becomes a position in `colleagues`, or its validation error.
-    let mut positions = Vec::new();
-    for entry in &request.colleagues {
-        positions.push(entry.clone().map(|address| {
-            let invitation_id = invitation_id(&config.recipient_secret, &scoped_programme_id, &address);
-            if let Some(position) = colleagues.iter().position(|other| other.invitation_id == invitation_id) {
-                return position;
-            }
-            let position = colleagues.len();
-            let former = former_invitations(config, &owners, &request, &address);
-            colleagues.push(Colleague {
-                invitation_id,
-                address,
-                former,
-            });
-            position
-        }));
-    }
-    let programme = Programme {
-        id: &request.programme_id,
-        scoped_id: &scoped_programme_id,
-        name: &request.programme,
-        inviter: &request.inviter_name,
-    };
-    let (new, recorded) = record(world, config, &request, programme, &mut colleagues, now).await?;
-    let (mut mails, to_publish) = build_mail_results(&new, &recorded, config, now)?;
-    let items = positions.into_iter().filter_map(|entry| {
-        let position = match entry {
-            Ok(position) => position,
-            Err(error) => return Some(Item::Refused { error }),
-        };
-        let mail = &mut mails.get_mut(position)?.accepted_intent;
-        let invitation = Invitation {
-            invitation_id: colleagues.get(position)?.invitation_id.clone(),
-            accepted_intent: mail.clone(),
-        };
-        if mail.duplicate {
-            return Some(Item::AlreadyInvited(invitation));
-        }
-        // Any later entry for this colleague is a duplicate.
-        mail.duplicate = true;
-        Some(Item::Invited(invitation))
-    });
-    Ok(Done {
-        items: items.collect(),
-        to_publish,
-    })
-}
-
-/// Records the invitations, and returns their mails as submitted and as stored.
-///
-/// A colleague who was invited under a former id gets that id back, because it is in their link and in the
-/// deduplication key of their mail.
-async fn record<W: World>(
-    world: &W,
-    config: &Config,
-    request: &InvitationsRequest,
-    programme: Programme<'_>,
-    colleagues: &mut [Colleague],
-    now: Millis,
-) -> Result<(Vec<NewIntent>, Vec<RecordedIntent>), IntakeError> {
-    let database = world.database();
-    let mut rows = Rows::of(world, config, request, colleagues, now)?;
-    if rows.mails.is_empty() {
-        return Ok(Default::default());
-    }
-    // Try the current ids first. `invite` writes nothing and returns `None` if somebody has a former id.
-    if rows.intents.iter().all(|intent| intent.refusal.is_none())
-        && let Some(recorded) = invite(database, programme, &rows.invited, &rows.mails, now).await?
-    {
-        return Ok((rows.mails, recorded));
-    }
-    // Rebuild the rows with the stored ids. Only then is it known which mails are duplicates, and those are accepted
-    // even if the current settings would refuse them.
-    let ids = ids_in_use(database, programme, &rows.invited, &rows.mails).await?;
-    for (colleague, id) in colleagues.iter_mut().zip(ids) {
-        colleague.invitation_id = id;
-    }
-    rows = Rows::of(world, config, request, colleagues, now)?;
-    refuse_unless_duplicate(world, &rows.intents, &rows.mails).await?;
-    let recorded = invite(database, programme, &rows.invited, &rows.mails, now).await?;
-    // `None` now means that a concurrent request has changed the ids in use. The caller may retry.
-    Ok((rows.mails, recorded.ok_or(DatabaseError::Busy)?))
-}
-
 /// Returns the id that a colleague's invitation would have in each former key space, with the deduplication keys of its
 /// first mail (revision 0) and of the requested reminder.
 fn former_invitations(
@@ -268,21 +285,26 @@ fn former_invitations(
     request: &InvitationsRequest,
     address: &Address,
 ) -> Vec<FormerInvitation> {
-    let (programmes, families) = (owners.key_spaces(&request.programme_id), owners.key_spaces(FAMILY));
-    // The invitation's id is hashed with the programme's id, and the mail's key with the family's name. Both get the
-    // app's namespace, so each former namespace gives one such pair.
-    let in_spaces = |(programme, family)| {
-        let id = invitation_id(&config.recipient_secret, programme, address);
+    // Each namespace of the app has one space for the programme's invitation ids, and one for the keys of their mails.
+    let id_spaces = owners.key_spaces(&request.programme_id);
+    let mail_spaces = owners.key_spaces(FAMILY);
+    let reminder = request.revision.filter(|number| *number > 0);
+    let invitation_in = |(id_space, mail_space)| {
+        let id = invitation_id(&config.recipient_secret, id_space, address);
         let identity = Identity::Tuple(vec![(KEY_FIELD.to_owned(), KeyValue::Text(id.clone()))]);
         let mut keys = Vec::new();
-        for revision in request.revision.filter(|number| *number > 0).into_iter().chain([0]) {
+        for revision in reminder.into_iter().chain([0]) {
             // A deduplication key is hashed with a secret that can be rotated, so compute it with each configured one.
             let secrets = config.keys.accepted();
-            keys.extend(secrets.flat_map(|secret| business_keys(secret, family, &identity, revision)));
+            keys.extend(secrets.flat_map(|secret| business_keys(secret, mail_space, &identity, revision)));
         }
         FormerInvitation { id, keys }
     };
-    programmes.former().zip(families.former()).map(in_spaces).collect()
+    id_spaces
+        .former()
+        .zip(mail_spaces.former())
+        .map(invitation_in)
+        .collect()
 }
 
 fn accept_url(value: &Value) -> Result<String, Fault> {

@@ -26,8 +26,7 @@ const ABBREVIATIONS: [&str; 27] = [
     "Ms", "Mt", "Ph", "Prof", "Pte", "Pty", "Pvt", "Smt", "Sr", "St", "Ste",
 ];
 
-/// The number of parts in an IPv4 address.
-const ADDRESS_NUMBERS: usize = 4;
+const IPV4_PARTS: usize = 4;
 
 /// Whether the text has a web or mail address in it.
 pub(super) fn has_link(text: &str) -> bool {
@@ -53,25 +52,24 @@ fn is_word(c: char) -> bool {
 fn is_host(candidate: &str) -> bool {
     let labels: Vec<&str> = candidate.split('.').collect();
     let is_number = |label: &&str| label.trim_end_matches('/').parse::<u8>().is_ok();
-    if labels
-        .windows(ADDRESS_NUMBERS)
-        .any(|labels| labels.iter().all(is_number))
-    {
+    let has_ipv4_address = labels.windows(IPV4_PARTS).any(|parts| parts.iter().all(is_number));
+    if has_ipv4_address {
         return true;
     }
     // This stays true while all labels so far are initials or titles, as in `Prof.Dr.Green`. A slash, as in `T.Me/x`,
     // rules out a name.
     let mut is_name = !candidate.ends_with('/');
-    labels.iter().zip(labels.iter().skip(1)).any(|(before, after)| {
-        is_name &= is_initial_or_title(before);
-        if !before.ends_with(is_word) || !after.starts_with(is_word) {
-            return false;
-        }
+    for (before, after) in labels.iter().zip(labels.iter().skip(1)) {
+        is_name = is_name && is_initial_or_title(before);
+        let dot_joins_words = before.ends_with(is_word) && after.starts_with(is_word);
         let is_surname = is_name && after.starts_with(char::is_uppercase);
-        let is_domain =
+        let is_linked =
             |ending: String| ALWAYS_LINKED_ENDINGS.contains(&ending.as_str()) || (tld::exist(&ending) && !is_surname);
-        before.eq_ignore_ascii_case("www") || endings(after).any(is_domain)
-    })
+        if dot_joins_words && (before.eq_ignore_ascii_case("www") || endings(after).any(is_linked)) {
+            return true;
+        }
+    }
+    false
 }
 
 /// Whether a label is an initial (including the `-J` of `H.-J.`) or a capitalised abbreviation.

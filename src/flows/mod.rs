@@ -20,6 +20,7 @@ mod links;
 pub mod pledges;
 pub mod renewals;
 pub(crate) mod request;
+mod revision_keys;
 mod text;
 
 use serde::Serialize;

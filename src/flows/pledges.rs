@@ -60,14 +60,14 @@ kinds! {
 }
 
 /// Records a pledge and its receipt mail.
-pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
+pub async fn pledge<W: World>(world: &W, config: &Config, body: &Value) -> Result<Done, IntakeError> {
     let now = world.now();
     let PledgeRequest {
         form,
         amount,
         currency,
         beneficiary,
-    } = PledgeRequest::parse(form)?;
+    } = PledgeRequest::parse(body)?;
     let Form { id, name, email, .. } = form;
     // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
@@ -151,15 +151,18 @@ fn amount(text: &str) -> Option<Amount> {
     } else if !whole.starts_with('0')
         && let Some(digits) = without_grouping(&text, &SEPARATORS)
     {
-        // One separator before three digits, as in `1.250`, is ambiguous. The suggested fraction must not have three
-        // digits again, so it loses a zero (`1.25`) or gains one (`1.0050`).
-        let decimal = normalise_amount(whole, Some(fraction))?;
-        let decimal = decimal.strip_suffix('0').map_or(format!("{decimal}0"), str::to_owned);
-        return Some(Amount::Ambiguous([normalise_amount(&digits, None)?, decimal]));
+        // One separator before three digits, as in `1.250`, is ambiguous.
+        let as_fraction = unambiguous_spelling(&normalise_amount(whole, Some(fraction))?);
+        return Some(Amount::Ambiguous([normalise_amount(&digits, None)?, as_fraction]));
     } else {
         normalise_amount(whole, Some(fraction))
     };
     amount.map(Amount::Unambiguous)
+}
+
+/// Respells a fraction of three digits so that it cannot be read as thousands: `1.250` as `1.25`, `1.005` as `1.0050`.
+fn unambiguous_spelling(amount: &str) -> String {
+    amount.strip_suffix('0').map_or(format!("{amount}0"), str::to_owned)
 }
 
 /// Removes the separators between thousands. `None` unless the first group has one to three digits, and the others
@@ -173,7 +176,7 @@ fn without_grouping(text: &str, separators: &[char]) -> Option<String> {
 /// Validates and normalises the digits before and after the decimal point; `None` if they are invalid or the amount is
 /// zero.
 fn normalise_amount(whole: &str, fraction: Option<&str>) -> Option<String> {
-    // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
+    // Accept the fourth digit that `unambiguous_spelling` suggests: `1.0050` is `1.005`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
         Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
         _ => digits,

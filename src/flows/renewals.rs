@@ -2,22 +2,14 @@
 //! for one mail), which is sent within a configured period before the charge.
 //!
 //! An app corrects a notice by submitting it with a higher *revision*. If revision 0 says EUR 12 and is still waiting,
-//! revision 1 with EUR 15 cancels it. The database finds the earlier mail by one of two hashes:
-//!
-//! | Hash | Covers | Stored for |
-//! |---|---|---|
-//! | *fact key* | subscription, period and kind | the notices of this flow |
-//! | *business key* | the same, and the revision | every mail |
-//!
-//! The fact key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has none,
-//! so the business keys of the likely revisions are tried too.
+//! revision 1 with EUR 15 cancels it.
 
 use serde_json::{Value, json};
 
 use super::request::{Kind, Line, Link, Person, flow_request, kinds, required};
+use super::revision_keys::revision_keys;
 use super::{parse_drafts, text};
-use crate::config::{Config, KeySpaces, Owners};
-use crate::db::intake::revisions::RevisionKey;
+use crate::config::Config;
 use crate::mail::codes::FieldCode;
 use crate::mail::intent::{Intent, revision};
 use crate::mail::json::without_nulls;
@@ -25,7 +17,6 @@ use crate::mail::message::address::Address;
 use crate::mail::message::content::Body;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problem, Problems};
-use crate::mail::proof::keys::{business_keys, revisionless_keys};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
 use crate::pipeline::quiet_hours::is_zone;
@@ -35,13 +26,10 @@ use crate::ports::{World, Zones};
 pub const NOTICES_MAX: usize = 100;
 
 /// The default `kind` of a notice, for apps that send only one in a period.
-const KIND: &str = "renewal";
+const DEFAULT_KIND: &str = "renewal";
 
 /// The template variable for the date of the charge.
 const RENEWS_ON: &str = "renewsOn";
-
-/// How many lower revisions, besides revision 0, a correction looks up by business key.
-const REVISIONS_BELOW_MAX: u32 = 16;
 
 const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
 
@@ -118,73 +106,6 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
     result
 }
 
-/// Returns the hashes with which the database finds all revisions of these notices, to cancel the replaced ones.
-///
-/// An earlier revision may have been hashed in another namespace of the app (key space), or with an older secret from
-/// `KEY_SECRETS`. So this function loops over notices and key spaces, and `keys_in_space` over secrets and revisions.
-fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
-    let owners = Owners::of_caller(config);
-    let mut keys = Vec::new();
-    let mut earlier_fact_keys = Vec::new();
-    for intent in intents {
-        let spaces = owners.key_spaces(&intent.family);
-        let fact_key = revisionless_keys(&config.keys, &spaces.current, &intent.identity)
-            .into_iter()
-            .next();
-        // Revisions of the same notice share a number: the position of the first in the request.
-        let notice_number = earlier_fact_keys
-            .iter()
-            .position(|other| *other == fact_key)
-            .unwrap_or(earlier_fact_keys.len());
-        earlier_fact_keys.push(fact_key);
-        for space in spaces.former().chain([spaces.current.as_str()]) {
-            keys.extend(keys_in_space(config, intent, notice_number, &spaces, space));
-        }
-    }
-    keys
-}
-
-/// Returns a notice's hashes in one of its key spaces: its fact keys, and the business keys of revision 0 and of the
-/// recent revisions.
-fn keys_in_space(
-    config: &Config,
-    intent: &Intent,
-    notice_number: usize,
-    spaces: &KeySpaces,
-    space: &str,
-) -> Vec<RevisionKey> {
-    let stores_fact_keys = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
-    // `secret_id` also serves as a flag: `Some` stores the key with the id of its hashing secret, and `None` only looks
-    // the key up.
-    let revision_key = |key, secret_id| RevisionKey {
-        // This is a number, not a fact key. The database treats all mails found under one number as revisions of the
-        // same notice.
-        key_group: notice_number,
-        key,
-        secret_id,
-        is_shared: spaces.shared.as_deref() == Some(space),
-    };
-    let mut keys = Vec::new();
-    let mut fact_keys = revisionless_keys(&config.keys, space, &intent.identity).into_iter();
-    for secret in config.keys.accepted() {
-        let keys_of_revision = |revision| business_keys(secret, space, &intent.identity, revision);
-        // Each secret gives one business key and one fact key, or two of each if the app's spelling of the fields
-        // differs from the normalised one. `fact_keys` lists them for all secrets in order, so the `zip` consumes
-        // exactly this secret's.
-        for (business_key, fact_key) in keys_of_revision(0).into_iter().zip(&mut fact_keys) {
-            keys.push(revision_key(business_key, None));
-            keys.push(revision_key(fact_key, stores_fact_keys.then(|| secret.id().to_owned())));
-        }
-        let recent_revisions = intent.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=intent.revision;
-        keys.extend(
-            recent_revisions
-                .flat_map(keys_of_revision)
-                .map(|key| revision_key(key, None)),
-        );
-    }
-    keys
-}
-
 /// Rewrites the error paths of an intent so that they point into the notice at `index`, keeping the field's name.
 fn with_paths_in_notice(mut problem: Problem, index: usize) -> Problem {
     for error in &mut problem.errors {
@@ -230,7 +151,7 @@ fn draft(notice: &Notice) -> Value {
         "key": {
             "subscriptionId": text::for_comparison(&notice.subscription_id),
             "periodStart": text::for_comparison(&notice.period_start),
-            "kind": text::for_comparison(notice.kind.as_deref().unwrap_or(KIND)),
+            "kind": text::for_comparison(notice.kind.as_deref().unwrap_or(DEFAULT_KIND)),
         },
         "revision": notice.revision.unwrap_or(0),
         "to": { "email": notice.email.email, "name": text::for_comparison(&notice.name) },

@@ -111,9 +111,9 @@ macro_rules! flow_request {
             pub(crate) fn take(object: &mut fields::Object<'_>, problems: &mut Problems) -> Option<Self> {
                 $(let $group = $group_type::take(object, problems);)*
                 $(
-                    // The explicit JSON name if there is one, and otherwise the Rust name in camel case.
-                    let [name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
-                    let $member = <$kind>::check(&object.take(&name), problems);
+                    // The first entry is the explicit JSON name if there is one, and otherwise the default name.
+                    let [json_name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
+                    let $member = <$kind>::check(&object.take(&json_name), problems);
                 )*
                 Some(Self { $($group: $group?,)* $($member: $member?,)* })
             }

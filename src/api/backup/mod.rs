@@ -41,6 +41,65 @@ pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
 /// The path for attachments in R2. The Worker's entry point transfers their bytes; this module only checks access.
 const FILE_PATH: &str = "/v1/backup/file";
 
+/// Runs one step.
+pub(super) async fn respond<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    operator: &Operator,
+    name: &str,
+) -> Result<Response, Failure> {
+    let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
+    // All steps but those listed need a backup's id, which has the same format as a mail's id.
+    if !is_outbox_id(&arguments.backup)
+        && !matches!(
+            name,
+            "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
+        )
+    {
+        return Err(invalid());
+    }
+    let by = operator.attribution(None, world.now());
+    let mut step = Step {
+        database: world.database(),
+        config,
+        by,
+        arguments,
+    };
+    if step.arguments.deployment.is_some() {
+        step.require_deployment()?;
+    }
+    let result = match name {
+        "state" => describe(&step, world.file_store().is_some()).await,
+        "mails" => step.mails().await,
+        "canceled" => step.canceled().await,
+        "erasures" => step.erasures().await,
+        "begin" => step.begin().await,
+        "page" => step.page().await,
+        "changes" => step.changes().await,
+        "close" => step.close().await,
+        "end" => step.end().await,
+        "begin-restore" => step.begin_restore().await,
+        "clear" => step.clear().await,
+        "insert" => step.insert().await,
+        "finish" => step.finish().await,
+        "reopen" => step.reopen().await,
+        "retire" => step.retire().await,
+        "unretire" => step.unretire().await,
+        _ => Err(Response::no_such_endpoint().into()),
+    };
+    if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
+        // `REPLACED` means that another command changed the database's state during this step. If that was a move,
+        // return the more helpful error about the move.
+        step.unmoved_view().await?;
+    }
+    let mut response = Response::json(200, ()).uncached();
+    response.body = result.map_err(explain_guard)?;
+    // If the step has opened the database, queue the mails that became due while it was closed.
+    response.publishes_due = response.body.get("isOpen") == Some(&Json::Bool(true));
+    Ok(response)
+}
+
 /// The arguments of all steps. Each reads those that it needs.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -140,65 +199,6 @@ fn invalid() -> Failure {
     )
 }
 
-/// Runs one step.
-pub(super) async fn respond<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-    operator: &Operator,
-    name: &str,
-) -> Result<Response, Failure> {
-    let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
-    // All steps but those listed need a backup's id, which has the same format as a mail's id.
-    if !is_outbox_id(&arguments.backup)
-        && !matches!(
-            name,
-            "state" | "mails" | "canceled" | "erasures" | "reopen" | "retire" | "unretire"
-        )
-    {
-        return Err(invalid());
-    }
-    let by = operator.attribution(None, world.now());
-    let mut step = Step {
-        database: world.database(),
-        config,
-        by,
-        arguments,
-    };
-    if step.arguments.deployment.is_some() {
-        step.require_deployment()?;
-    }
-    let result = match name {
-        "state" => describe(&step, world.file_store().is_some()).await,
-        "mails" => step.mails().await,
-        "canceled" => step.canceled().await,
-        "erasures" => step.erasures().await,
-        "begin" => step.begin().await,
-        "page" => step.page().await,
-        "changes" => step.changes().await,
-        "close" => step.close().await,
-        "end" => step.end().await,
-        "begin-restore" => step.begin_restore().await,
-        "clear" => step.clear().await,
-        "insert" => step.insert().await,
-        "finish" => step.finish().await,
-        "reopen" => step.reopen().await,
-        "retire" => step.retire().await,
-        "unretire" => step.unretire().await,
-        _ => Err(Response::no_such_endpoint().into()),
-    };
-    if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
-        // `REPLACED` means that another command changed the database's state during this step. If that was a move,
-        // return the more helpful error about the move.
-        step.unmoved_view().await?;
-    }
-    let mut response = Response::json(200, ()).uncached();
-    response.body = result.map_err(explain_guard)?;
-    // If the step has opened the database, a *sweep* after the response queues the mails that became due meanwhile.
-    response.publishes_due = response.body.get("isOpen") == Some(&Json::Bool(true));
-    Ok(response)
-}
-
 /// Authorises a request to read (GET) or restore (HEAD, PUT) an attachment, and returns its key in the store. Returns
 /// `None` for any other request.
 pub async fn authorise_file_transfer<W: World>(
@@ -236,8 +236,9 @@ pub async fn authorise_file_transfer<W: World>(
 /// Idempotency keys and suppressed addresses are stored as keyed hashes, so a Worker with other secrets would find none
 /// of them in a restored database.
 pub fn secret_proof(secret: &Secret) -> String {
-    // This is a keyed hash of a fixed text. The text is arbitrary, but must be the same in every release.
-    emails_fingerprint(secret, FILE_PATH)
+    // The text is arbitrary, but must be the same in every release.
+    let fixed_text = "/v1/backup/file";
+    emails_fingerprint(secret, fixed_text)
 }
 
 /// The step `state`: reports on the database. `phase` sums up the flags, which commands of earlier releases read

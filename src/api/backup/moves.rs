@@ -27,14 +27,13 @@ impl<D: Database> Step<'_, D> {
             // This move is already recorded, so the request is a repetition.
             return Ok(json!({}));
         }
-        let needs_empty = !arguments.force && arguments.backup.is_empty();
+        let has_backup = !arguments.backup.is_empty();
         if !arguments.force {
             require_unmoved(&view)?;
-            let loses_nothing = match needs_empty {
-                true => view.is_empty(),
-                // Only one backup is known to have all the mails: the one that this database is waiting to load, or
-                // else the one that closed it (`backup --close`).
-                false => view.expected_backup() == Some(&arguments.backup),
+            let loses_nothing = if has_backup {
+                view.expected_backup() == Some(&arguments.backup)
+            } else {
+                view.is_empty()
             };
             if !loses_nothing {
                 let detail =
@@ -42,14 +41,15 @@ impl<D: Database> Step<'_, D> {
                 return Err(Failure::refused(RefusalCode::DatabaseInUse, detail));
             }
         }
+        let needs_empty = !arguments.force && !has_backup;
+        // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open.
+        let id_to_record = view.unstored_marker();
         moves::retire(
             self.database,
             &view.state,
             new_move,
             needs_empty,
-            // `deploy --leave-mails` gives a version a marker, and that version may reopen only a database that stored
-            // the marker while it was open. Pass the marker if it has yet to be stored.
-            view.unstored_marker(),
+            id_to_record,
             &self.by,
         )
         .await?;

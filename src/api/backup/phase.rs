@@ -14,7 +14,7 @@
 //!
 //! - A backup's id, after a move: exactly that backup must be restored first.
 //! - `any_…`, after the old database was lost: some backup must be restored first.
-//! - `none_…`, after `deploy --leave-mails`: nothing is restored. Such an id is called a *marker*.
+//! - `none_…`, after `deploy --leave-mails`: nothing is restored.
 //!
 //! The variable stays set afterwards, so the database lists the ids that it has handled in `State::open_since_ids`.
 
@@ -64,8 +64,11 @@ impl DatabaseView<'_> {
             return Phase::Restoring;
         }
         if self.state.is_closed {
-            let may_reopen = self.has_newest_data() || self.is_empty();
-            return if may_reopen {
+            let has_newest_data = match self.awaited_backup() {
+                Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
+                None => self.state.closed_by.is_some() && !self.other_database_was_used(),
+            };
+            return if has_newest_data || self.is_empty() {
                 Phase::Closed
             } else {
                 self.phase_before_restore()
@@ -92,30 +95,12 @@ impl DatabaseView<'_> {
         self.state.restoring_from.is_some()
     }
 
-    pub(super) fn is_restoring_from(&self, backup_id: &String) -> bool {
-        self.state.restoring_from.as_ref() == Some(backup_id)
-    }
-
-    /// Whether the database is open, and was last opened with this backup.
-    pub(super) fn has_finished_restore_of(&self, backup_id: &String) -> bool {
-        !self.is_restoring() && !self.state.is_closed && self.state.open_since_ids.last() == Some(backup_id)
-    }
-
     /// Whether the database has no data, and no restore is running or awaited.
     pub(super) fn is_empty(&self) -> bool {
         !self.state.holds_data && !self.is_restoring() && self.awaited_backup().is_none()
     }
 
-    /// Whether this closed database is still up to date. If a backup is awaited, it must be the one that closed this
-    /// database. Otherwise it is enough that no other database has been in use since.
-    fn has_newest_data(&self) -> bool {
-        match self.awaited_backup() {
-            Some(awaited) => self.state.closed_by.as_ref() == Some(awaited),
-            None => self.closing_backup().is_some(),
-        }
-    }
-
-    /// Whether the database has been open since this backup or marker, which is then outdated.
+    /// Whether the database has been open since this backup was taken, or this id was deployed.
     pub(super) fn was_open_since(&self, id: &String) -> bool {
         self.state.open_since_ids.contains(id)
     }
@@ -136,28 +121,24 @@ impl DatabaseView<'_> {
     /// The only backup whose restore loses nothing. After a lost database this is an `any_…` id, which matches no
     /// backup.
     pub(super) fn expected_backup(&self) -> Option<&String> {
-        // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
-        self.awaited_backup()
-            .or(self.closing_backup().filter(|id| *id != NO_BACKUP))
-    }
-
-    /// The backup that closed the database, unless it is outdated because another database has been in use since.
-    fn closing_backup(&self) -> Option<&String> {
-        if self.has_moved_back() || self.unstored_marker().is_some() {
-            return None;
+        match self.awaited_backup() {
+            Some(awaited) => Some(awaited),
+            None if self.other_database_was_used() => None,
+            // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
+            None => self.state.closed_by.as_ref().filter(|id| *id != NO_BACKUP),
         }
-        self.state.closed_by.as_ref()
     }
 
-    /// Whether the Worker has left this database and come back.
-    ///
-    /// The *epoch* grows with every change of database. Suppose the move away from here had epoch 5. A version with
-    /// epoch 4 dates from before that move, whereas one with epoch 6 has returned.
-    fn has_moved_back(&self) -> bool {
-        self.state
+    /// Whether another database may have been in use since this one was closed.
+    fn other_database_was_used(&self) -> bool {
+        // The *epoch* grows with every change of database. Suppose the move away from here had epoch 5. A version with
+        // epoch 4 dates from before that move, whereas one with epoch 6 has returned.
+        let has_moved_back = self
+            .state
             .moves
             .iter()
-            .any(|away| away.epoch <= self.config.database_epoch)
+            .any(|away| away.epoch <= self.config.database_epoch);
+        has_moved_back || self.unstored_marker().is_some()
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
@@ -174,6 +155,6 @@ impl DatabaseView<'_> {
         self.config
             .leave_mails_marker
             .as_ref()
-            .filter(|marker| !self.was_open_since(marker))
+            .filter(|id| !self.was_open_since(id))
     }
 }

@@ -74,11 +74,12 @@ impl<D: Database> Step<'_, D> {
         let view = self.unmoved_view().await?;
         let (arguments, database) = (&self.arguments, self.database);
         let id = &arguments.backup;
-        if view.has_finished_restore_of(id) {
+        let is_finished = !view.is_restoring() && !view.state.is_closed && view.state.open_since_ids.last() == Some(id);
+        if is_finished {
             // The command repeats the step because the response was lost.
             return Ok(json!({ "isOpen": true, "isPaused": view.state.is_paused }));
         }
-        if !view.is_restoring_from(id) {
+        if view.state.restoring_from.as_ref() != Some(id) {
             // Another command has taken over. Report it with the error that the database's own check would give.
             return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
         }
@@ -126,7 +127,7 @@ impl<D: Database> Step<'_, D> {
     /// Opens the database, and writes `result` to the operator log.
     async fn open(&self, view: &DatabaseView<'_>, id: &String, result: &str) -> Result<Json, Failure> {
         // Once mail is accepted again, every backup known so far is outdated. Store their ids, including the id in the
-        // setting `AWAITED_BACKUP` (a backup's, or a marker for "no backup"), so that the setting counts as fulfilled.
+        // setting `AWAITED_BACKUP` (a backup's, or that of `--leave-mails`), so that the setting counts as fulfilled.
         let mut outdated_ids = view.state.open_since_ids.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
         outdated_ids.extend(view.unstored_marker().cloned());

@@ -28,13 +28,14 @@ impl<D: Database> Step<'_, D> {
             let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
             return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
         }
+        // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open. So
+        // record the id before this backup can close the database.
+        let id_to_record = view.unstored_marker();
         read::begin(
             self.database,
             &view.state,
             &self.arguments.backup,
-            // A Worker that was deployed with `--leave-mails` has a marker, and may reopen only a database that stored
-            // this marker while it was open. So store it before this backup can close the database.
-            view.unstored_marker(),
+            id_to_record,
             &self.by,
         )
         .await?;

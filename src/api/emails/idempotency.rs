@@ -8,7 +8,6 @@
 //! and 1 stand for the positions 0 and 2. The fingerprints then include the positions, so that the first response can
 //! be rebuilt. A repetition does not record the missing mail, even if changed settings would accept it.
 
-use core::ops::RangeInclusive;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -34,7 +33,9 @@ const NO_POSITION: &str = "";
 pub(super) struct KeyedRequest {
     /// The caller's key, or a random one.
     key: String,
-    /// The hash of the whole request. It is empty if the key is random, because such a request is never repeated.
+    /// Whether the caller sent a key. Without one, no other request counts as a repetition of this one.
+    is_repeatable: bool,
+    /// The hash of the whole request. It is left empty unless the request is repeatable.
     pub(super) hash: String,
     /// The hash as releases up to 0.3.0 computed it, which is needed to recognise the requests that they recorded.
     former_hash: String,
@@ -56,6 +57,7 @@ impl KeyedRequest {
         mail_count: usize,
         random: &impl Random,
     ) -> Self {
+        let is_repeatable = key.is_some();
         let (key, [hash, former_hash]) = match key {
             // The prefix keeps the callers' keys apart from the random ones.
             Some(key) => (format!("key {key}"), hashes_of(document, uploads)),
@@ -63,6 +65,7 @@ impl KeyedRequest {
         };
         Self {
             key,
+            is_repeatable,
             hash,
             former_hash,
             mail_count,
@@ -86,7 +89,7 @@ impl KeyedRequest {
 
     /// The text that follows the hash in a mail's fingerprint. It is empty if the whole request is recorded.
     fn position_suffix(&self, position: usize, recorded_count: usize) -> String {
-        if recorded_count == self.mail_count || self.hash.is_empty() {
+        if recorded_count == self.mail_count || !self.is_repeatable {
             return NO_POSITION.to_owned();
         }
         format!(" {position} of {recorded_count}")
@@ -112,18 +115,17 @@ impl KeyedRequest {
         config: &Config,
         recipient_hashes: &[AtPosition<String>],
     ) -> Result<Vec<AtPosition<EmailId>>, DatabaseError> {
-        if self.hash.is_empty() {
+        if !self.is_repeatable {
             return Ok(Vec::new());
         }
-        // Keys are stored as hashes, in a namespace for each app. The last two arguments are a revision, which
-        // `/emails` does not use, and a fingerprint, which the lookup does not need.
+        // Keys are stored as hashes, in a namespace for each app.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
+        let revision = 0;
+        let no_fingerprint = |_: &_| String::new();
         let keys_of = |number| {
-            Hashes::of_key(config, &owners, &spaces, &self.numbered_key(number), 0, &|_| {
-                String::new()
-            })
-            .keys
+            let key = self.numbered_key(number);
+            Hashes::of_key(config, &owners, &spaces, &key, revision, &no_fingerprint).keys
         };
         let keys: Vec<_> = (0..self.mail_count).map(keys_of).collect();
         let rows = keyed_emails(world.database(), &keys, world.now()).await?;
@@ -141,19 +143,23 @@ impl KeyedRequest {
         recipient_hashes: &[AtPosition<String>],
     ) -> Option<Vec<AtPosition<EmailId>>> {
         let recorded_count = rows.len();
-        let left_out_count = self.mail_count.saturating_sub(recorded_count);
         let mut found = Vec::new();
+        // The rows are in the order of the request. Each mail therefore comes after the previous one, and leaves room
+        // for the later ones. If 3 of 5 mails were recorded, the first is at position 0, 1 or 2.
         let mut earliest = 0;
-        for (number, row) in rows.into_iter().enumerate() {
-            // The rows are in the order of the request, so a mail's position is after the previous mail's, and at most
-            // its number plus the mails left out. If 2 were left out, number 1 is at position 1, 2 or 3.
-            let latest = number.saturating_add(left_out_count);
+        let mut latest = self.mail_count.saturating_sub(recorded_count);
+        for row in rows {
+            let mut candidates = earliest..=latest;
             let position = if self.has_fingerprint(config, &row, NO_POSITION) {
-                // Either the whole request was recorded, or an earlier release recorded a part of it.
-                position_by_recipient(&row, earliest..=latest, recipient_hashes).unwrap_or(earliest)
+                // If the whole request was recorded, there is only one candidate. Earlier releases also recorded parts
+                // of a request without positions, and then the recipient decides.
+                recipient_hashes
+                    .iter()
+                    .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
+                    .map_or(earliest, |hash| hash.position)
             } else {
                 // A position cannot be read from a hash, so try each one.
-                (earliest..=latest).find(|&candidate| {
+                candidates.find(|&candidate| {
                     let suffix = self.position_suffix(candidate, recorded_count);
                     self.has_fingerprint(config, &row, &suffix)
                 })?
@@ -164,21 +170,10 @@ impl KeyedRequest {
             };
             found.push(AtPosition { position, value });
             earliest = position.saturating_add(1);
+            latest = latest.saturating_add(1);
         }
         Some(found)
     }
-}
-
-/// The first of the `candidates` at which the request has a mail to this row's recipient.
-fn position_by_recipient(
-    row: &KeyedEmail,
-    candidates: RangeInclusive<usize>,
-    recipient_hashes: &[AtPosition<String>],
-) -> Option<usize> {
-    recipient_hashes
-        .iter()
-        .find(|hash| candidates.contains(&hash.position) && hash.value == row.recipient_hash)
-        .map(|hash| hash.position)
 }
 
 /// Hashes a request and its files twice: in the current way, and as releases up to 0.3.0 did. A time such as

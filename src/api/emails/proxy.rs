@@ -67,7 +67,7 @@ pub(in crate::api) async fn proxy_to_resend<W: World>(
 }
 
 /// Checks that the app may make this request. Returns the Resend account and the path to call, or the refusal.
-fn allowed<'a>(
+fn authorise<'a>(
     config: &'a Config,
     request: &Request<'_>,
     target: Target<'a>,
@@ -114,7 +114,7 @@ async fn call<W: World>(
     request: &Request<'_>,
     target: Target<'_>,
 ) -> Result<Response, Response> {
-    let (account, path) = allowed(config, request, target)?;
+    let (account, path) = authorise(config, request, target)?;
     // The body is `None` if it exceeded the size limit.
     let Some(body) = request.body else {
         return Err(Response::problem(
@@ -149,6 +149,13 @@ async fn call<W: World>(
     }
 }
 
+struct Bucket<'a> {
+    name: &'a str,
+    interval_ms: i64,
+    wait_max: Duration,
+    burst: Duration,
+}
+
 /// Reserves a slot in each of the two buckets, and waits for it. Returns `false` if a wait would be too long.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     // The interval between two calls for non-urgent mail. It is 0 if there is no rate limit.
@@ -157,21 +164,29 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
         return true;
     }
     let clock = world.clock();
-    // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
-    // alone never causes a refusal.
-    let shared_wait_max = config.timing.rate_limit_wait.saturating_add(WAIT_MAX);
-    let buckets = [
-        (PROXY_BUCKET, interval_ms.saturating_mul(2), WAIT_MAX, BURST),
-        (
-            &Lane::Ordinary.bucket(Resend.name()),
-            interval_ms,
-            shared_wait_max,
-            Duration::ZERO,
-        ),
-    ];
-    for (bucket, interval_ms, wait_max, burst) in buckets {
+    let proxy_bucket = Bucket {
+        name: PROXY_BUCKET,
+        interval_ms: interval_ms.saturating_mul(2),
+        wait_max: WAIT_MAX,
+        burst: BURST,
+    };
+    let mail_bucket = Bucket {
+        name: &Lane::Ordinary.bucket(Resend.name()),
+        interval_ms,
+        // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
+        // alone never causes a refusal.
+        wait_max: config.timing.rate_limit_wait.saturating_add(WAIT_MAX),
+        burst: Duration::ZERO,
+    };
+    for Bucket {
+        name,
+        interval_ms,
+        wait_max,
+        burst,
+    } in [proxy_bucket, mail_bucket]
+    {
         let now = clock.now();
-        match take_slot(world.database(), bucket, interval_ms, now, now.plus(wait_max)).await {
+        match take_slot(world.database(), name, interval_ms, now, now.plus(wait_max)).await {
             Ok(Some(at)) if at.minus(burst) > now => clock.sleep(at.minus(burst).since(clock.now())).await,
             Ok(Some(_)) => {}
             Ok(None) => return false,

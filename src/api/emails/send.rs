@@ -25,7 +25,7 @@ use crate::mail::problem::{Fault, Pointer, Problem};
 use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::mail::proof::keys::recipient_hash;
 use crate::operate::handler::Failure;
-use crate::pipeline::intake::{Accepted, Families, IntakeError, record_parsed};
+use crate::pipeline::intake::{Families, IntakeError, record_parsed};
 use crate::ports::World;
 
 /// The size limit of a request without its files (8 MiB). It fits 100 mails with 60 kB of HTML each, after JSON
@@ -88,13 +88,14 @@ async fn record_request<W: World>(
         Mode::StrictBatch
     };
     let (keyed_request, mails) = read_request(world, request, mode)?;
-    let mut mails = translate(world, config, request, &keyed_request, mails, mode);
-    let (recorded, to_publish) = record_or_find_earlier(world, config, &keyed_request, &mut mails, mode).await?;
+    let (well_formed, problems) = translate(world, config, request, &keyed_request, mails, mode);
+    let Recorded { ids, to_publish } =
+        record_or_find_earlier(world, config, &keyed_request, well_formed, &problems, mode).await?;
 
     let mut errors = Vec::new();
-    let is_left_out = |index: &usize| recorded.iter().all(|mail| mail.position != *index);
+    let is_left_out = |index: &usize| ids.iter().all(|id| id.position != *index);
     for index in (0..keyed_request.mail_count).filter(is_left_out) {
-        let message = match mails.problems.iter().find(|problem| problem.position == index) {
+        let message = match problems.iter().find(|problem| problem.position == index) {
             Some(AtPosition { value: problem, .. }) => {
                 left_out_codes.push((index, code_of(problem.code, &problem.errors)));
                 sentences(&problem.errors)
@@ -103,7 +104,7 @@ async fn record_request<W: World>(
         };
         errors.push(RefusedEmail { index, message });
     }
-    let data: Vec<_> = recorded.into_iter().map(|mail| mail.value).collect();
+    let data: Vec<_> = ids.into_iter().map(|id| id.value).collect();
     let response = if mode == Mode::Single {
         Response::json(200, data.first())
     } else {
@@ -134,16 +135,15 @@ fn read_request<W: World>(world: &W, request: &Request<'_>, mode: Mode) -> Resul
     }
 }
 
-/// The mails of a request, sorted by the result of their validation.
+/// The mails of a request that could be translated.
 #[derive(Default)]
-struct Translated {
-    accepted: Vec<AtPosition<Intent>>,
-    /// Well-formed mails that the current settings refuse. An earlier request with this key may have recorded them.
+struct WellFormed {
+    valid: Vec<AtPosition<Intent>>,
+    /// The current settings refuse these, but an earlier request with this key may have recorded them.
     refused_by_settings: Vec<AtPosition<Intent>>,
-    /// One for each mail that is not accepted.
-    problems: Vec<AtPosition<Problem>>,
 }
 
+/// Returns the well-formed mails, and a problem for each mail that is malformed or that the settings refuse.
 fn translate<W: World>(
     world: &W,
     config: &Config,
@@ -151,14 +151,15 @@ fn translate<W: World>(
     keyed_request: &KeyedRequest,
     mails: Vec<Value>,
     mode: Mode,
-) -> Translated {
+) -> (WellFormed, Vec<AtPosition<Problem>>) {
     let now = world.now();
     let checks = Checks {
         families: &Families::of(world, config),
         uploads: request.uploads,
         emails_request_hash: Some(&keyed_request.hash),
     };
-    let mut translated = Translated::default();
+    let mut well_formed = WellFormed::default();
+    let mut problems = Vec::new();
     for (position, mail) in mails.into_iter().enumerate() {
         let problem = match intent_of(&mail, now, checks) {
             Ok(mut intent) => {
@@ -172,89 +173,98 @@ fn translate<W: World>(
                     value: intent,
                 };
                 let Some(refusal) = refusal else {
-                    translated.accepted.push(mail);
+                    well_formed.valid.push(mail);
                     continue;
                 };
-                translated.refused_by_settings.push(mail);
+                well_formed.refused_by_settings.push(mail);
                 refusal
             }
             Err(problem) => problem,
         };
         let value = with_resend_paths(problem, position, mode);
-        translated.problems.push(AtPosition { position, value });
+        problems.push(AtPosition { position, value });
     }
-    translated
+    (well_formed, problems)
 }
 
-/// Takes the accepted mails out of `mails` and records them. Returns their ids, and the new mails to put into the
-/// queue.
-///
-/// If nothing can be recorded, the same request may still have been accepted under earlier settings. Its ids are then
-/// returned instead of a refusal.
+#[derive(Default)]
+struct Recorded {
+    ids: Vec<AtPosition<EmailId>>,
+    /// The new mails, to put into the queue after the response.
+    to_publish: Vec<MailToPublish>,
+}
+
+/// Records the valid mails. If the request is refused or has none, but succeeded under earlier settings, returns the
+/// ids that it got then.
 async fn record_or_find_earlier<W: World>(
     world: &W,
     config: &Config,
     keyed_request: &KeyedRequest,
-    mails: &mut Translated,
+    mails: WellFormed,
+    problems: &[AtPosition<Problem>],
     mode: Mode,
-) -> Result<(Vec<AtPosition<EmailId>>, Vec<MailToPublish>), IntakeError> {
+) -> Result<Recorded, IntakeError> {
     let is_permissive = mode == Mode::PermissiveBatch;
-    // An earlier request's mails may have to be matched to their positions by recipient. Accepted mails come first, so
+    // An earlier request's mails may have to be matched to their positions by recipient. Valid mails come first, so
     // they are preferred if several have the same recipient.
-    let well_formed = mails.accepted.iter().chain(&mails.refused_by_settings);
-    let recipient_hashes = Vec::from_iter(well_formed.map(|mail| AtPosition {
+    let candidates = mails.valid.iter().chain(&mails.refused_by_settings);
+    let recipient_hashes = Vec::from_iter(candidates.map(|mail| AtPosition {
         position: mail.position,
         value: recipient_hash(&config.recipient_secret, mail.value.content.recipients.first()),
     }));
-    let result = match mails.problems.first() {
+
+    let result = match problems.first() {
         Some(problem) if !is_permissive => Err(problem.value.clone().into()),
-        _ => {
-            let intents = keyed_request.identify(core::mem::take(&mut mails.accepted));
-            record(world, config, intents).await
-        }
+        _ => record(world, config, keyed_request, mails.valid).await,
     };
-    let refusal = match result {
-        // A permissive batch without any valid mail is not refused as a whole.
-        Ok(accepted) if accepted.mails.is_empty() => None,
-        Ok(accepted) => {
-            // `recipient_hashes` begins with the accepted mails, in the order in which they were recorded.
-            let ids = recipient_hashes
-                .iter()
-                .zip(accepted.mails)
-                .map(|(hash, mail)| AtPosition {
-                    position: hash.position,
-                    value: EmailId {
-                        id: mail.id,
-                        cause: mail.cause,
-                    },
-                });
-            return Ok((ids.collect(), accepted.to_publish));
+    let is_refused = matches!(result, Err(IntakeError::Request(_)));
+    let has_no_valid_mail = result.as_ref().is_ok_and(|recorded| recorded.ids.is_empty());
+    if is_refused || has_no_valid_mail {
+        let ids = keyed_request.recorded_earlier(world, config, &recipient_hashes).await?;
+        let succeeded_earlier = ids.len() == keyed_request.mail_count || (is_permissive && !ids.is_empty());
+        if succeeded_earlier {
+            return Ok(Recorded {
+                ids,
+                to_publish: Vec::new(),
+            });
         }
-        Err(IntakeError::Request(problem)) => Some(problem),
-        Err(error) => return Err(error),
-    };
-    // Nothing was recorded now. Return an earlier request's ids instead of the refusal if that request recorded all the
-    // mails or, for a permissive batch, at least one.
-    let earlier = keyed_request.recorded_earlier(world, config, &recipient_hashes).await?;
-    let was_accepted = earlier.len() == keyed_request.mail_count || (is_permissive && !earlier.is_empty());
-    match refusal {
-        Some(problem) if !was_accepted => Err(problem.into()),
-        _ => Ok((earlier, Vec::new())),
     }
+    result
 }
 
-/// Records all or none of the intents.
-async fn record<W: World>(world: &W, config: &Config, mut intents: Vec<Intent>) -> Result<Accepted, IntakeError> {
-    if intents.is_empty() {
-        return Ok(Accepted::default());
+/// Records all or none of the mails.
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    keyed_request: &KeyedRequest,
+    mails: Vec<AtPosition<Intent>>,
+) -> Result<Recorded, IntakeError> {
+    if mails.is_empty() {
+        return Ok(Recorded::default());
     }
+    let positions = Vec::from_iter(mails.iter().map(|mail| mail.position));
+    let mut intents = keyed_request.identify(mails);
     // This sets `refusal` on mails with attachments if the files together are too large to store.
     refuse_too_many_files(&mut intents, &Families::of(world, config));
-    match joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())) {
-        Some(problem) => Err(problem.into()),
-        // The empty list means that these mails replace no earlier ones.
-        None => record_parsed(world, config, &intents, &[]).await,
+    if let Some(problem) = joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())) {
+        return Err(problem.into());
     }
+    // The empty list means that these mails replace no earlier ones.
+    let accepted = record_parsed(world, config, &intents, &[]).await?;
+    let ids = positions
+        .into_iter()
+        .zip(accepted.mails)
+        .map(|(position, mail)| AtPosition {
+            position,
+            value: EmailId {
+                id: mail.id,
+                cause: mail.cause,
+            },
+        });
+    Ok(Recorded {
+        ids: ids.collect(),
+        to_publish: accepted.to_publish,
+    })
 }
 
 /// Rewrites a problem's paths with Resend's field names. A strict batch has a single error message, so its paths also

@@ -58,7 +58,7 @@ pub enum KeyValue {
 
 impl Identity {
     /// Returns the identity with its texts trimmed and in Unicode NFC, followed by the original if that differs.
-    pub(super) fn spellings(&self) -> Vec<Self> {
+    pub(crate) fn spellings(&self) -> Vec<Self> {
         let mut normalised = self.clone();
         if let Self::Tuple(fields) = &mut normalised {
             for (_, value) in fields {

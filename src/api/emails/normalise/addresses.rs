@@ -46,13 +46,21 @@ pub(in crate::api::emails) fn sender(value: Value) -> Value {
 /// before the address, so it does not split.
 fn split(text: &str) -> impl Iterator<Item = &str> {
     let (mut has_address, mut is_quoted, mut is_escaped) = (false, false, false);
-    let parts = text.split(move |character| {
-        is_quoted ^= character == '"' && !is_escaped;
-        is_escaped = character == '\\' && is_quoted && !is_escaped;
-        has_address |= AT.contains(&character) && !is_quoted;
-        SEPARATORS.contains(&character) && !is_quoted && core::mem::take(&mut has_address)
-    });
-    parts.map(str::trim).filter(|part| !part.is_empty())
+    let ends_mailbox = move |character| {
+        match character {
+            _ if is_escaped => is_escaped = false,
+            '"' => is_quoted = !is_quoted,
+            _ if is_quoted => is_escaped = character == '\\',
+            _ if AT.contains(&character) => has_address = true,
+            _ if SEPARATORS.contains(&character) && has_address => {
+                has_address = false;
+                return true;
+            }
+            _ => {}
+        }
+        false
+    };
+    text.split(ends_mailbox).map(str::trim).filter(|part| !part.is_empty())
 }
 
 /// Normalises one mailbox. Apps often fail to quote display names such as `Ada (via Example)` or `"Acme" status`.
@@ -148,7 +156,8 @@ fn unfolded(text: &str) -> String {
         .map(str::trim)
         .filter(|line| !line.is_empty());
     let lacks_separator = |line: &str| !line.ends_with(SEPARATORS) && !line.ends_with('"');
-    if text.matches(AT).count() > 1 && lines.rev().skip(1).any(lacks_separator) {
+    let only_line_break_separates = text.matches(AT).count() > 1 && lines.rev().skip(1).any(lacks_separator);
+    if only_line_break_separates {
         text.to_owned()
     } else {
         one_line(text)

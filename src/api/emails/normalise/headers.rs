@@ -35,23 +35,25 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
             .unwrap_or(&name)
             .clone();
         let values = headers.remove(&name).into_iter().chain(list(value));
-        let lines = values
+        let is_blank = |line: &Value| line.as_str().is_some_and(|text| text.trim().is_empty());
+        let mut lines: Vec<_> = values
             .filter(|item| !is_empty_value(item))
-            .map(|item| map_text(item, one_line));
-        let mut lines = Vec::from_iter(lines.filter(|line| line.as_str().is_none_or(|line| !line.trim().is_empty())));
+            .map(|item| map_text(item, one_line))
+            .filter(|line| !is_blank(line))
+            .collect();
         lines.dedup();
         let separator = if MESSAGE_ID_HEADERS.contains(&name.to_ascii_lowercase().as_str()) {
             " "
         } else {
             ", "
         };
-        let line = match lines.iter().map(Value::as_str).collect::<Option<Vec<_>>>() {
+        let joined = match lines.iter().map(Value::as_str).collect::<Option<Vec<_>>>() {
             Some(texts) if texts.is_empty() => continue,
             Some(texts) => texts.join(separator).into(),
             // Some value is not a string. Keep the list, so that validation refuses it.
             None => lines.into(),
         };
-        headers.insert(name, line);
+        headers.insert(name, joined);
     }
     headers.into()
 }
@@ -76,7 +78,9 @@ pub(in crate::api::emails) fn remove_reserved_headers(
         let name = name.to_ascii_lowercase();
         if ADDRESS_HEADERS.contains(&name.as_str()) {
             // A value without an at sign, such as `undisclosed-recipients:;`, names nobody.
-            return value.to_string().contains(AT) && !list(mailboxes(value.clone())).iter().all(is_in_fields);
+            let names_somebody_else =
+                value.to_string().contains(AT) && !list(mailboxes(value.clone())).iter().all(is_in_fields);
+            return names_somebody_else;
         }
         if name == "reply-to" {
             add_reply_addresses(value.clone(), reply_to);

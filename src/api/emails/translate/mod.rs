@@ -28,7 +28,7 @@ use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, Intent, IntentRequest, MailKeyRequest, ScheduleRequest, SendRequest, invalid};
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::attachment::check::AttachmentRequest;
-use crate::mail::message::fields::{self, Member};
+use crate::mail::message::fields::{self, Member, Object};
 use crate::mail::message::head::HeadRequest;
 use crate::mail::message::ready_content::{ContentRequest, without_nul};
 use crate::mail::message::recipients::RecipientsRequest;
@@ -52,45 +52,52 @@ const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or i
 /// Translates and validates one mail. The intent has a placeholder as its idempotency key, which the caller must
 /// replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
-    // Read Resend's fields. `take` picks them out of the JSON object, and treats empty values as omitted.
-    let root = Member::<()>::root(mail);
+    let root = Member::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.path))?;
-    let mail = normalised(EmailRequest::take(&mut root.members(is_empty_value)));
+    let mail = normalised(EmailRequest::take(&mut non_empty_fields(&root)));
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.path));
     }
     let tags = parse_optional(&mail.tags, |tags| normalise::tags(tags.clone()).ok_or(TAGS_INVALID))?;
     let scheduled_at = parse_optional(&mail.scheduled_at, |at| time_of(at, now))?;
     let has_template = mail.template.is_sent();
-    let template = EmailTemplate::take(&mut mail.template.members(is_empty_value));
+    let template = EmailTemplate::take(&mut non_empty_fields(&mail.template));
     if has_template && !template.id.is_sent() {
         return Err(refused(fields::REQUIRED, &template.id.path));
     }
 
     let family = Value::from(family_name(&template, tags.as_ref()));
-    // Errors are ignored here, because the validation at the end reports an invalid list.
-    let files = mail
-        .attachments
-        .entries(ATTACHMENTS_MAX, fields::REQUIRED, &mut Problems::default());
-    let files = Vec::from_iter(files);
-    let mut html = mail.html;
-    let files: Vec<_> = files.iter().map(|file| attachment(file, &mut html)).collect();
     let (placeholder_key, no_variables) = (json!("-"), json!({}));
+    let variables = has_template.then(|| template.variables.get().unwrap_or(&no_variables));
+    let locale = tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG));
+
+    // The validation at the end reports an invalid list of attachments.
+    let ignored_problems = &mut Problems::default();
+    let entries = Vec::from_iter(
+        mail.attachments
+            .entries(ATTACHMENTS_MAX, fields::REQUIRED, ignored_problems),
+    );
+    let mut html = mail.html;
+    let attachments = Vec::from_iter(entries.iter().map(|entry| attachment(entry, &mut html)));
+
+    let (top_level_subject, content_subject) = if has_template {
+        (mail.subject, omitted("subject"))
+    } else {
+        (omitted("subject"), mail.subject)
+    };
     // Content that is sent together with a template is passed on too, so that validation sees the conflict.
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
-    let mut content = ContentRequest {
-        // The content has optional sender, reply and header fields (`head`), but this request sets those at the top
-        // level, below. `|_| true` treats every field as omitted, which leaves them empty here.
-        head: HeadRequest::take(&mut root.members(|_| true)),
-        subject: Member::new(mail.subject.path.clone(), None),
+    let content = ContentRequest {
+        // These fields are set at the top level instead.
+        head: HeadRequest {
+            from: omitted("from"),
+            reply_to: omitted("replyTo"),
+            headers: omitted("headers"),
+        },
+        subject: content_subject,
         html,
         text: mail.text,
     };
-    let mut subject = mail.subject;
-    if !has_template {
-        // Move the subject from the top level into the content.
-        content.subject.value = subject.value.take();
-    }
 
     let request = IntentRequest {
         // The `mail_key` is what identifies a mail when duplicates are detected.
@@ -115,9 +122,8 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         schedule: ScheduleRequest {
             not_before: Member::ready(mail.scheduled_at.path, scheduled_at),
             not_after: Member::default(),
-            // Resend has no such field. It still needs a path, because a family with a sending window reports it as
-            // missing.
-            business_at: Member::new(root.path.field("businessAt"), None),
+            // A family with a sending window reports this field as missing.
+            business_at: omitted("businessAt"),
             delay: Member::default(),
             time_zone: Member::default(),
         },
@@ -125,24 +131,28 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             id: Member::default(),
             secret: mail.secret,
         },
-        subject,
-        data: Member::new(
-            root.path.field("data"),
-            has_template.then(|| template.variables.get().unwrap_or(&no_variables)),
-        ),
+        subject: top_level_subject,
+        data: Member::new(root.path.field("data"), variables),
         content: Member::ready(root.path.clone(), has_content.then_some(content)),
         tags: Member::new(mail.tags.path.clone(), tags.as_ref()),
         attachments: Member {
-            ready: mail.attachments.is_sent().then_some(files),
+            ready: mail.attachments.is_sent().then_some(attachments),
             ..Member::new(mail.attachments.path.clone(), mail.attachments.get())
         },
-        locale: Member::new(
-            mail.tags.path.clone(),
-            tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG)),
-        ),
+        locale: Member::new(mail.tags.path.clone(), locale),
     };
     // Validate the assembled request as a single intent.
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
+}
+
+/// Opens a JSON object, from which a struct's `take` picks its fields. Empty values count as omitted.
+fn non_empty_fields<'a>(object: &'a Member<'_>) -> Object<'a> {
+    object.members(is_empty_value)
+}
+
+/// An omitted field that errors can still name.
+fn omitted(name: &str) -> Member<'_> {
+    Member::new(Pointer::default().field(name), None)
 }
 
 fn refused(fault: Fault, place: &Pointer) -> Problem {
@@ -239,7 +249,7 @@ fn map_member(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member
 
 /// Translates one attachment. If its content id must be replaced, the references in `html` are updated too.
 fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
-    let mut file = EmailAttachment::take(&mut entry.members(is_empty_value));
+    let mut file = EmailAttachment::take(&mut non_empty_fields(entry));
     file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
     if let Some(id) = file.content_id.get().and_then(Value::as_str)

@@ -1,0 +1,77 @@
+//! Computes the hashes by which the database finds all revisions of a renewal notice, so that a correction can cancel
+//! the mails that it replaces. There are two kinds:
+//!
+//! | Hash | Covers | Stored for |
+//! |---|---|---|
+//! | *notice key* | subscription, period and kind | the notices of the renewal flow |
+//! | *business key* | the same, and the revision | every mail |
+//!
+//! The notice key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has
+//! none, so the business keys of the likely revisions are tried too.
+//!
+//! An earlier revision may have been hashed in another namespace of the app (*key space*), or with an older secret from
+//! `KEY_SECRETS`. Each hash is therefore computed for every space and secret.
+
+use crate::config::{Config, KeySpaces, Owners};
+use crate::db::intake::revisions::RevisionKey;
+use crate::mail::intent::Intent;
+use crate::mail::proof::keys::{business_keys, revisionless_keys};
+
+/// How many lower revisions, besides revision 0, a correction looks up by business key.
+const REVISIONS_BELOW_MAX: u32 = 16;
+
+/// Returns the hashes of all these notices. The revisions of one notice share a `key_group`, which is the position of
+/// the first of them in the request.
+pub(super) fn revision_keys(config: &Config, notices: &[Intent]) -> Vec<RevisionKey> {
+    let owners = Owners::of_caller(config);
+    let mut keys = Vec::new();
+    let mut earlier_notice_keys = Vec::new();
+    for (position, notice) in notices.iter().enumerate() {
+        let spaces = owners.key_spaces(&notice.family);
+        let notice_key = revisionless_keys(&config.keys, &spaces.current, &notice.identity)
+            .into_iter()
+            .next();
+        let earlier_position = earlier_notice_keys.iter().position(|other| *other == notice_key);
+        earlier_notice_keys.push(notice_key);
+        let key_group = earlier_position.unwrap_or(position);
+        for space in spaces.former().chain([spaces.current.as_str()]) {
+            keys.extend(keys_in_space(config, notice, key_group, &spaces, space));
+        }
+    }
+    keys
+}
+
+/// Returns the notice keys in one of the `spaces`, and the business keys of revision 0 and of the recent revisions.
+fn keys_in_space(
+    config: &Config,
+    notice: &Intent,
+    key_group: usize,
+    spaces: &KeySpaces,
+    space: &str,
+) -> Vec<RevisionKey> {
+    let stores_notice_keys = space == spaces.current || spaces.stored.iter().any(|other| other == space);
+    let to_look_up = |key| RevisionKey {
+        key_group,
+        key,
+        secret_id: None,
+        is_shared: spaces.shared.as_deref() == Some(space),
+    };
+    // Each secret gives one key for each spelling of the fields: the normalised one, and the app's if it differs.
+    let keys_per_secret = notice.identity.spellings().len();
+    let all_notice_keys = revisionless_keys(&config.keys, space, &notice.identity);
+    let mut keys = Vec::new();
+    for (secret, notice_keys) in config.keys.accepted().zip(all_notice_keys.chunks(keys_per_secret)) {
+        let keys_of_revision = |revision| business_keys(secret, space, &notice.identity, revision);
+        for (notice_key, business_key) in notice_keys.iter().zip(keys_of_revision(0)) {
+            keys.push(to_look_up(business_key));
+            keys.push(RevisionKey {
+                // The database also stores a key that comes with the id of its secret.
+                secret_id: stores_notice_keys.then(|| secret.id().to_owned()),
+                ..to_look_up(notice_key.clone())
+            });
+        }
+        let recent_revisions = notice.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=notice.revision;
+        keys.extend(recent_revisions.flat_map(keys_of_revision).map(to_look_up));
+    }
+    keys
+}
