@@ -13,7 +13,7 @@ use super::endpoints::is_public_form;
 use super::form_abuse::check_sender;
 use super::form_pages::{confirmation, for_browser};
 use crate::config::Config;
-use crate::flows::request::PageMembers;
+use crate::flows::request::FormControls;
 use crate::flows::{Done, FlowMail};
 use crate::http::auth;
 use crate::http::message::{Request, Response, has_media_type, is_json};
@@ -50,7 +50,7 @@ enum Reply {
 
 /// Adapts the response to a public form, success or not: adds CORS headers for an allowed origin, and renders a page for a browser
 /// that submitted the form directly.
-pub(crate) fn for_page(origins: &[String], request: &Request<'_>, response: Response) -> Response {
+pub(crate) fn adapt_form_response(origins: &[String], request: &Request<'_>, response: Response) -> Response {
     if !is_public_form(request.path) {
         return response;
     }
@@ -121,7 +121,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     // These fields control the submission: the redirect, the honeypot, and the Turnstile token under either of its
     // names.
     let controls =
-        PageMembers::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
+        FormControls::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
     let reply = match controls.redirect_to {
         _ if is_json_body => Reply::Data { lists_mails: is_app },
         None => Reply::Page,
@@ -144,7 +144,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         // The page gives each form an `id`, by which a repeat is recognised. `visitor` is the sender's IP address.
         let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
         let token = controls.widget_token.or(controls.turnstile_token);
-        check_sender(world, config, request.visitor, id, token)
+        check_sender(world, config, request.client_ip, id, token)
             .await
             .map_err(|refusal| form.refuse(&[], refusal))?;
     }

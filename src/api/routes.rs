@@ -30,7 +30,7 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
     let response = dispatch(world, config, &head_as_get).await;
     let response = response.unwrap_or_else(|failure| failure.respond(world));
     // Only responses to public forms are changed here: they get CORS headers, or become an HTML page.
-    forms::for_page(&config.forms.origins, request, for_caller(request, response))
+    forms::adapt_form_response(&config.forms.origins, request, for_caller(request, response))
 }
 
 /// Adapts a response to the caller: Resend's clients get errors in Resend's format, and a HEAD request gets no body.
@@ -144,7 +144,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
         // The error names a setting and its rule, never a value.
         response = response.with_detail(error.to_string());
     }
-    forms::for_page(
+    forms::adapt_form_response(
         &Forms::origins(settings).unwrap_or_default(),
         request,
         for_caller(request, response),

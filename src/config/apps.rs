@@ -147,27 +147,27 @@ const MALFORMED: SettingError = SettingError::invalid(
 /// Reads the ways in which apps authenticate: their tokens, and the service bindings named in `BINDING_APPS`.
 pub(super) fn app_tokens(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
     const BOUND: &str = "BINDING_APPS";
-    let mut producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
+    let mut app_tokens = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
     let list = read::list(lookup, BOUND);
     for name in list.iter().flat_map(|list| list.split(',')).map(str::trim) {
-        if !is_name(name) || producers.bound.iter().any(|other| other == name) {
+        if !is_name(name) || app_tokens.bound.iter().any(|other| other == name) {
             let rule = "must be names of apps, comma separated, each once and of 1 to 32 letters, digits, - and _";
             return Err(SettingError::invalid(BOUND, rule));
         }
-        producers.bound.push(name.to_owned());
+        app_tokens.bound.push(name.to_owned());
     }
-    Ok(producers)
+    Ok(app_tokens)
 }
 
 /// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`.
 ///
 /// An app that is not listed gets the rules in its token's secret. Rules for a name without a token are kept, so that a
 /// removed app's mails stay private.
-pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App>, SettingError> {
+pub(super) fn read(lookup: &dyn Lookup, app_tokens: &TokenList) -> Result<Vec<App>, SettingError> {
     let app_of = |name: &str, rules: &str, is_in_settings| {
         parse(rules).map(|app| App {
             name: name.to_owned(),
-            tokens: producers.token_ids_of(name),
+            tokens: app_tokens.token_ids_of(name),
             is_in_settings,
             ..app
         })
@@ -182,7 +182,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
         }
         apps.push(app);
     }
-    for token in producers.all() {
+    for token in app_tokens.all() {
         if !token.rules.is_empty() && apps.iter().all(|app| app.name != token.name) {
             apps.push(app_of(&token.name, &token.rules, false)?);
         }
@@ -192,10 +192,10 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
 
 /// Builds the `per_day` limits. An app with no token or binding left gets a limit of 0, which holds its waiting mails:
 /// the removed token may have leaked.
-pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy) -> Vec<DailyLimit> {
+pub(super) fn daily_limits(apps: &[App], app_tokens: &TokenList, policy: &Policy) -> Vec<DailyLimit> {
     let limit = |app: &App| {
         let per_day = app.per_day?;
-        let has_token = producers.usable_names().contains(&app.name);
+        let has_token = app_tokens.usable_names().contains(&app.name);
         Some(DailyLimit {
             urgent: policy.urgent_families().filter(|family| app.may_use(family)).collect(),
             names: app.names(),

@@ -66,7 +66,7 @@ fn validate(settings: &ToolSettings) -> Result<Value, SettingError> {
             "must be the webhook's signing secret: whsec_ and base64",
         ));
     }
-    let policy = Policy::built_in();
+    let policy = Policy::installed();
     let providers = providers::read_assignment(settings)?;
     let sender = super::sender(settings)?;
     let provider_of = policy
@@ -150,7 +150,7 @@ pub fn parse<T: serde::Serialize>(
 }
 
 /// Whether a name is that of a setting or a secret, and which known name is the nearest.
-pub fn name(name: &str) -> Value {
+pub fn describe_name(name: &str) -> Value {
     json!({
         "isKnown": names::is_known(name),
         "isSecret": names::is_secret(name),
@@ -160,7 +160,7 @@ pub fn name(name: &str) -> Value {
 
 /// Returns the restrictions in an app's rules `before` that `after` removes or loosens. Invalid rules count as no
 /// restrictions.
-pub fn dropped(before: &str, after: &str) -> Vec<String> {
+pub fn dropped_restrictions(before: &str, after: &str) -> Vec<String> {
     let [before, after] = [before, after].map(|rules| apps::parse(rules).unwrap_or_default());
     before.dropped_by(&after)
 }
@@ -207,17 +207,17 @@ mod tests {
     fn a_removed_or_loosened_restriction_counts_as_dropped() {
         let before = "mails=own families=a,b senders=a.example resend=contacts";
         assert_eq!(
-            dropped(before, "resend=contacts"),
+            dropped_restrictions(before, "resend=contacts"),
             ["mails=own", "families=a,b", "senders=a.example"]
         );
         assert_eq!(
-            dropped(before, "mails=own families=b,c senders=A.example"),
+            dropped_restrictions(before, "mails=own families=b,c senders=A.example"),
             ["families=a,b"]
         );
-        assert!(dropped(before, "senders=a.example families=b mails=own").is_empty());
-        assert!(dropped("per_day=5", "per_day=5").is_empty());
+        assert!(dropped_restrictions(before, "senders=a.example families=b mails=own").is_empty());
+        assert!(dropped_restrictions("per_day=5", "per_day=5").is_empty());
         for wider in ["", "per_day=6"] {
-            assert_eq!(dropped("per_day=5", wider), ["per_day=5"]);
+            assert_eq!(dropped_restrictions("per_day=5", wider), ["per_day=5"]);
         }
     }
 }

@@ -169,7 +169,7 @@ impl Config {
     pub fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         let sender = sender(lookup)?;
         let database_url = database::url(lookup)?;
-        let policy = Policy::built_in();
+        let policy = Policy::installed();
         let public_url = public_url(lookup, policy)?;
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;

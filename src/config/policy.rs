@@ -28,13 +28,13 @@ pub struct Policy {
 impl Policy {
     /// Returns the policy of the families that the Worker installed at start-up, or in native tests of those compiled
     /// in.
-    pub fn built_in() -> &'static Self {
-        static BUILT_IN: OnceLock<Policy> = OnceLock::new();
-        BUILT_IN.get_or_init(|| Self::of(Self::built_in_kinds()))
+    pub fn installed() -> &'static Self {
+        static INSTALLED: OnceLock<Policy> = OnceLock::new();
+        INSTALLED.get_or_init(|| Self::of(Self::installed_families()))
     }
 
     /// Pairs each installed family with its template's version.
-    pub fn built_in_kinds() -> Vec<FamilyVersion> {
+    pub fn installed_families() -> Vec<FamilyVersion> {
         families()
             .iter()
             .map(|family| FamilyVersion {

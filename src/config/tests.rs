@@ -127,7 +127,7 @@ fn the_documents_say_required_where_there_is_no_default() {
 
 #[test]
 fn a_lease_has_to_cover_only_a_claim() {
-    let lease = |changes| read(changes).unwrap().timing.lease.as_secs();
+    let lease = |changes| read(changes).unwrap().timing.crashed_attempt_duration.as_secs();
     // A claim (a consumer's hold on its mails) lasts 53 s by default: 30 s of waiting for the rate limit, 10 s each for
     // the provider and the database, 2 s of clock skew and 1 s of margin.
     assert!(error_message(&[("LEASE_MS", "52999")]).starts_with("LEASE_MS must be at least 53000"));
@@ -294,7 +294,7 @@ fn public_url_is_required_and_validated() {
 fn public_url_is_optional_without_unsubscribe_links() {
     let none = |_: &str| None;
     let policy = |mode| {
-        let mut kinds = Policy::built_in_kinds();
+        let mut kinds = Policy::installed_families();
         for kind in &mut kinds {
             if kind.family.unsubscribe {
                 kind.family.mode = mode;

@@ -80,7 +80,7 @@ pub struct Timing {
     pub claim_time: Duration,
     /// `LEASE_MS`: when searching the provider's records, how long a crashed Worker's attempt is assumed to have
     /// lasted. It does not affect claims, but must be at least `claim_time`.
-    pub lease: Duration,
+    pub crashed_attempt_duration: Duration,
     /// `CLOCK_SKEW_MS`: how far two clocks may differ.
     pub skew: Duration,
     /// `BACKOFF_BASE_MS`: the wait after the first failure.
@@ -123,7 +123,7 @@ impl Timing {
             rate_limit_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
             // These two and `delete_after` depend on other settings, and are computed below.
             claim_time: Duration::ZERO,
-            lease: Duration::ZERO,
+            crashed_attempt_duration: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
             backoff_base: ms("BACKOFF_BASE_MS", 10_000, (10, 600_000))?,
             key_lifetime: ProviderWindow {
@@ -146,7 +146,7 @@ impl Timing {
         };
         timing.claim_time = timing.needed_claim_time();
         let default_ms = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
-        timing.lease = ms("LEASE_MS", default_ms, (LEASE_MS_MIN, LEASE_MS_MAX))?;
+        timing.crashed_attempt_duration = ms("LEASE_MS", default_ms, (LEASE_MS_MIN, LEASE_MS_MAX))?;
         let days = optional_number(lookup, "DELETE_AFTER_DAYS", (DELETE_AFTER_DAYS_MIN, 36_500))?;
         timing.delete_after = days.map(|days| DAY.saturating_mul(days.saturating_as()).max(timing.retention));
         timing.check()?;
@@ -181,7 +181,7 @@ impl Timing {
     /// Checks that the settings do not contradict each other.
     pub fn check(&self) -> Result<(), SettingError> {
         let needed_ms = whole_ms(self.claim_time);
-        if whole_ms(self.lease) < needed_ms {
+        if whole_ms(self.crashed_attempt_duration) < needed_ms {
             return Err(SettingError::LeaseTooShort { needed_ms });
         }
         let needed = self.window_margin_min();

@@ -10,7 +10,7 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds, required};
+use super::request::{Form, Link, Message, Name, Rule, flow_request, required, rules};
 use super::{Done, FlowMail, build_mail_results, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decision, application, decide};
@@ -59,7 +59,7 @@ flow_request! {
 }
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
-kinds! {
+rules! {
     Verdict(Decision) -> Decision = required(decision);
     MailId(String) -> String = required(text::id);
 }

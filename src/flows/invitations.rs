@@ -10,7 +10,7 @@
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::request::{Id, Kind, Line, Message, flow_request, kinds, required};
+use super::request::{Id, Line, Message, Rule, flow_request, required, rules};
 use super::{FlowMail, build_mail_results, parse_drafts, text};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
@@ -114,7 +114,7 @@ flow_request! {
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`. With `BLANK_IS_ABSENT =
 // false`, an empty string is validated instead of counting as an omitted field.
-kinds! {
+rules! {
     AcceptUrl(String) -> String = required(accept_url);
     #[schemars(range(max = REVISION_MAX))]
     Reminder(u32) -> u32 = required(reminder), BLANK_IS_ABSENT = false;

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Form, Kind, Name, flow_request, kinds, required};
+use super::request::{Form, Name, Rule, flow_request, required, rules};
 use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{BusinessRecord, Submission};
@@ -54,7 +54,7 @@ flow_request! {
 }
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
-kinds! {
+rules! {
     ClearAmount(String) -> String = validate_amount;
     Currency(String) -> String = required(currency);
 }

@@ -6,7 +6,7 @@
 
 use serde_json::{Value, json};
 
-use super::request::{Kind, Line, Link, Person, flow_request, kinds, required};
+use super::request::{Line, Link, Person, Rule, flow_request, required, rules};
 use super::revision_keys::revision_keys;
 use super::{parse_drafts, text};
 use crate::config::Config;
@@ -68,7 +68,7 @@ flow_request! {
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`. `WrittenTime` keeps the
 // original text beside the instant, for the sake of its UTC offset.
-kinds! {
+rules! {
     #[schemars(length(min = 1, max = NOTICES_MAX))]
     Notices(Vec<Notice>) -> Vec<Notice> = |member, problems| {
         let entries = member.entries(NOTICES_MAX, NOTICES_EXPECTED, problems);

@@ -1,8 +1,8 @@
 //! Two macros that declare the request bodies of the form endpoints (flows), so that a body's struct, validation and
-//! OpenAPI schema cannot drift apart. `kinds!` names a validation rule, and `flow_request!` uses rules as field types:
+//! OpenAPI schema cannot drift apart. `rules!` names a validation rule, and `flow_request!` uses rules as field types:
 //!
 //! ```text
-//! kinds! { Link(String) -> String = required(text::link); }
+//! rules! { Link(String) -> String = required(text::link); }
 //! flow_request! { struct Notice { manage_url: Link, cancel_url: Option<Link>, } }
 //! ```
 //!
@@ -21,7 +21,7 @@ use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problem, Problems};
 
 /// A validation rule for one member of a request.
-pub(crate) trait Kind {
+pub(crate) trait Rule {
     /// The type of the validated value.
     type Checked;
     /// Whether a blank string, which browsers send for an empty field, counts as absent if the member is optional.
@@ -38,20 +38,20 @@ pub(crate) trait Kind {
     }
 }
 
-impl<K: Kind> Kind for Option<K> {
-    type Checked = Option<K::Checked>;
+impl<R: Rule> Rule for Option<R> {
+    type Checked = Option<R::Checked>;
 
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked> {
-        let is_blank = |value: &Value| K::BLANK_IS_ABSENT && value.as_str().is_some_and(|text| text.trim().is_empty());
+        let is_blank = |value: &Value| R::BLANK_IS_ABSENT && value.as_str().is_some_and(|text| text.trim().is_empty());
         if member.get().is_none_or(is_blank) {
             return Some(None);
         }
         // An invalid value also gives `Some(None)`, but its error in `problems` fails the request.
-        Some(K::check(member, problems))
+        Some(R::check(member, problems))
     }
 }
 
-impl Kind for Address {
+impl Rule for Address {
     type Checked = Self;
 
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
@@ -65,7 +65,7 @@ pub(super) fn required<T>(check: fn(&Value) -> Result<T, Fault>) -> impl Fn(&Mem
 }
 
 /// Declares validation rules, each as `Name(JSON type) -> validated type = validator;`.
-macro_rules! kinds {
+macro_rules! rules {
     ($(
         $(#[$meta:meta])*
         $name:ident($sent:ty) -> $checked:ty = $check:expr $(, BLANK_IS_ABSENT = $blank:literal)?;
@@ -73,7 +73,7 @@ macro_rules! kinds {
         // The type only names the rule, and has no values.
         pub(crate) enum $name {}
 
-        impl $crate::flows::request::Kind for $name {
+        impl $crate::flows::request::Rule for $name {
             type Checked = $checked;
             $(const BLANK_IS_ABSENT: bool = $blank;)?
 
@@ -87,9 +87,9 @@ macro_rules! kinds {
         $crate::mail::message::fields::documented!(self::$name as #[schemars(inline)] struct $name($(#[$meta])* $sent););
     )*};
 }
-pub(super) use kinds;
+pub(super) use rules;
 
-/// Declares request structs whose members are validated in order, each by its [`Kind`].
+/// Declares request structs whose members are validated in order, each by its [`Rule`].
 ///
 /// Comments and `schemars` attributes go into the OpenAPI document. `..name: Type` flattens another such struct into
 /// this one. A member's JSON name is its Rust name in camel case, unless a string literal follows the name.
@@ -98,12 +98,12 @@ macro_rules! flow_request {
         $(#[$meta:meta])*
         struct $name:ident {
             $(..$group:ident: $group_type:ident,)*
-            $($(#[$member_meta:meta])* $member:ident $($sent_as:literal)?: $kind:ty,)*
+            $($(#[$member_meta:meta])* $member:ident $($sent_as:literal)?: $rule:ty,)*
         }
     )*) => {$(
         pub(crate) struct $name {
             $(pub(crate) $group: $group_type,)*
-            $(pub(crate) $member: <$kind as Kind>::Checked,)*
+            $(pub(crate) $member: <$rule as Rule>::Checked,)*
         }
 
         impl $name {
@@ -113,13 +113,13 @@ macro_rules! flow_request {
                 $(
                     // The first entry is the explicit JSON name if there is one, and otherwise the default name.
                     let [json_name, ..] = [$($sent_as.to_owned(),)? fields::camel_case(stringify!($member))];
-                    let $member = <$kind>::check(&object.take(&json_name), problems);
+                    let $member = <$rule>::check(&object.take(&json_name), problems);
                 )*
                 Some(Self { $($group: $group?,)* $($member: $member?,)* })
             }
         }
 
-        impl Kind for $name {
+        impl Rule for $name {
             type Checked = Self;
 
             fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
@@ -135,7 +135,7 @@ macro_rules! flow_request {
         // Generate the OpenAPI schema from the same declaration.
         fields::documented!(self::$name as #[schemars(rename_all = "camelCase", deny_unknown_fields)] $(#[$meta])* struct $name {
             $(#[schemars(flatten)] $group: $group_type,)*
-            $($(#[$member_meta])* $(#[schemars(rename = $sent_as)])? $member: $kind,)*
+            $($(#[$member_meta])* $(#[schemars(rename = $sent_as)])? $member: $rule,)*
         });
     )*};
 }
@@ -143,7 +143,7 @@ pub(super) use flow_request;
 
 // The rules that the flows share. `Line` is any single line, `Person` must also be a valid display name, and `Name`
 // must also be free of links and telephone numbers. `TextOrIgnored` never reports an error.
-kinds! {
+rules! {
     #[schemars(length(min = text::ID_CHARS_MIN, max = text::ID_CHARS_MAX), pattern("^[A-Za-z0-9_-]+$"))]
     Id(String) -> String = required(text::id);
     #[schemars(length(max = text::NAME_CHARS_MAX))]
@@ -159,10 +159,10 @@ kinds! {
         BLANK_IS_ABSENT = false;
 }
 
-// `Form` has the fields that every public form shares. `PageMembers` are its technical fields, for spam protection (a
+// `Form` has the fields that every public form shares. `FormControls` are its technical fields, for spam protection (a
 // honeypot, and Cloudflare's CAPTCHA Turnstile) and for the redirect after submitting.
 flow_request! {
-    struct PageMembers {
+    struct FormControls {
         /// A hidden field. A form with a text in it is refused.
         leave_empty: Option<TextOrIgnored>,
         /// For a page without a script: where the browser goes afterwards, within `FORM_ORIGINS`.
@@ -176,7 +176,7 @@ flow_request! {
     }
 
     struct Form {
-        .._page: PageMembers,
+        .._controls: FormControls,
         /// Made by the page when it is shown. A form that is sent again under its id is recorded once.
         id: Id,
         name: Name,
@@ -184,7 +184,7 @@ flow_request! {
     }
 }
 
-impl PageMembers {
+impl FormControls {
     /// Reads the members that `api::forms` uses for spam protection and redirects. Invalid values are ignored.
     pub(crate) fn of(form: &Value) -> Option<Self> {
         let form = Member::<()>::root(form);

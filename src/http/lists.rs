@@ -17,8 +17,8 @@ const LIMIT_DEFAULT: usize = 50;
 const LIMIT_MAX: usize = 100;
 /// The maximum length of a cursor. Those that Sealpost issues are far shorter.
 const CURSOR_BYTES_MAX: usize = 200;
-/// The length of a [`mark`]. Two different sets of rows collide with a chance of one in four billion.
-const MARK_BYTES: usize = 4;
+/// The length of a [`selection_hash`]. Two different sets of rows collide with a chance of one in four billion.
+const SELECTION_HASH_BYTES: usize = 4;
 /// Hexadecimal digits of a SHA-256.
 const HASH_DIGITS: usize = 64;
 
@@ -159,10 +159,10 @@ pub(crate) fn selection(criteria: Value) -> String {
 
 /// Returns a short hash of a set of row ids, so that an operator's confirmation applies only to the rows that they
 /// previewed.
-pub(crate) fn mark(mut ids: Vec<String>) -> String {
+pub(crate) fn selection_hash(mut ids: Vec<String>) -> String {
     ids.sort_unstable();
     let digest = Sha256::digest(ids.join(" "));
-    hex::encode(digest.get(..MARK_BYTES).unwrap_or_default())
+    hex::encode(digest.get(..SELECTION_HASH_BYTES).unwrap_or_default())
 }
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ pub struct Request<'a> {
     /// The `Origin` header: the page that a browser sends from.
     pub origin: Option<&'a str>,
     /// The client's IP address, as the platform saw it. It is used for the rate limit and never stored.
-    pub visitor: Option<&'a str>,
+    pub client_ip: Option<&'a str>,
     /// The `Cookie` header; only the dashboard reads it.
     pub cookie: Option<&'a str>,
     /// Every header, by its name in lower case, for those that only one endpoint reads.

@@ -12,7 +12,7 @@ use super::handler::{Context, Failure, optional_time};
 use crate::config::is_name;
 use crate::db::operate::dead_letters::DeadClass;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
-use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
+use crate::http::lists::{refuse_unknown_family, required_note, selection, selection_hash};
 use crate::http::responses::{Time, responses};
 use crate::ports::World;
 
@@ -110,7 +110,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
             is_unknown_app.then_some(NO_SUCH_APP)
         },
         items: purged.kinds,
-        mark: mark(purged.ids),
+        mark: selection_hash(purged.ids),
     })
 }
 

@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
-use crate::http::lists::{Page, is_sha256, mark, query_invalid, required_note, selection};
+use crate::http::lists::{Page, is_sha256, query_invalid, required_note, selection, selection_hash};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
@@ -121,7 +121,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
     Ok(Discarded {
         discarded: discarded.hashes.len(),
         more: discarded.more,
-        mark: mark(discarded.hashes),
+        mark: selection_hash(discarded.hashes),
     })
 }
 

@@ -33,7 +33,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
         name: config.queue_name.clone(),
         role: MAIN_QUEUE,
         dead_letter_queue: config.dead_letter_queue_name.clone(),
-        lease_ms: ms(timing.lease),
+        lease_ms: ms(timing.crashed_attempt_duration),
         rows_per_invocation: timing.rows_per_invocation(),
         calls_at_once: timing.calls_at_once,
         calls_per_second: timing.calls_per_second,

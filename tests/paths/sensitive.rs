@@ -100,7 +100,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
     );
 
     // Make the mail's family, `emails`, sensitive, and then remove it from the settings.
-    let mut others = Policy::built_in_kinds();
+    let mut others = Policy::installed_families();
     others.retain(|kind| kind.family.name != "emails");
     for policy in [
         policy_with(|family| family.sensitive = true),

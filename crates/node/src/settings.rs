@@ -22,16 +22,16 @@ pub fn parse_settings(given: &str) -> Result<String, JsError> {
     Ok(sealpost::operate::parse_settings(&serde_json::from_str(given)?).to_string())
 }
 
-/// Looks up the name of a setting. See [`inspect::name`].
+/// Looks up the name of a setting. See [`inspect::describe_name`].
 #[wasm_bindgen(js_name = settingName)]
 pub fn setting_name(name: &str) -> String {
-    inspect::name(name).to_string()
+    inspect::describe_name(name).to_string()
 }
 
-/// Lists the restrictions that a change to an app's rules removes or widens. See [`inspect::dropped`].
+/// Lists the restrictions that a change to an app's rules removes or widens. See [`inspect::dropped_restrictions`].
 #[wasm_bindgen(js_name = droppedRules)]
 pub fn dropped_rules(before: &str, after: &str) -> String {
-    serde_json::Value::from(inspect::dropped(before, after)).to_string()
+    serde_json::Value::from(inspect::dropped_restrictions(before, after)).to_string()
 }
 
 /// Suggests which of `names` a misspelt name means. See [`inspect::nearest`].

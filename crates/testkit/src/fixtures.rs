@@ -59,7 +59,7 @@ pub async fn unknown_mail(world: &TestWorld) -> String {
 
 /// Returns `config` without this family, as after a deployment that removed it.
 pub fn config_without_family(family: &str, config: &Config) -> Config {
-    let mut kinds = Policy::built_in_kinds();
+    let mut kinds = Policy::installed_families();
     kinds.retain(|kind| kind.family.name != family);
     Config {
         policy: Box::leak(Box::new(Policy::of(kinds))),

@@ -5,7 +5,7 @@ use sealpost::mail::family::Family;
 
 /// Returns the built-in families, with `change` applied to each.
 pub fn policy_with(change: impl Fn(&mut Family)) -> &'static Policy {
-    let mut kinds = Policy::built_in_kinds();
+    let mut kinds = Policy::installed_families();
     for kind in &mut kinds {
         change(&mut kind.family);
     }

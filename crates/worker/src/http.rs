@@ -118,7 +118,7 @@ fn with_common_headers(request: Request<'_>) -> Request<'_> {
         authorization: request.header("authorization"),
         content_type: request.header("content-type"),
         origin: request.header("origin"),
-        visitor: request.header("cf-connecting-ip"),
+        client_ip: request.header("cf-connecting-ip"),
         cookie: request.header("cookie"),
         ..request
     }

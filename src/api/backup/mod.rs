@@ -60,7 +60,7 @@ pub(super) async fn respond<W: World>(
         return Err(invalid());
     }
     let by = operator.attribution(None, world.now());
-    let mut step = Step {
+    let mut step = StepContext {
         database: world.database(),
         config,
         by,
@@ -135,14 +135,14 @@ struct Arguments {
 }
 
 /// The context of one request. `by` names the operator and the time, for the operator log.
-struct Step<'a, D> {
+struct StepContext<'a, D> {
     database: &'a D,
     config: &'a Config,
     by: Attribution<'a>,
     arguments: Arguments,
 }
 
-impl<D: Database> Step<'_, D> {
+impl<D: Database> StepContext<'_, D> {
     fn table(&self) -> Result<&'static Table, Failure> {
         Table::named(&self.arguments.table).ok_or_else(invalid)
     }
@@ -243,7 +243,7 @@ pub fn secret_proof(secret: &Secret) -> String {
 
 /// The step `state`: reports on the database. `phase` sums up the flags, which commands of earlier releases read
 /// instead.
-async fn describe(step: &Step<'_, impl Database>, has_file_store: bool) -> Result<Json, Failure> {
+async fn describe(step: &StepContext<'_, impl Database>, has_file_store: bool) -> Result<Json, Failure> {
     let view = step.view().await?;
     let DatabaseView { state, config } = &view;
     let tables = Table::of_schema(state.version).map(|table| [table.name, table.key]);
@@ -256,7 +256,7 @@ async fn describe(step: &Step<'_, impl Database>, has_file_store: bool) -> Resul
         "holdsFiles": state.holds_files,
         "isClosed": state.is_closed || view.awaited_backup().is_some(),
         // The id of the only backup whose restore loses nothing, or `any_…` if the database was lost.
-        "expects": view.expected_backup(),
+        "expects": view.lossless_backup(),
         // The id of the backup that must be restored to finish a move.
         "awaits": view.awaited_by_move(),
         "isInUse": state.holds_data && !state.is_closed,

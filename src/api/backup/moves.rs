@@ -5,13 +5,13 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{Step, invalid, require_unmoved};
+use super::{StepContext, invalid, require_unmoved};
 use crate::db::backup::moves;
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::ports::database::Database;
 
-impl<D: Database> Step<'_, D> {
+impl<D: Database> StepContext<'_, D> {
     /// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its
     /// mails, or, if none is given, the database must be empty.
     pub(super) async fn retire(&self) -> Result<Json, Failure> {
@@ -31,7 +31,7 @@ impl<D: Database> Step<'_, D> {
         if !arguments.force {
             require_unmoved(&view)?;
             let loses_nothing = if has_backup {
-                view.expected_backup() == Some(&arguments.backup)
+                view.lossless_backup() == Some(&arguments.backup)
             } else {
                 view.is_empty()
             };
@@ -43,7 +43,7 @@ impl<D: Database> Step<'_, D> {
         }
         let needs_empty = !arguments.force && !has_backup;
         // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open.
-        let id_to_record = view.unstored_marker();
+        let id_to_record = view.unrecorded_leave_mails_id();
         moves::retire(
             self.database,
             &view.state,

@@ -120,7 +120,7 @@ impl DatabaseView<'_> {
 
     /// The only backup whose restore loses nothing. After a lost database this is an `any_…` id, which matches no
     /// backup.
-    pub(super) fn expected_backup(&self) -> Option<&String> {
+    pub(super) fn lossless_backup(&self) -> Option<&String> {
         match self.awaited_backup() {
             Some(awaited) => Some(awaited),
             None if self.other_database_was_used() => None,
@@ -138,7 +138,7 @@ impl DatabaseView<'_> {
             .moves
             .iter()
             .any(|away| away.epoch <= self.config.database_epoch);
-        has_moved_back || self.unstored_marker().is_some()
+        has_moved_back || self.unrecorded_leave_mails_id().is_some()
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
@@ -151,7 +151,7 @@ impl DatabaseView<'_> {
     ///
     /// A backup stores this id before it closes the database. So a closed database that lacks the id was closed before
     /// that deployment. It must stay closed, because another database may have sent its mails meanwhile.
-    pub(super) fn unstored_marker(&self) -> Option<&String> {
+    pub(super) fn unrecorded_leave_mails_id(&self) -> Option<&String> {
         self.config
             .leave_mails_marker
             .as_ref()

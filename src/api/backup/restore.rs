@@ -4,11 +4,11 @@
 //! The danger is an outdated backup: a mail that was waiting in Monday's backup may have been sent on Tuesday, and must
 //! not go out again after Wednesday's restore. `finish` prevents that.
 //!
-//! Each `Step` is one request. Its `unmoved_view` reads the database's state, and fails if another has replaced it.
+//! Each step is one request. `unmoved_view` reads the database's state, and fails if another has replaced it.
 
 use serde_json::{Value as Json, json};
 
-use super::{DatabaseView, Phase, Step, invalid};
+use super::{DatabaseView, Phase, StepContext, invalid};
 use crate::db::backup::moves::NO_BACKUP;
 use crate::db::backup::{REPLACED, load};
 use crate::mail::codes::RefusalCode;
@@ -18,7 +18,7 @@ use crate::ports::database::{Database, DatabaseError};
 /// The result in the operator log of a restore that has paused sending, because its backup may be outdated.
 const PAUSED: &str = "paused";
 
-impl<D: Database> Step<'_, D> {
+impl<D: Database> StepContext<'_, D> {
     pub(super) async fn begin_restore(&self) -> Result<Json, Failure> {
         load::begin(self.database, &self.unmoved_view().await?.state, &self.arguments.backup).await?;
         Ok(json!({}))
@@ -27,7 +27,7 @@ impl<D: Database> Step<'_, D> {
     /// Whether this is the backup that closed the last database in use, so that nothing has happened since.
     fn is_up_to_date_backup(&self, view: &DatabaseView<'_>) -> bool {
         let id = &self.arguments.backup;
-        view.expected_backup() == Some(id) && !view.was_open_since(id)
+        view.lossless_backup() == Some(id) && !view.was_open_since(id)
     }
 
     /// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
@@ -130,7 +130,7 @@ impl<D: Database> Step<'_, D> {
         // setting `AWAITED_BACKUP` (a backup's, or that of `--leave-mails`), so that the setting counts as fulfilled.
         let mut outdated_ids = view.state.open_since_ids.clone();
         outdated_ids.extend(view.awaited_backup().cloned());
-        outdated_ids.extend(view.unstored_marker().cloned());
+        outdated_ids.extend(view.unrecorded_leave_mails_id().cloned());
         outdated_ids.extend(view.state.closed_by.clone());
         // `id` goes last, which is how `finish` recognises a repeated request.
         outdated_ids.retain(|other| other != id);

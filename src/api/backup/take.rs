@@ -1,13 +1,13 @@
 //! The Worker's side of `sealpost backup`. The command calls `begin`, reads each table with `page`, catches up with
 //! `changes`, and calls `end`. With `close`, the database stops accepting mail, so that the backup lacks nothing.
 //!
-//! Each function handles one request of the command, a `Step`, whose `by` has the operator and the time. `mails`,
+//! Each function handles one request of the command. `self.by` has the operator and the time. `mails`,
 //! `canceled` and `erasures` are the reads with which `sealpost restore` reports what it would lose.
 
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
 
-use super::{Step, invalid, require_unmoved};
+use super::{StepContext, invalid, require_unmoved};
 use crate::db::backup::read::{self, Reading};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
@@ -18,7 +18,7 @@ const ROWS_MAX: usize = 2_000;
 /// Larger than any mail's `seq`, and still exact as a number in the Durable Object's JavaScript.
 const SEQ_MAX: i64 = 1 << 52;
 
-impl<D: Database> Step<'_, D> {
+impl<D: Database> StepContext<'_, D> {
     /// Starts a backup, unless a restore is running or still awaited.
     pub(super) async fn begin(&self) -> Result<Json, Failure> {
         let view = self.view().await?;
@@ -30,7 +30,7 @@ impl<D: Database> Step<'_, D> {
         }
         // A version deployed with `--leave-mails` may reopen only a database that recorded its id while still open. So
         // record the id before this backup can close the database.
-        let id_to_record = view.unstored_marker();
+        let id_to_record = view.unrecorded_leave_mails_id();
         read::begin(
             self.database,
             &view.state,

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::Emails;
 use super::errors::sentences;
 use super::idempotency::{AtPosition, KeyedRequest};
-use super::translate::outline::family_of;
+use super::translate::refused_mail::family_of;
 use super::translate::{intent_of, with_resend_field_names};
 use crate::api::refusals::{BodyLayout, code_of, count_refused_mails};
 use crate::config::Config;

@@ -196,7 +196,7 @@ pub async fn begin(
         due_only,
         now,
         // An attempt without a recorded end may have lasted for its sender's whole lease.
-        lease_ms = whole_ms(timing.lease),
+        lease_ms = whole_ms(timing.crashed_attempt_duration),
         // The provider may have accepted the mail this long after the attempt's end.
         call_ms = whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
         cursor_rows_max = CURSOR_ROWS_MAX

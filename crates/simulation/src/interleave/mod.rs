@@ -142,7 +142,7 @@ fn participants(sim: &Rc<Sim>) -> Vec<TaskId> {
 
 fn standstill_ms(sim: &Sim) -> i64 {
     let timing = &sim.config(WorkerVersion::First).timing;
-    ms(timing.lease) + ms(timing.skew) + STANDSTILL_MARGIN_MS
+    ms(timing.crashed_attempt_duration) + ms(timing.skew) + STANDSTILL_MARGIN_MS
 }
 
 /// The outcomes that are tried for the pair's first provider call.

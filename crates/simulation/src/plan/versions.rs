@@ -156,7 +156,7 @@ impl WorkerVersion {
 
     /// This version's families: the built-in ones, with the options and modes that the simulation needs.
     fn families(self) -> Vec<FamilyVersion> {
-        let mut families = Policy::built_in_kinds();
+        let mut families = Policy::installed_families();
         for kind in &mut families {
             // Give one family quiet hours, and let another be sent despite complaints about other mail.
             times::set_quiet_hours(&mut kind.family);

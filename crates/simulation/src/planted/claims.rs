@@ -58,7 +58,7 @@ static NOT_LIVE: Planted = Planted {
     config: |config| {
         static LIVE: OnceLock<Policy> = OnceLock::new();
         config.policy = LIVE.get_or_init(|| {
-            let mut kinds = Policy::built_in_kinds();
+            let mut kinds = Policy::installed_families();
             for kind in &mut kinds {
                 kind.family.mode = Mode::Live;
             }

@@ -43,7 +43,7 @@ static FAMILY_WINDOW_IGNORED: Planted = Planted {
     config: |config| {
         static WITHOUT_WINDOWS: OnceLock<Policy> = OnceLock::new();
         config.policy = WITHOUT_WINDOWS.get_or_init(|| {
-            let mut kinds = Policy::built_in_kinds();
+            let mut kinds = Policy::installed_families();
             for kind in &mut kinds {
                 kind.family.window_hours = None;
             }

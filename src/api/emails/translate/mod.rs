@@ -13,7 +13,7 @@
 //! `Member::default()` is an omitted field, and `Member::ready` holds a value that is already parsed.
 
 pub(in crate::api) mod bodies;
-pub(in crate::api) mod outline;
+pub(in crate::api) mod refused_mail;
 mod times;
 
 use std::borrow::Cow;

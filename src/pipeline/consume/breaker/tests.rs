@@ -414,7 +414,7 @@ fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
         (None, "domain_not_verified", "*"),
     ] {
         // Configure `from` as the sender of every family.
-        let (mut config, mut kinds) = (config(""), Policy::built_in_kinds());
+        let (mut config, mut kinds) = (config(""), Policy::installed_families());
         kinds.iter_mut().for_each(|kind| kind.family.from = from);
         config.policy = Box::leak(Box::new(Policy::of(kinds)));
         let conditions = conditions(&config, &[]);
