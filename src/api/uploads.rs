@@ -112,6 +112,8 @@ impl<W: World> Upload<'_, W> {
             for check in &mut self.speed_checks {
                 check.add_bytes(part.len());
             }
+            // Free the part before waiting for memory.
+            drop(part);
             self.reserve_for_rest(&reader).await?;
         }
         let body = reader.finish();

@@ -3,7 +3,7 @@
 //!
 //! | Hash | Covers | Stored for |
 //! |---|---|---|
-//! | *notice key* | subscription, period and kind | the notices of the renewal flow |
+//! | *notice key* (in the database, "fact key") | subscription, period and kind | the notices of the renewal flow |
 //! | *business key* | the same, and the revision | every mail |
 //!
 //! The notice key finds all revisions at once. A notice that came through `/v1/intents` or an earlier release has
