@@ -8,8 +8,8 @@
 use std::fs;
 use std::path::Path;
 
-/// The Worker's modules, from upper to lower: each may use only those listed above it.
-const ORDER: [&str; 13] = [
+/// The Worker's modules, each of which may use only those listed before it.
+const LAYERS_LOWEST_FIRST: [&str; 13] = [
     "mail",
     "ports",
     "render",
@@ -52,18 +52,18 @@ fn a_module_uses_only_modules_listed_before_it() {
         if module == "lib" || path.contains("tests") {
             continue;
         }
-        let place = ORDER.iter().position(|name| *name == module).unwrap();
+        let place = LAYERS_LOWEST_FIRST.iter().position(|name| *name == module).unwrap();
         let code = text.lines().take_while(|line| *line != "#[cfg(test)]");
         for line in code.filter(|line| !line.trim_start().starts_with("//")) {
-            let mut below = ORDER.iter().skip(place + 1);
-            if below.any(|name| line.contains(&format!("crate::{name}::"))) {
+            let mut higher_layers = LAYERS_LOWEST_FIRST.iter().skip(place + 1);
+            if higher_layers.any(|name| line.contains(&format!("crate::{name}::"))) {
                 found.push(format!("{path}: {line}"));
             }
         }
     }
     assert!(
         found.is_empty(),
-        "{found:#?}: pass the value as an argument, or move it to the upper module"
+        "{found:#?}: pass the value as an argument, or move it to the lower layer"
     );
 }
 

@@ -17,6 +17,9 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
+/// The blog has no limit. Tests send one mail of it beside the shop's, which the totals include.
+const BLOG_MAILS: usize = 1;
+
 pub fn config(rules: &str) -> Config {
     with_tokens(&tokens_of(&["shop", "blog"]), rules)
 }
@@ -57,53 +60,67 @@ async fn total_sent_after(world: &TestWorld, time: Duration) -> usize {
 #[tokio::test]
 async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     let mut world = TestWorld::with(config("shop: per_day=5")).await;
-    submit(&world, "shop", 0..4).await;
+    four_mails_raise_a_warning(&world).await;
+    let ids = submit(&world, "shop", 4..15).await;
+    submit(&world, "blog", 0..1).await;
+    assert_eq!(total_sent_after(&world, MINUTE).await, 5 + BLOG_MAILS);
+    mails_over_the_limit_stay_held(&world, &ids).await;
+    held_mails_are_reported(&world).await;
+    a_higher_limit_releases_held_mails(&mut world, &ids).await;
+    assert!(!world.logs.text().contains("rows_late"));
+}
+
+async fn four_mails_raise_a_warning(world: &TestWorld) {
+    submit(world, "shop", 0..4).await;
     // The transaction that counts the mails is repeated, and must not count them twice.
     world
         .transport
         .fault_next_containing("INSERT INTO attempts", DatabaseFault::LoseResponse);
     world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
-    assert_eq!(list_items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
-    let ids = submit(&world, "shop", 4..15).await;
-    submit(&world, "blog", 0..1).await;
-    // Five mails of the shop and one of the blog.
-    assert_eq!(total_sent_after(&world, MINUTE).await, 6);
+    assert_eq!(list_items(world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
+}
 
+/// The first of `ids` was sent, and the others are over the limit of five.
+async fn mails_over_the_limit_stay_held(world: &TestWorld, ids: &[String]) {
     let late_entry = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
     assert_eq!([&late_entry["status"], &late_entry["cause"]], ["retry", "app_limit"]);
-    let expiring = record_with_time(&world, "notAfter", HOUR).await;
-    let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
+    let expiring = record_with_time(world, "notAfter", HOUR).await;
+    let explained = ok(operator_get(world, &format!("/v1/explain/{}", ids[1])).await);
     assert_eq!(
         json!([explained["why"], explained["may"]]),
         json!(["app_limit", ["cancel"]])
     );
     // Neither `try-now`, nor waking the mails, nor the end of a pause releases them.
     assert_eq!(
-        ok(operator_post(&world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
+        ok(operator_post(world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
         0
     );
     world.post("/v1/wake", "Bearer shop", &json!({ "ids": ids })).await;
     world.pause("*", HOUR).await;
     world.lift_pause("*").await;
     assert_eq!((world.tick().await.published, world.broker.len()), (0, 0));
-    assert_eq!(total_sent_after(&world, 2 * HOUR).await, 6);
+    assert_eq!(total_sent_after(world, 2 * HOUR).await, 5 + BLOG_MAILS);
     assert_eq!(world.status(&expiring).await, "expired");
-    assert_eq!(list_items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
+}
+
+async fn held_mails_are_reported(world: &TestWorld) {
+    assert_eq!(list_items(world, "/v1/alarms").await[1]["alarm"], "app_limit");
     assert_eq!(world.logs.alarms().len(), 2);
-    for alarm in list_items(&world, "/v1/alarms").await {
+    for alarm in list_items(world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
-    // Ten of `ids` and the late mail are held.
-    assert_eq!(list_items(&world, "/v1/causes").await[0]["mails"], 11);
+    // The shop submitted 17 mails, of which five were sent and one expired.
+    assert_eq!(list_items(world, "/v1/causes").await[0]["mails"], 11);
+}
 
-    // A higher limit releases two more mails today and seven tomorrow. Removing it releases the last two.
+async fn a_higher_limit_releases_held_mails(world: &mut TestWorld, ids: &[String]) {
+    // The new limit releases two more mails today and seven tomorrow. Removing it releases the last two.
     world.config = config("shop: per_day=7");
     world.run_with_redelivery_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
-    assert_eq!(total_sent_after(&world, DAY).await, 15);
+    assert_eq!(total_sent_after(world, DAY).await, 7 + 7 + BLOG_MAILS);
     world.config = config("");
-    assert_eq!(total_sent_after(&world, MINUTE).await, 17);
-    assert!(!world.logs.text().contains("rows_late"));
+    assert_eq!(total_sent_after(world, MINUTE).await, 7 + 7 + 2 + BLOG_MAILS);
 }
 
 #[tokio::test]
@@ -114,14 +131,15 @@ async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
     world.claim(&[&ids[8]], "another").await;
     assert_eq!(total_sent_after(&world, SECOND).await, 1);
     assert_eq!(total_sent_after(&world, HOUR).await, 2);
+
     // The next mail has the highest priority. Tomorrow's first tick queues it and one other, which reserves the quota.
     world.config.policy = policy_with(|family| family.priority = 0);
-    let first = submit(&world, "shop", 9..10).await.remove(0);
-    for (time, published) in [(DAY, 2), (MINUTE, 0)] {
-        world.clock.advance(time);
-        assert_eq!(world.tick().await.published, published);
-    }
-    assert_eq!(world.status(&first).await, "enqueued");
+    let top_priority = submit(&world, "shop", 9..10).await.remove(0);
+    world.clock.advance(DAY);
+    assert_eq!(world.tick().await.published, 2);
+    world.clock.advance(MINUTE);
+    assert_eq!(world.tick().await.published, 0);
+    assert_eq!(world.status(&top_priority).await, "enqueued");
 }
 
 #[tokio::test]
@@ -149,39 +167,39 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
         first_call_fault: &'static str,
         rules_before: &'static str,
         rules_after: &'static str,
-        sent: i64,
+        sent_by_both_apps: i64,
     }
     let cases = [
         Case {
             first_call_fault: "rate_limit",
             rules_before: "shop: per_day=3",
             rules_after: "shop: per_day=3",
-            sent: 4,
+            sent_by_both_apps: 4,
         },
         Case {
             first_call_fault: "rate_limit",
             rules_before: "shop: per_day=3",
             rules_after: "shop: per_day=1",
-            sent: 2,
+            sent_by_both_apps: 2,
         },
         Case {
             first_call_fault: "rate_limit",
             rules_before: "",
             rules_after: "shop: per_day=2",
-            sent: 3,
+            sent_by_both_apps: 3,
         },
         Case {
             first_call_fault: "accept_then_drop",
             rules_before: "shop: per_day=3",
             rules_after: "shop: per_day=0",
-            sent: 4,
+            sent_by_both_apps: 4,
         },
     ];
     for Case {
         first_call_fault,
         rules_before,
         rules_after,
-        sent,
+        sent_by_both_apps,
     } in cases
     {
         let policy = policy_with(|family| family.batch = true);
@@ -191,7 +209,7 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
         })
         .await;
         submit(&world, "shop", 0..3).await;
-        let other = submit(&world, "blog", 0..1).await.remove(0);
+        let blog_mail = submit(&world, "blog", 0..1).await.remove(0);
         world.mailer.fault_once(first_call_fault);
         world.deliver_due().await;
         assert_eq!((world.mailer.call_count(), world.count_in_state("retry").await), (1, 4));
@@ -202,10 +220,10 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
         world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
         assert_eq!(
             world.count_in_state("sent").await,
-            sent,
+            sent_by_both_apps,
             "{first_call_fault}, {rules_before}, {rules_after}"
         );
-        assert_eq!(world.status(&other).await, "sent");
+        assert_eq!(world.status(&blog_mail).await, "sent");
     }
 }
 
@@ -254,6 +272,13 @@ async fn the_count_and_the_held_mails_follow_a_new_name_and_a_new_token() {
     }
 }
 
+/// Returns the placeholder for an app's withdrawn token. It keeps 8 digits of the token's hash, but matches no token.
+fn withdrawn_token(app: &str) -> String {
+    let entry = tokens_of(&[app]);
+    let (_, hash) = entry.split_once(':').unwrap();
+    format!("{app}:{}{}{}", &hash[..8], "0".repeat(32), "a".repeat(24))
+}
+
 async fn purge(world: &TestWorld, app: &str) -> Json {
     operator_post(world, "/v1/queues/main/purge", &json!({ "app": app, "note": "a leak" }))
         .await
@@ -267,14 +292,12 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     record_with_time(&world, "notBefore", DAY).await;
     assert_eq!(total_sent_after(&world, MINUTE).await, 1);
     let blog = tokens_of(&["blog"]);
-    // A placeholder stands for a withdrawn token. It keeps 13 characters, `shop:` and the first 8 digits of the token's
-    // hash, but matches no token.
-    let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
+    let withdrawn = withdrawn_token("shop");
     let next = tokens_of(&["next"]).replace("next:", "shop:");
     // The held mails stay held whether the token is withdrawn, replaced by another, or removed with its app.
     for (tokens, rules) in [
-        (&placeholder, "shop: per_day=1"),
-        (&placeholder, ""),
+        (&withdrawn, "shop: per_day=1"),
+        (&withdrawn, ""),
         (&next, ""),
         (&blog, ""),
     ] {
@@ -312,7 +335,7 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
         let mut world = TestWorld::with(config("")).await;
         world.config.policy = policy_with(|family| family.batch = true);
         submit(&world, "shop", 0..3).await;
-        let other = submit(&world, "blog", 0..1).await.remove(0);
+        let blog_mail = submit(&world, "blog", 0..1).await.remove(0);
         world.mailer.fault_once(fault);
         world.deliver_due().await;
         world.pause("*", HOUR).await;
@@ -324,7 +347,7 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
         world.lift_pause("*").await;
         world.run_with_redelivery_for(10 * MINUTE, MINUTE).await;
         assert_eq!(world.mailer.accepted_count(), sent);
-        assert_eq!(world.status(&other).await, "sent");
+        assert_eq!(world.status(&blog_mail).await, "sent");
     }
 }
 

@@ -47,9 +47,13 @@ async fn build_world(settings: &[(&str, &str)], at_least_once: bool) -> TestWorl
     .await
 }
 
-/// Makes every call to `provider` fail, until `world.mailer.outages` is cleared.
+/// Makes every call to `provider` fail, until `end_outages`.
 fn start_outage(world: &TestWorld, provider: &'static str, fault: &'static str) {
     world.mailer.outages.borrow_mut().insert(provider, fault);
+}
+
+fn end_outages(world: &TestWorld) {
+    world.mailer.outages.borrow_mut().clear();
 }
 
 /// Submits an urgent mail, such as a sign-in code, whose first attempt is made at once. Returns its id.
@@ -112,8 +116,7 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
         status_and_provider(&world, &first).await,
         (json!("retry"), json!("resend"))
     );
-    // End the outage.
-    world.mailer.outages.borrow_mut().clear();
+    end_outages(&world);
     world.run_with_redelivery_for(5 * MINUTE, 10 * SECOND).await;
     assert_eq!(status_and_provider(&world, &first).await, sent_by("resend"));
     assert_eq!(
@@ -132,7 +135,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     world.run_with_redelivery_for(40 * MINUTE, MINUTE).await;
     let id = send_urgent(&world, "b").await;
     assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
-    world.mailer.outages.borrow_mut().clear();
+    end_outages(&world);
     world.run_with_redelivery_for(16 * MINUTE, 4 * MINUTE).await;
     assert!(list_items(&world, "/v1/pauses").await.is_empty());
     assert_eq!(world.mailer.accepted_count(), 2);
@@ -144,9 +147,10 @@ async fn one_good_response_among_errors_ends_no_pause() {
     start_outage(&world, "resend", "service_unavailable");
     send_urgent(&world, "a").await;
     world.run_without_ticks(MINUTE).await;
+    // This tick's health check fails.
     world.tick().await;
     world.clock.advance(MINUTE);
-    // A health check sends an invalid request, so 422 is a healthy response.
+    // The next tick gets one healthy response. That is a 422, because a health check sends an invalid request.
     world
         .mailer
         .responses
@@ -165,17 +169,18 @@ async fn one_good_response_among_errors_ends_no_pause() {
 /// success does not show that the fault is over.
 #[tokio::test]
 async fn only_a_probe_ends_a_pause_during_which_no_health_check_failed() {
-    // `minutes` is roughly how long it takes until an urgent mail may be the probe.
-    for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
+    // An urgent mail may be the probe after roughly 7 minutes for the first fault, and 30 for the second.
+    for (fault, until_shortly_before_probe) in [("daily_quota", 5 * MINUTE), ("accept_then_drop", 28 * MINUTE)] {
         let world = world_with_at_least_once(&[]).await;
         world.mailer.fault_once(fault);
         send_urgent(&world, "a").await;
-        world.run_with_redelivery_for((minutes - 2) * MINUTE, MINUTE).await;
+        world.run_with_redelivery_for(until_shortly_before_probe, MINUTE).await;
         assert_eq!(
             status_and_provider(&world, &send_urgent(&world, "b").await).await,
             sent_by("cloudflare"),
             "{fault}"
         );
+        // The probe becomes due, but the pause stays until there is a mail to send.
         world.run_with_redelivery_for(3 * MINUTE, MINUTE).await;
         assert_eq!(listed_field(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         assert_eq!(
@@ -322,7 +327,7 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
         world.mailer.paths().iter().filter(|path| *path == "/binding").count(),
         1
     );
-    world.mailer.outages.borrow_mut().clear();
+    end_outages(&world);
     world.run_with_redelivery_for(3 * MINUTE, 10 * SECOND).await;
     for id in &ids {
         assert_eq!(status_and_provider(&world, id).await, sent_by("resend"));
@@ -369,9 +374,8 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
 
 #[tokio::test]
 async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
-    // Allow one report a minute (0 means no limit). The second mail uses the first slot, and the probe must get the
-    // next.
-    let policy = policy_with(|family| family.rate_per_minute = u32::from(family.name == "report"));
+    const UNLIMITED: u32 = 0;
+    let policy = policy_with(|family| family.rate_per_minute = if family.name == "report" { 1 } else { UNLIMITED });
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault_once("invalid_key");
@@ -380,6 +384,7 @@ async fn a_probe_delayed_by_the_rate_limit_gets_the_next_slot() {
     world.run_without_ticks(185 * SECOND).await;
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(2 * SECOND).await;
+    // A probe is sent after the other mails, so the second report has taken this minute's only slot.
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "retry"]);
     world.run_with_redelivery_for(90 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
@@ -394,23 +399,21 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
         let world = world_with_fallback(&[("PACE_PER_SECOND", "8")]).await;
         start_outage(&world, "resend", fault);
         let start = world.clock.now();
-        let mut codes = Vec::new();
         for step in 0..100 {
-            codes.push(send_urgent(&world, &format!("code{step}")).await);
+            send_urgent(&world, &format!("code{step}")).await;
             let mails = Vec::from_iter((0..10).map(|number| ordinary_mail(&format!("r{step}-{number}"))));
             world.record(&mails).await;
             if step % 10 == 0 {
                 world.tick().await;
             }
-            // Run the queue until the next step, so that the hundred steps are six seconds apart.
-            let next = start.plus(6 * SECOND * (step + 1));
-            world
-                .run_without_ticks(next.since(world.clock.now()).saturating_sub(SECOND))
-                .await;
-            world.clock.advance(next.since(world.clock.now()));
+            // The steps are six seconds apart. Run the queue for all but the last second, and skip what remains.
+            let next_step_at = start.plus(6 * SECOND * (step + 1));
+            let time_left = || next_step_at.since(world.clock.now());
+            world.run_without_ticks(time_left().saturating_sub(SECOND)).await;
+            world.clock.advance(time_left());
         }
         let sent_during_outage = world.count_in_state("sent").await;
-        world.mailer.outages.borrow_mut().clear();
+        end_outages(&world);
         world.run_with_redelivery_for(20 * MINUTE, MINUTE).await;
         let distinct_mails: BTreeSet<String> = world
             .mailer

@@ -5,34 +5,13 @@
 use sealpost_testkit::{SECOND, TestWorld, click_unsubscribe_link, config_with, notice_with_key};
 
 /// Returns the rows read by an intake, a consumer's batch, a tick that publishes one mail, and an unsubscribe click.
-///
-/// The database holds `stored_mails` further mails. Half were sent to one person, and half are due far in the future.
-async fn cost(stored_mails: i64) -> [u64; 4] {
+async fn rows_read_by_operation(stored_mails: i64) -> [(&'static str, u64); 4] {
     // The sent mails are large and due for pruning. The small budget makes a tick prune the same number for any
     // `stored_mails`.
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.record_notice().await;
     world.consume_all_once().await;
-    // Odd rows are the sent mails. 9e12 is a time far in the future.
-    let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
-      INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
-        idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
-        relay_at, created_at, updated_at, settled_at)
-      SELECT 'ntc_bulk' || i, o.family, 'f', 1, 'k1', iif(i % 2, o.recipient_hash, 'other'), 'key' || i,
-        iif(i % 2, 'sent', 'retry'), 'x', 'resend', 'main', iif(i % 2, 'm' || i, NULL), 1e6, iif(i % 2, NULL, 9e12),
-        iif(i % 2, NULL, 9e12), 1, 1, iif(i % 2, 1, NULL) FROM n, outbox o WHERE o.id = ?2";
-    world
-        .sql(insert_mails, vec![stored_mails.into(), id.clone().into()])
-        .await;
-    let attempts = "INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome)
-      SELECT 'att' || seq, id, 'clm', 1, 1, 1, 'accepted' FROM outbox WHERE id LIKE 'ntc_bulk%' AND status = 'sent'";
-    world.sql(attempts, vec![]).await;
-    let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
-      SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
-    world.sql(keys, vec![]).await;
-    // Mark the inserted mails' events as counted, so that this one-time cost is not measured.
-    let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
-    world.sql(counted, vec![]).await;
+    insert_history(&world, &id, stored_mails).await;
     let mut before = world.transport.rows_read();
     let mut take_rows_read = || {
         let now = world.transport.rows_read();
@@ -52,14 +31,41 @@ async fn cost(stored_mails: i64) -> [u64; 4] {
     assert_eq!(world.tick().await.published, 1);
     let tick = take_rows_read();
     click_unsubscribe_link(&world, &id).await;
-    [intake, batch, tick, take_rows_read()]
+    [
+        ("intake", intake),
+        ("batch", batch),
+        ("tick", tick),
+        ("click", take_rows_read()),
+    ]
+}
+
+/// Inserts mails modelled on the mail `id`. Half were sent to its recipient, and half are due far in the future.
+async fn insert_history(world: &TestWorld, id: &str, stored_mails: i64) {
+    // Odd rows are the sent mails. 9e12 is a time far in the future.
+    let insert_mails = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
+      INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
+        idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
+        relay_at, created_at, updated_at, settled_at)
+      SELECT 'ntc_bulk' || i, o.family, 'f', 1, 'k1', iif(i % 2, o.recipient_hash, 'other'), 'key' || i,
+        iif(i % 2, 'sent', 'retry'), 'x', 'resend', 'main', iif(i % 2, 'm' || i, NULL), 1e6, iif(i % 2, NULL, 9e12),
+        iif(i % 2, NULL, 9e12), 1, 1, iif(i % 2, 1, NULL) FROM n, outbox o WHERE o.id = ?2";
+    world.sql(insert_mails, vec![stored_mails.into(), id.into()]).await;
+    let attempts = "INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, closed_at, outcome)
+      SELECT 'att' || seq, id, 'clm', 1, 1, 1, 'accepted' FROM outbox WHERE id LIKE 'ntc_bulk%' AND status = 'sent'";
+    world.sql(attempts, vec![]).await;
+    let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
+      SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
+    world.sql(keys, vec![]).await;
+    // Mark the inserted mails' events as counted, so that this one-time cost is not measured.
+    let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
+    world.sql(counted, vec![]).await;
 }
 
 #[tokio::test]
 async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
-    let few = cost(2_000).await;
-    let many = cost(20_000).await;
-    for ((few, many), label) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
+    let few = rows_read_by_operation(2_000).await;
+    let many = rows_read_by_operation(20_000).await;
+    for ((label, few), (_, many)) in few.into_iter().zip(many) {
         // Ten times the mails may cost at most 10% more.
         assert!(few > 0 && many * 10 <= few * 11, "{label}: {few} became {many}");
     }

@@ -1,5 +1,5 @@
 // Tests that libSQL and the SQLite of a Durable Object ("the object") choose the same query plans.
-// tests/paths/plans.rs checks that those plans are efficient.
+// tests/paths/plans/ checks that those plans are efficient.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { statements } from '../statements.mjs';

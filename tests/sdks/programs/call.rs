@@ -15,19 +15,19 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> + Send {
     value.as_array().into_iter().flatten()
 }
 
-fn file(from: &Value) -> CreateAttachment {
-    let file = CreateAttachment::from_content(BASE64_STANDARD.decode(text(&from["content"])).unwrap())
-        .with_filename(text(&from["filename"]))
-        .with_content_type(text(&from["content_type"]));
-    from["content_id"]
-        .as_str()
-        .into_iter()
-        .fold(file, CreateAttachment::with_content_id)
+fn file(spec: &Value) -> CreateAttachment {
+    let file = CreateAttachment::from_content(BASE64_STANDARD.decode(text(&spec["content"])).unwrap())
+        .with_filename(text(&spec["filename"]))
+        .with_content_type(text(&spec["content_type"]));
+    match spec["content_id"].as_str() {
+        Some(id) => file.with_content_id(id),
+        None => file,
+    }
 }
 
-fn mail(from: &Value) -> Mail {
-    let mail = Mail::new(text(&from["from"]), list(&from["to"]).map(text), text(&from["subject"]));
-    let members = from.as_object().unwrap().iter();
+fn mail(spec: &Value) -> Mail {
+    let mail = Mail::new(text(&spec["from"]), list(&spec["to"]).map(text), text(&spec["subject"]));
+    let members = spec.as_object().unwrap().iter();
     members.fold(mail, |mail, (name, value)| match name.as_str() {
         "text" => mail.with_text(text(value)),
         "html" => mail.with_html(text(value)),

@@ -1,4 +1,4 @@
-//! Finds the JSON members that an SQL statement reads, so that `plans.rs` can check that they exist. SQL returns NULL
+//! Finds the JSON members that an SQL statement reads, so that `plans` can check that they exist. SQL returns NULL
 //! for a missing member, so renaming a serialised Rust field would otherwise go unnoticed.
 //!
 //! Each read is traced backwards to a parameter or a stored column. In `SELECT j.value ->> 'a' FROM json_each(:x) j`:
@@ -10,9 +10,14 @@
 //! The result is the path `:x/*/a`. There is no syntax tree: an expression is identified by the position of its last
 //! token. A read that cannot be traced is an error.
 
+mod scopes;
+mod tokens;
+
 use std::ops::Range;
 
 use serde_json::Value as Json;
+
+use tokens::{Tokens, before_separator};
 
 /// The columns from which SQL reads members.
 pub const JSON_COLUMNS: &[(&str, &str)] = &[
@@ -51,80 +56,7 @@ pub fn json_paths_read(sql: &str) -> Result<Vec<Path>, String> {
     Ok(paths)
 }
 
-/// A statement without its comments. A name such as `j.value` is one token, and so is a string. Methods take positions
-/// of tokens, and return `None` for what they do not understand.
-struct Tokens<'a> {
-    tokens: Vec<&'a str>,
-}
-
-fn is_name_character(character: char) -> bool {
-    character.is_alphanumeric() || "_.:".contains(character)
-}
-
-impl<'a> Tokens<'a> {
-    fn parse(sql: &'a str) -> Self {
-        let mut tokens = Vec::new();
-        let mut rest = sql.trim();
-        while !rest.is_empty() {
-            // The token is a comment, an arrow, a string, a name, or else one character.
-            let length = match rest.as_bytes() {
-                [b'-', b'-', ..] => rest.find('\n').unwrap_or(rest.len()),
-                [b'-', b'>', b'>', ..] => 3,
-                [b'-', b'>', ..] => 2,
-                [b'\'', ..] => rest[1..].find('\'').unwrap() + 2,
-                _ => rest
-                    .find(|character| !is_name_character(character))
-                    .unwrap_or(rest.len())
-                    .max(1),
-            };
-            if !rest.starts_with("--") {
-                tokens.push(&rest[..length]);
-            }
-            rest = rest[length..].trim_start();
-        }
-        Self { tokens }
-    }
-
-    /// Returns the token at `at`, or an empty string beyond the end.
-    fn get(&self, at: usize) -> &'a str {
-        self.tokens.get(at).copied().unwrap_or_default()
-    }
-
-    /// The first of these positions that has one of the `wanted` tokens, passing over whole pairs of parentheses.
-    fn find_token(&self, mut positions: impl Iterator<Item = usize>, wanted: &[&str]) -> Option<usize> {
-        let mut depth = 0;
-        positions.find(|at| {
-            let token = self.get(*at);
-            let is_found = depth == 0 && wanted.contains(&token);
-            match token {
-                "(" => depth += 1,
-                ")" => depth -= 1,
-                _ => {}
-            }
-            is_found
-        })
-    }
-
-    fn find_token_after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
-        self.find_token(at + 1..self.tokens.len(), wanted)
-    }
-
-    fn closing_parenthesis(&self, open: usize) -> Option<usize> {
-        self.find_token_after(open, &[")"])
-    }
-
-    /// Returns the token range of each argument of the function whose name is at position `name`.
-    fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
-        let mut arguments = Vec::new();
-        let mut at = name + 1;
-        while self.get(at) != ")" {
-            let end = self.find_token_after(at, &[",", ")"])?;
-            arguments.push(at + 1..end);
-            at = end;
-        }
-        Some(arguments)
-    }
-
+impl Tokens<'_> {
     /// Returns the paths that the JSON operator or function at `at` reads, or an empty list for any other token.
     fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
         match self.get(at).to_lowercase().as_str() {
@@ -142,22 +74,13 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    /// Returns the end of the operand that begins at `start`: `(…)`, `function(…)` or a single token.
-    fn operand_end(&self, start: usize) -> Option<usize> {
-        match (self.get(start), self.get(start + 1)) {
-            ("(", _) => self.closing_parenthesis(start),
-            (_, "(") => self.closing_parenthesis(start + 1),
-            _ => Some(start),
-        }
-    }
-
     /// Traces a search for a member's name in JSON text, such as `instr(body, '"secret":')`.
-    fn path_of_text_search(&self, string: usize) -> Option<Path> {
-        let [_, member, _] = Vec::from_iter(self.get(string).split('"'))[..] else {
+    fn path_of_text_search(&self, literal_at: usize) -> Option<Path> {
+        let [_, member, _] = Vec::from_iter(self.get(literal_at).split('"'))[..] else {
             return None;
         };
-        let before_comma = string - 2;
-        Some(format!("{}/{member}", self.path_of_expression(before_comma)?))
+        let searched_end = before_separator(literal_at);
+        Some(format!("{}/{member}", self.path_of_expression(searched_end)?))
     }
 
     /// Traces `function(json, path, path, …)`, or with two arguments per path, `function(json, path, value, …)`.
@@ -165,7 +88,7 @@ impl<'a> Tokens<'a> {
         let arguments = self.arguments(at)?;
         let paths = arguments[1..].iter().step_by(arguments_per_path);
         paths
-            .map(|path| Some(self.path_of_expression(arguments[0].end - 1)? + &self.steps(path.clone())?))
+            .map(|path| Some(self.path_of_expression(self.argument_end(at, 0)?)? + &self.steps(path.clone())?))
             .collect()
     }
 
@@ -192,19 +115,12 @@ impl<'a> Tokens<'a> {
 
     /// Returns the path of the JSON value of the expression whose last token is at `end`.
     fn path_of_expression(&self, end: usize) -> Option<Path> {
-        let mut start = end;
-        // Extend the expression back to its opening parenthesis, and to the function's name if there is one.
-        if self.get(end) == ")" {
-            start = self.find_token((0..end).rev(), &["("])?;
-            if self.get(start - 1).starts_with(is_name_character) {
-                start -= 1;
-            }
-        }
+        let start = self.operand_start(end)?;
         // In `x -> 'a'`, the path is that of `x` followed by `/a`.
-        if self.get(start - 1).starts_with("->") {
-            return Some(self.path_of_expression(start - 2)? + &self.steps(start..end + 1)?);
+        if self.previous(start).starts_with("->") {
+            return Some(self.path_of_expression(before_separator(start))? + &self.steps(start..end + 1)?);
         }
-        let argument = |number: usize| self.path_of_expression(self.arguments(start)?.get(number)?.end - 1);
+        let argument = |number: usize| self.path_of_expression(self.argument_end(start, number)?);
         // Only two functions pass JSON through: `json_replace`, and an `iif` whose branches have the same source.
         match self.get(start) {
             "json_replace" => argument(0),
@@ -215,87 +131,22 @@ impl<'a> Tokens<'a> {
         }
     }
 
-    /// Finds the table that provides `alias.column` at position `at`; `alias` may be empty. The innermost query wins.
-    fn table_of_column(&self, at: usize, alias: &str, column: &str) -> Option<usize> {
-        let provides_column = |table: &usize| match (alias, self.get(*table)) {
-            ("", name) => {
-                JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table, column).is_some()
-            }
-            (_, name) => name == alias || self.alias(*table) == Some(alias),
-        };
-        let tables = (1..self.tokens.len()).filter(|table| self.starts_table_reference(*table));
-        let visible = tables
-            .filter(provides_column)
-            .filter(|table| self.enclosing_query(*table).contains(&at));
-        visible.min_by_key(|table| self.enclosing_query(*table).len())
-    }
-
     /// Returns the path of the JSON value of the column named at `at`.
     fn path_of_column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
-        let table = self.table_of_column(at, alias, column)?;
-        match self.get(table) {
+        let table_at = self.table_of_column(at, alias, column)?;
+        match self.get(table_at) {
             name if JSON_COLUMNS.contains(&(name, column)) => Some(format!("{name}.{column}")),
             "json_each" if column == "value" => {
                 // `json_each(x, '$.a')` iterates over `x/a`, and `json_each(x)` over `x` itself.
-                let list = match self.reads_at(table)?.pop() {
+                let list = match self.reads_at(table_at)?.pop() {
                     Some(path) => path,
-                    None => self.path_of_expression(self.column_definition_end(table, column)?)?,
+                    None => self.path_of_expression(self.column_definition_end(table_at, column)?)?,
                 };
                 Some(list + "/*")
             }
-            _ => self.path_of_expression(self.column_definition_end(table, column)?),
+            _ => self.path_of_expression(self.column_definition_end(table_at, column)?),
         }
-    }
-
-    /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
-    fn column_definition_end(&self, table: usize, column: &str) -> Option<usize> {
-        // Find the parenthesis that opens the subquery or the definition of the `WITH` table.
-        let open = match self.get(table) {
-            "json_each" if column == "value" => return Some(self.arguments(table)?[0].end - 1),
-            "(" => table,
-            name => {
-                self.tokens
-                    .windows(4)
-                    .position(|with| with == [name, "AS", "MATERIALIZED", "("])?
-                    + 3
-            }
-        };
-        // Find the column in the select list, as `expression AS column` or by itself.
-        let selected = open + 1..self.find_token_after(open, &["FROM", ")"])?;
-        let at = self.find_token(selected, &[column])?;
-        let end = if self.get(at - 1) == "AS" { at - 2 } else { at };
-        [",", "FROM"].contains(&self.get(at + 1)).then_some(end)
-    }
-
-    /// Whether the token at `at` starts a table reference: after `FROM`, `JOIN`, `UPDATE` or a comma in a `FROM`
-    /// clause.
-    fn starts_table_reference(&self, at: usize) -> bool {
-        let clause = || self.find_token((0..at).rev(), &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
-        match self.get(at - 1) {
-            "," => clause().is_some_and(|clause| self.get(clause) == "FROM"),
-            before => ["FROM", "JOIN", "UPDATE"].contains(&before),
-        }
-    }
-
-    /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
-    fn alias(&self, table: usize) -> Option<&str> {
-        let end = match self.get(table) {
-            "json_each" => self.closing_parenthesis(table + 1)?,
-            "(" => self.closing_parenthesis(table)?,
-            _ => table,
-        };
-        match self.get(end + 1) {
-            "AS" => Some(self.get(end + 2)),
-            alias => Some(alias),
-        }
-    }
-
-    /// Returns the token range of the innermost query that contains `at`.
-    fn enclosing_query(&self, at: usize) -> Range<usize> {
-        let start = self.find_token((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
-        let end = self.find_token_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
-        start.unwrap_or(0)..end.unwrap_or(self.tokens.len())
     }
 }
 

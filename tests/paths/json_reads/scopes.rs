@@ -1,0 +1,79 @@
+//! Finds the table that a column in an SQL statement belongs to, and the expression that defines the column.
+//!
+//! Every `usize` is the position of a token. `table_at` is where a table reference starts: at a table's name, at
+//! `json_each`, or at the parenthesis that opens a subquery.
+
+use std::ops::Range;
+
+use super::JSON_COLUMNS;
+use super::tokens::{Tokens, before_separator};
+
+impl Tokens<'_> {
+    /// Finds the table that provides `alias.column` at position `at`; `alias` may be empty. The innermost query wins.
+    pub fn table_of_column(&self, at: usize, alias: &str, column: &str) -> Option<usize> {
+        let provides_column = |table_at: &usize| match (alias, self.get(*table_at)) {
+            ("", name) => {
+                JSON_COLUMNS.contains(&(name, column)) || self.column_definition_end(*table_at, column).is_some()
+            }
+            (_, name) => name == alias || self.alias(*table_at) == Some(alias),
+        };
+        let tables = (1..self.tokens.len()).filter(|table_at| self.starts_table_reference(*table_at));
+        let visible = tables
+            .filter(provides_column)
+            .filter(|table_at| self.enclosing_query(*table_at).contains(&at));
+        visible.min_by_key(|table_at| self.enclosing_query(*table_at).len())
+    }
+
+    /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
+    pub fn column_definition_end(&self, table_at: usize, column: &str) -> Option<usize> {
+        // Find the parenthesis that opens the subquery or the definition of the `WITH` table.
+        let open = match self.get(table_at) {
+            "json_each" if column == "value" => return self.argument_end(table_at, 0),
+            "(" => table_at,
+            name => {
+                let header = [name, "AS", "MATERIALIZED"];
+                (0..self.tokens.len()).find(|at| self.get(*at) == "(" && self.tokens[..*at].ends_with(&header))?
+            }
+        };
+        // Find the column in the select list, as `expression AS column` or by itself.
+        let select_list = open + 1..self.find_token_after(open, &["FROM", ")"])?;
+        let at = self.find_token(select_list, &[column])?;
+        let end = if self.previous(at) == "AS" {
+            before_separator(at)
+        } else {
+            at
+        };
+        let ends_list_item = [",", "FROM"].contains(&self.get(at + 1));
+        ends_list_item.then_some(end)
+    }
+
+    /// Whether the token at `at` starts a table reference: after `FROM`, `JOIN`, `UPDATE` or a comma in a `FROM`
+    /// clause.
+    fn starts_table_reference(&self, at: usize) -> bool {
+        let clause = || self.find_token_before(at, &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
+        match self.previous(at) {
+            "," => clause().is_some_and(|clause| self.get(clause) == "FROM"),
+            before => ["FROM", "JOIN", "UPDATE"].contains(&before),
+        }
+    }
+
+    /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
+    fn alias(&self, table_at: usize) -> Option<&str> {
+        let end = match self.get(table_at) {
+            "json_each" => self.closing_parenthesis(table_at + 1)?,
+            "(" => self.closing_parenthesis(table_at)?,
+            _ => table_at,
+        };
+        match self.get(end + 1) {
+            "AS" => Some(self.get(end + 2)),
+            alias => Some(alias),
+        }
+    }
+
+    /// Returns the token range of the innermost query that contains `at`.
+    fn enclosing_query(&self, at: usize) -> Range<usize> {
+        let start = self.find_token_before(at, &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        let end = self.find_token_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        start.unwrap_or(0)..end.unwrap_or(self.tokens.len())
+    }
+}
