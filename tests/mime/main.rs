@@ -43,11 +43,14 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
     };
     let to = json!({ "email": ada.email, "name": ada.name.as_deref().unwrap_or("Ada") });
     let content = json!({ "v": 1, "to": to, "content": mail["content"] });
-    let files = mail["files"].as_array().into_iter().flatten();
-    let files = Json::from_iter(files.map(|file| file["given"].clone()));
-    let (mut files, mut store) = (Attachment::list_from_json(&files.to_string()).unwrap(), Vec::new());
-    for file in files.iter_mut().filter(|_| mail["stored"] == true) {
-        if let FileContent::Bytes(bytes) = file.content.clone() {
+    let entries = mail["files"].as_array().into_iter().flatten();
+    let given = Json::from_iter(entries.map(|entry| entry["given"].clone()));
+    let mut files = Attachment::list_from_json(&given.to_string()).unwrap();
+    let mut store = Vec::new();
+    for file in &mut files {
+        if mail["stored"] == true
+            && let FileContent::Bytes(bytes) = file.content.clone()
+        {
             file.content = FileContent::Stored(StoredFile {
                 key: store.len().to_string(),
                 bytes: bytes.len(),

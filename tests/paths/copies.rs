@@ -22,6 +22,10 @@ fn only_to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com") })
 }
 
+fn same_recipients() -> Json {
+    json!({})
+}
+
 async fn world_with_dead_letter() -> (TestWorld, String) {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
@@ -85,7 +89,7 @@ async fn later_event_types(world: &TestWorld) -> Vec<Json> {
 async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
     for operator_canceled_original in [false, true] {
         let (world, id) = world_with_dead_letter().await;
-        let copy = request_copy(&world, &id, json!({})).await.body["id"].take();
+        let copy = request_copy(&world, &id, same_recipients()).await.body["id"].take();
         reopen_as_dead_letter(&world).await;
         if operator_canceled_original {
             operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
@@ -100,7 +104,7 @@ async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
 #[tokio::test]
 async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
     let (world, id) = world_with_dead_letter().await;
-    send_copy_and_deliver(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
     reopen_as_dead_letter(&world).await;
     for _ in ["at first", "repeated"] {
         let response = world.cancel(&id).await.body;
@@ -113,13 +117,13 @@ async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
 async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() {
     for is_canceled in [false, true] {
         let (world, id) = world_with_dead_letter().await;
-        failed_copy(&world, &id, json!({})).await;
+        failed_copy(&world, &id, same_recipients()).await;
         reopen_as_dead_letter(&world).await;
         if is_canceled {
             assert_eq!(world.cancel(&id).await.body["canceled"], true);
             assert_eq!(status_for_app(&world, &id).await, "canceled");
         } else {
-            send_copy_and_deliver(&world, &id, json!({})).await;
+            send_copy_and_deliver(&world, &id, same_recipients()).await;
         }
         assert!(later_event_types(&world).await.contains(&json!("email.failed")));
     }
@@ -128,11 +132,11 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
 #[tokio::test]
 async fn only_one_of_two_copies_from_an_earlier_version_goes_to_the_same_recipient() {
     let (mut world, id) = world_with_dead_letter().await;
-    let first = dead_copy(&mut world, &id, json!({})).await;
+    let first = dead_copy(&mut world, &id, same_recipients()).await;
     // Release 0.3.0 did not check for an existing copy. Imitate that by unlinking the first while making the second.
     let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
     world.sql(link, vec![first.clone().into(), "".into()]).await;
-    send_copy_and_deliver(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
     world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
     reopen_as_dead_letter(&world).await;
     assert_eq!(retry_dead_letter(&world, &first).await, "canceled");
@@ -151,34 +155,36 @@ async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
 
 #[tokio::test]
 async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
-    for covers_all in [false, true] {
-        let (world, id) = world_with_dead_letter_for_two().await;
-        send_copy_and_deliver(&world, &id, if covers_all { json!({}) } else { only_to("ada") }).await;
-        reopen_as_dead_letter(&world).await;
-        if covers_all {
-            assert_eq!(retry_dead_letter(&world, &id).await, "canceled");
-            continue;
-        }
-        // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
-        // decide. A retry reports `still_unreadable` for any mail that stays a dead letter.
-        assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
-        run_half_an_hour(&world).await;
-        let events = world.mail_details(&id).await["events"].take();
-        run_half_an_hour(&world).await;
-        assert_eq!(world.mail_details(&id).await["events"], events, "it is left alone");
-        assert_eq!(status_for_app(&world, &id).await, "sent");
-        assert_eq!(world.cause(&id).await, "partly_sent_again");
-        send_copy_and_deliver(&world, &id, only_to("bo")).await;
-        // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
-        assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
-        assert_eq!(sent_mails_contain(&world, "bo@example.com"), [false, true]);
-    }
+    let (world, id) = world_with_dead_letter_for_two().await;
+    send_copy_and_deliver(&world, &id, only_to("ada")).await;
+    reopen_as_dead_letter(&world).await;
+    // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
+    // decide. A retry reports `still_unreadable` for any mail that stays a dead letter.
+    assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
+    run_half_an_hour(&world).await;
+    let events = world.mail_details(&id).await["events"].take();
+    run_half_an_hour(&world).await;
+    assert_eq!(world.mail_details(&id).await["events"], events, "it is left alone");
+    assert_eq!(status_for_app(&world, &id).await, "sent");
+    assert_eq!(world.cause(&id).await, "partly_sent_again");
+    send_copy_and_deliver(&world, &id, only_to("bo")).await;
+    // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
+    assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
+    assert_eq!(sent_mails_contain(&world, "bo@example.com"), [false, true]);
+}
+
+#[tokio::test]
+async fn a_dead_letter_that_an_earlier_version_copied_for_all_recipients_is_canceled() {
+    let (world, id) = world_with_dead_letter_for_two().await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
+    reopen_as_dead_letter(&world).await;
+    assert_eq!(retry_dead_letter(&world, &id).await, "canceled");
 }
 
 #[tokio::test]
 async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
     let (mut world, id) = world_with_dead_letter().await;
-    send_copy_and_deliver(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
     failed_copy(&world, &id, only_to("eve")).await;
     let dead = dead_copy(&mut world, &id, only_to("typo")).await;
     failed_copy(&world, &dead, only_to("bob")).await;
@@ -188,16 +194,16 @@ async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
 #[tokio::test]
 async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
     let (mut world, id) = world_with_dead_letter().await;
-    let dead = dead_copy(&mut world, &id, json!({})).await;
+    let dead = dead_copy(&mut world, &id, same_recipients()).await;
     failed_copy(&world, &id, only_to("eve")).await;
     // The first copy is a dead letter and may still go out, so the second copy's failure is not reported.
     assert_eq!(later_event_types(&world).await, ["sealpost.dead_letter"]);
-    failed_copy(&world, &dead, json!({})).await;
+    failed_copy(&world, &dead, same_recipients()).await;
     assert_eq!(
         later_event_types(&world).await,
         ["sealpost.dead_letter", "email.failed"]
     );
-    send_copy_and_deliver(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, same_recipients()).await;
     assert_eq!(
         later_event_types(&world).await,
         ["sealpost.dead_letter", "email.failed", "email.sent"]
@@ -207,7 +213,7 @@ async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
 #[tokio::test]
 async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
     let (mut world, id) = world_with_dead_letter().await;
-    let first = dead_copy(&mut world, &id, json!({})).await;
+    let first = dead_copy(&mut world, &id, same_recipients()).await;
     failed_copy(&world, &id, only_to("eve")).await;
     for _ in ["at first", "repeated"] {
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
@@ -224,13 +230,13 @@ async fn a_failed_copy_cannot_be_redirected_to_a_recipient_who_already_got_a_cop
             true => dead_copy(&mut world, &id, only_to("typo")).await,
             false => failed_copy(&world, &id, only_to("typo")).await,
         };
-        let sent = send_copy_and_deliver(&world, &id, json!({})).await;
+        let sent = send_copy_and_deliver(&world, &id, same_recipients()).await;
         // The original recipient has just been sent a copy, so the mistyped one cannot be redirected to them.
         let second = request_copy(&world, &mistyped, only_to("n0")).await;
         assert_eq!(status_and_code(&second), (409, "already_sent_again"));
         // A deliberate second mail is still possible, by copying the copy that was sent.
-        let second_copy = dead_copy(&mut world, &sent, json!({})).await;
-        send_copy_and_deliver(&world, &second_copy, json!({})).await;
+        let second_copy = dead_copy(&mut world, &sent, same_recipients()).await;
+        send_copy_and_deliver(&world, &second_copy, same_recipients()).await;
         assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true, true]);
     }
 }

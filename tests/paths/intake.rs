@@ -229,7 +229,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
 
 /// A label, a change to an intent, and the status and `duplicate` flag expected when the changed intent follows the
 /// original.
-type Case = (&'static str, fn(&mut Json), (u16, Option<bool>));
+type Variation = (&'static str, fn(&mut Json), (u16, Option<bool>));
 
 const DUPLICATE: (u16, Option<bool>) = (202, Some(true));
 /// The key is the same but the content differs, which is a conflict.
@@ -238,7 +238,7 @@ const NEW_MAIL: (u16, Option<bool>) = (202, Some(false));
 
 #[tokio::test]
 async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
-    let notice: &[Case] = &[
+    let notice: &[Variation] = &[
         ("the same", |_| {}, DUPLICATE),
         (
             "address in another case",
@@ -278,7 +278,7 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
             NEW_MAIL,
         ),
     ];
-    let with_files: &[Case] = &[
+    let with_files: &[Variation] = &[
         ("the same", |_| {}, DUPLICATE),
         (
             "file name",

@@ -159,19 +159,24 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let mut world = TestWorld::new().await;
     // Four mails contain the code 481516. Two are recorded before notices become `sensitive` (hidden from operators),
     // one afterwards, and one has the code in a secret link.
-    let mut ids = Vec::new();
-    for key in ["otp-481516", "old"] {
-        ids.push(record(&world, key, "ada@example.com", "Code 481516").await);
-    }
+    let code_in_key = record(&world, "otp-481516", "ada@example.com", "Code 481516").await;
+    let old = record(&world, "old", "ada@example.com", "Code 481516").await;
     let original_policy = std::mem::replace(
         &mut world.config.policy,
         policy_with(|family| family.sensitive = family.name == "notice"),
     );
-    ids.push(record(&world, "new", "ada@example.com", "Code 481516").await);
+    record(&world, "new", "ada@example.com", "Code 481516").await;
     let mut with_secret = crate::message::mail_with_secret_link();
     with_secret["secret"]["cancelUrl"] = json!("https://example.com/481516");
     with_secret["idempotencyKey"] = json!("a https://example.com/481516");
-    ids.extend(world.record(&[with_secret]).await);
+    let code_in_link = world.record(&[with_secret]).await.remove(0);
+    let restore_stale_texts = async || {
+        // Restore search texts that still contain the code, because a search removes it from them. A leading
+        // U+001F marks a text that was built while its mail was not sensitive.
+        store_text(&world, &code_in_key, "\u{1f}ada@example.com code 481516").await;
+        store_text(&world, &old, "ada@example.com code 481516").await;
+        store_text(&world, &code_in_link, "ada@example.com code 481516").await;
+    };
     for path in ["/v1/mails/find", "/v1/mails/search"] {
         for guess in [
             "48",
@@ -183,11 +188,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             let mut responses = Vec::new();
             // Compare the response and the number of database requests for the right guess and a wrong one.
             for query in [guess.to_owned(), guess.replace("48", "49")] {
-                // Restore search texts that still contain the code, because a search removes it from them. A leading
-                // U+001F marks a text that was built while its mail was not sensitive.
-                store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
-                store_text(&world, &ids[1], "ada@example.com code 481516").await;
-                store_text(&world, &ids[3], "ada@example.com code 481516").await;
+                restore_stale_texts().await;
                 world.transport.reset_round_trips();
                 let response = ok(operator_post(&world, path, &json!({ "q": query, "limit": 1 })).await);
                 responses.push((response, world.transport.take_round_trips()));

@@ -149,21 +149,23 @@ async fn provoke_database_faults(world: &TestWorld, outputs: &mut Vec<String>) {
     .into_iter()
     .enumerate()
     {
-        // Steps 0 to 2 fail one of the consumer's three round trips, and step 3 fails the app's request.
-        for step in 0..4 {
+        let submit = async |step: usize| {
             let intents = json!({ "intents": [marked_mail(&format!("d{number}-{step}"))] });
-            if step == 3 {
-                world.transport.fault_next(fault.clone());
+            world.post("/v1/intents", APP, &intents).await.body.to_string()
+        };
+        // Fail each of the consumer's three round trips.
+        for round_trip in 0..3 {
+            outputs.push(submit(round_trip).await);
+            for _ in 0..round_trip {
+                world.transport.fault_next(DatabaseFault::Pass);
             }
-            outputs.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
-            if step < 3 {
-                for _ in 0..step {
-                    world.transport.fault_next(DatabaseFault::Pass);
-                }
-                world.transport.fault_next(fault.clone());
-            }
+            world.transport.fault_next(fault.clone());
             deliver_and_tick(world, outputs).await;
         }
+        // Fail the app's request.
+        world.transport.fault_next(fault);
+        outputs.push(submit(3).await);
+        deliver_and_tick(world, outputs).await;
     }
 }
 

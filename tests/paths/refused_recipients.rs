@@ -14,13 +14,13 @@ const MAILBOX_FULL: &str = "552 5.2.2 Mailbox full";
 
 /// Sends a mail to Ada with an archive in `bcc`, and returns the world and the mail's id.
 ///
-/// The server refuses `address` with `reply`, and responds to the end of the message with `code`.
-async fn send_with_refusal(address: &str, reply: &str, code: u16) -> (TestWorld, String) {
+/// The server refuses `address` with `rcpt_reply`, and responds to the end of the message with `data_code`.
+async fn send_with_refusal(address: &str, rcpt_reply: &str, data_code: u16) -> (TestWorld, String) {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let (status, text) = reply.split_once(' ').unwrap();
-    let refusal = json!([address, { "code": status.parse::<u16>().unwrap(), "text": text }]);
-    let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": "" }, "refused": [refusal] });
-    world.mailer.script_response(code, &report);
+    let (rcpt_code, text) = rcpt_reply.split_once(' ').unwrap();
+    let refusal = json!([address, { "code": rcpt_code.parse::<u16>().unwrap(), "text": text }]);
+    let report = json!({ "id": "m", "step": "End", "reply": { "code": data_code, "text": "" }, "refused": [refusal] });
+    world.mailer.script_response(data_code, &report);
     let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
     let id = id_of(&world.post("/emails", APP, &mail).await);
     world.consume_all_once().await;

@@ -94,7 +94,7 @@ impl Person {
     }
 
     /// Imports the person twice, and returns how many the first import suppressed.
-    async fn import(&self, reason: &str) -> Json {
+    async fn import_twice(&self, reason: &str) -> Json {
         let body = json!({ "addresses": ["Ada@example.com"], "reason": reason });
         let first = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
         let second = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
@@ -187,15 +187,15 @@ async fn an_operators_suppression_stops_all_families_for_its_duration_before_and
 async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
     let person = Person::new().await;
     person.suppress_by_operator(Some(HOUR)).await;
-    assert_eq!(person.import("complained").await, 1);
+    assert_eq!(person.import_twice("complained").await, 1);
     assert_eq!(person.receives().await, NONE);
     person.world.clock.advance(HOUR);
     assert_eq!(person.receives().await, BOTH_REQUESTED);
     person.report_event("email.complained", FIRST_REQUESTED).await;
-    assert_eq!(person.import("complained").await, 0);
+    assert_eq!(person.import_twice("complained").await, 0);
     assert_eq!(person.receives().await, ONLY_SECOND_REQUESTED);
-    assert_eq!(person.import("bounced").await, 1);
-    assert_eq!(person.import("complained").await, 0);
+    assert_eq!(person.import_twice("bounced").await, 1);
+    assert_eq!(person.import_twice("complained").await, 0);
     assert_eq!(person.receives().await, NONE);
 }
 
@@ -203,7 +203,7 @@ async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
 async fn an_import_skips_lifted_addresses_and_is_logged_only_if_it_changes_something() {
     let person = Person::new().await;
     let world = &person.world;
-    assert_eq!(person.import("complained").await, 1);
+    assert_eq!(person.import_twice("complained").await, 1);
     assert_eq!(person.receives().await, BOTH_REQUESTED);
     lift_suppression(world, "ada@example.com").await;
     let addresses = [
@@ -238,7 +238,7 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
         family.unsubscribe = family.name == "notice";
         family.priority = 5;
     });
-    assert_eq!(person.import("unsubscribed").await, 1);
+    assert_eq!(person.import_twice("unsubscribed").await, 1);
     assert_eq!(person.receives().await, BOTH_REQUESTED);
 }
 
@@ -280,7 +280,7 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
                 ("operator", _) => person.suppress_by_operator(None).await,
                 ("for-an-hour", _) => person.suppress_by_operator(Some(HOUR)).await,
                 ("wait", _) => person.world.clock.advance(HOUR),
-                ("unnamed", _) => drop(person.import("manual").await),
+                ("unnamed", _) => drop(person.import_twice("manual").await),
                 ("lift", _) => drop(lift_suppression(&person.world, "ada@example.com").await),
                 ("many", _) => {
                     for undo in [false, true] {

@@ -12,7 +12,7 @@ use crate::browser::Browser;
 use crate::roles::give_roles;
 
 /// Returns the provider's stored texts about a mail, each as a pair of its source (such as `attempt`) and the text.
-async fn reports(world: &TestWorld, id: &str) -> Json {
+async fn provider_texts(world: &TestWorld, id: &str) -> Json {
     let message = ok(operator_post(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
     let reports = message["reports"].as_array().unwrap().iter();
     reports.map(|report| json!([report["about"], report["text"]])).collect()
@@ -34,7 +34,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     let bounce = json!({ "bounce": { "type": "Permanent", "message": "Refused.", "diagnosticCode": ["550 5.7.26 <b>DMARC</b> failed"] } });
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
     assert_eq!(
-        reports(&world, &id).await,
+        provider_texts(&world, &id).await,
         json!([["bounced", "550 5.7.26 <b>DMARC</b> failed\nRefused."]])
     );
 
@@ -144,7 +144,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     world.mailer.fault_once("refuse");
     let id = world.record_notice().await;
     world.consume_all_once().await;
-    let texts = reports(&world, &id).await;
+    let texts = provider_texts(&world, &id).await;
     assert!(
         texts[0][0] == "attempt" && texts[0][1].as_str().unwrap().len() > 10,
         "{texts}"
@@ -164,7 +164,7 @@ async fn the_retention_removes_an_smtp_servers_refusals() {
     let world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
     let id = crate::smtp::send_partly_refused_mail(&world).await;
     let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
-    assert_eq!(reports(&world, &id).await, json!([["attempt", lines]]));
+    assert_eq!(provider_texts(&world, &id).await, json!([["attempt", lines]]));
     let mut browser = Browser::sign_in(&world).await;
     browser.open(&format!("/dashboard/mail/{id}")).await;
     let page = browser.submit("Show the mail", &[]).await;

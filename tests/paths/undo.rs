@@ -24,6 +24,12 @@ async fn purge(world: &TestWorld, limit: usize) -> Json {
     .await)
 }
 
+/// Reads the values from `npx sealpost retry-dead --scope S --ended-from T --ended-until T`.
+fn selection_of_undo_command(command: &str) -> Json {
+    let words = Vec::from_iter(command.split(' '));
+    json!({ "scope": words[4], "endedFrom": words[6], "endedUntil": words[8] })
+}
+
 /// Calls `retry-dead`, and returns the `why` of each selected mail.
 async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
     let items = ok(operator_post(world, RETRY, &selection).await)["items"].take();
@@ -48,13 +54,11 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
         ok(operator_post(&world, "/v1/queues/main/purge", &first_page).await)["scheduled"],
         1
     );
-    let last = purge(&world, 3).await;
-    assert_eq!(last["scheduled"], 1);
+    let middle_purge = purge(&world, 3).await;
+    assert_eq!(middle_purge["scheduled"], 1);
     world.record(&[notice_with_key("later")]).await;
     purge(&world, 2).await;
-    // `undo` is `npx sealpost retry-dead --scope S --ended-from T --ended-until T`. Pick the three values.
-    let words = Vec::from_iter(last["undo"].as_str().unwrap().split(' '));
-    let selection = json!({ "scope": words[4], "endedFrom": words[6], "endedUntil": words[8] });
+    let selection = selection_of_undo_command(middle_purge["undo"].as_str().unwrap());
 
     let mut dry_run = selection.clone();
     dry_run["dryRun"] = json!(true);
