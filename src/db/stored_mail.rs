@@ -16,7 +16,7 @@ row!(RecipientResults {
     hashes,
     left_out,
     limited,
-    has_only_refusals,
+    left_out_has_all_bounces,
     provider_events
 });
 

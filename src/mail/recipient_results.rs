@@ -29,7 +29,7 @@ pub struct RecipientResults {
     pub limited: Vec<String>,
     /// Whether any bounce is known to belong to the recipients in `left_out`. That holds for SMTP, where a bounce is
     /// the server's refusal of an address. It is `None` if the query did not load it.
-    pub has_only_refusals: Option<bool>,
+    pub left_out_has_all_bounces: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub provider_events: Vec<RecipientEvent>,
 }
@@ -96,7 +96,7 @@ impl RecipientResults {
         let overall = self.delivery?;
         let mut individual = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
         let is_attributed =
-            self.has_only_refusals == Some(true) || individual.any(|kind| kind.rank() == overall.rank());
+            self.left_out_has_all_bounces == Some(true) || individual.any(|kind| kind.rank() == overall.rank());
         if is_attributed { None } else { Some(overall) }
     }
 

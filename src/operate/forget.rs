@@ -8,7 +8,7 @@ use super::failure::already_applied;
 use super::handler::{Context, Failure};
 use super::suppressions::parse_address;
 use crate::config::Config;
-use crate::db::operate::forget::{Erasure, Person, Removed, forget, newest_content};
+use crate::db::operate::forget::{Erasure, ErasureRequest, Removed, forget, newest_content};
 use crate::db::operate::once;
 use crate::http::responses::responses;
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -67,7 +67,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
     // team address, the person's own hash stands in.
     let team_hash = address::parse(&config.forms.team)
         .map_or_else(|_| hash.clone(), |team| recipient_hash(&config.recipient_secret, &team));
-    let person = Person {
+    let person = ErasureRequest {
         recipient_hash: &hash,
         team_hash: &team_hash,
         address: &address,

@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use crate::config::Config;
 use crate::db::backup::State;
-use crate::db::backup::moves::{Move, NO_BACKUP};
+use crate::db::backup::moves::{CLOSED_BY_MOVE, Move};
 
 /// The prefix of `AWAITED_BACKUP` when the database was lost, so that any backup may be restored.
 const ANY_BACKUP: &str = "any_";
@@ -124,8 +124,8 @@ impl DatabaseView<'_> {
         match self.awaited_backup() {
             Some(awaited) => Some(awaited),
             None if self.other_database_was_used() => None,
-            // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
-            None => self.state.closed_by.as_ref().filter(|id| *id != NO_BACKUP),
+            // `CLOSED_BY_MOVE` is a placeholder, stored if a move closed the database without a backup.
+            None => self.state.closed_by.as_ref().filter(|id| *id != CLOSED_BY_MOVE),
         }
     }
 

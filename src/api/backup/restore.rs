@@ -9,7 +9,7 @@
 use serde_json::{Value as Json, json};
 
 use super::{DatabaseView, Phase, StepContext, invalid};
-use crate::db::backup::moves::NO_BACKUP;
+use crate::db::backup::moves::CLOSED_BY_MOVE;
 use crate::db::backup::{REPLACED, load};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
@@ -111,7 +111,11 @@ impl<D: Database> StepContext<'_, D> {
         let view = self.unmoved_view().await?;
         match view.phase() {
             Phase::Closed => {
-                let id = view.state.closed_by.clone().unwrap_or_else(|| NO_BACKUP.to_owned());
+                let id = view
+                    .state
+                    .closed_by
+                    .clone()
+                    .unwrap_or_else(|| CLOSED_BY_MOVE.to_owned());
                 self.open(&view, &id, "reopened").await
             }
             Phase::Empty | Phase::InUse => Ok(json!({ "isOpen": true })),

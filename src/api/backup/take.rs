@@ -8,6 +8,7 @@ use libsql::Value;
 use serde_json::{Map, Value as Json, json};
 
 use super::{StepContext, invalid, require_unmoved};
+use crate::db::backup::losses;
 use crate::db::backup::read::{self, Reading};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
@@ -72,20 +73,22 @@ impl<D: Database> StepContext<'_, D> {
         // lower `seq`.
         let before = self.arguments.after.as_i64().unwrap_or(SEQ_MAX);
         Ok(rows_to_json(
-            read::newest_mails(self.database, before, self.read_options().rows_max).await?,
+            losses::newest_mails(self.database, before, self.read_options().rows_max).await?,
         ))
     }
 
     /// Lists which of the given mails have been canceled.
     pub(super) async fn canceled(&self) -> Result<Json, Failure> {
-        Ok(rows_to_json(read::canceled(self.database, &self.arguments.ids).await?))
+        Ok(rows_to_json(
+            losses::canceled(self.database, &self.arguments.ids).await?,
+        ))
     }
 
     /// Lists the erasures of personal data.
     pub(super) async fn erasures(&self) -> Result<Json, Failure> {
         let after = self.arguments.after.as_i64().unwrap_or_default();
         Ok(rows_to_json(
-            read::erasures(self.database, after, self.read_options().rows_max).await?,
+            losses::erasures(self.database, after, self.read_options().rows_max).await?,
         ))
     }
 

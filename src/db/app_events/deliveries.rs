@@ -33,7 +33,7 @@ pub struct LeaseRequest<'a> {
     pub until: Millis,
     /// Detects slow endpoints. If another run's lease expires before this time, that run has been posting for longer
     /// than a fast endpoint needs, and `Delivery::is_behind` is set.
-    pub fresh_from: Millis,
+    pub recent_lease_ends_from: Millis,
 }
 
 /// A leased delivery.
@@ -82,7 +82,7 @@ pub async fn lease(
         rows_max,
         token,
         until,
-        fresh_from,
+        recent_lease_ends_from,
     } = *request;
     let endpoint_names = Vec::from_iter(config.app_endpoints.iter().map(|endpoint| &endpoint.name));
     let mut transaction = TransactionBuilder::write();
@@ -107,7 +107,14 @@ pub async fn lease(
     let mut handles = Vec::new();
     for &endpoint in endpoints.iter().filter_map(|index| endpoint_names.get(*index)) {
         transaction.add(query!("app_events/lease", endpoint, now, until, token, rows_max));
-        handles.push(transaction.fetch(query!("app_events/leased", endpoint, now, fresh_from, until, token)));
+        handles.push(transaction.fetch(query!(
+            "app_events/leased",
+            endpoint,
+            now,
+            recent_lease_ends_from,
+            until,
+            token
+        )));
     }
     let results = transaction.run(database).await?;
     let mut shares = Vec::new();

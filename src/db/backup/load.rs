@@ -99,9 +99,12 @@ pub async fn insert(
     let body_index = columns
         .iter()
         .position(|column| column == "body" && table.has_long_bodies());
-    let bodies = Vec::from_iter(rows.iter_mut().map(|row| Some(row.get_mut(body_index?)?.take())));
-    let items = rows.iter().zip(&bodies);
-    let items = items.map(|(row, body)| (Item { row }, body.as_ref().and_then(Json::as_str).unwrap_or_default()));
+    let take_body = |row: &mut Vec<Json>| Some(row.get_mut(body_index?)?.take());
+    let bodies = Vec::from_iter(rows.iter_mut().map(take_body));
+    let texts = bodies
+        .iter()
+        .map(|body| body.as_ref().and_then(Json::as_str).unwrap_or_default());
+    let items = rows.iter().map(|row| Item { row }).zip(texts);
     // The table `letters` holds the mails' contents. Their special parameter names make a Durable Object compress them.
     let parameters: &[&str] = match body_index {
         Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
@@ -154,12 +157,12 @@ fn on_conflict(table: &Table, columns: &[String]) -> String {
     // `news_at` is the time of the latest provider event.
     let [backup_changed_at, stored_changed_at] = ["excluded", table.name]
         .map(|row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))"));
+    let neither_is_lifted = "coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL";
+    let only_one_is_permanent = "(excluded.until IS NULL) <> (suppressions.until IS NULL)";
     format!(
-        "UPDATE SET ({}) = (excluded.{}) WHERE iif(\
-           coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL \
-             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), \
-           excluded.until IS NULL, \
-           {backup_changed_at} > {stored_changed_at})",
+        "UPDATE SET ({}) = (excluded.{}) WHERE CASE \
+           WHEN {neither_is_lifted} AND {only_one_is_permanent} THEN excluded.until IS NULL \
+           ELSE {backup_changed_at} > {stored_changed_at} END",
         columns.join(", "),
         columns.join(", excluded.")
     )
@@ -231,10 +234,9 @@ pub async fn pause(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_running(Job::Restore, backup);
-    // Drop the backup's automatic pause, whose cause is probably over. The restore's pauses overwrite those that
-    // operators set, so first save copies, which apply again once the restore's are lifted. Finally drop the copies of
-    // pauses that were not overwritten.
+    // The cause of an automatic pause in the backup is probably over.
     transaction.add(query!("backup/forget_fault"));
+    // Operators' pauses may be overwritten next. Their saved copies apply again once the restore's are lifted.
     transaction.add(query!("backup/keep_pauses", now));
     transaction.add(query!(
         "backup/pause",
@@ -242,6 +244,7 @@ pub async fn pause(
         now,
         until = now.plus(UNTIL_LIFTED)
     ));
+    // A pause that was not overwritten needs no copy.
     transaction.add(query!("monitoring/drop_pause_copies"));
     transaction.run(database).await.map(drop)
 }
@@ -256,19 +259,19 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     ]
 }
 
-/// Opens the database, and writes `backup` and `result` to the operator log. `outdated` is the new list of backups that
-/// are outdated because the database has been open since ([`State::open_since_ids`]).
+/// Opens the database, and writes `backup` and `result` to the operator log. `open_since_ids` replaces
+/// [`State::open_since_ids`].
 pub async fn open(
     database: &impl Database,
     state: &State,
-    outdated: &[String],
+    open_since_ids: &[String],
     backup: &str,
     result: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.add(serve_from(OPEN));
-    transaction.add(query!("backup/opened", restored = json(&outdated)));
+    transaction.add(query!("backup/opened", open_since_ids = json(&open_since_ids)));
     transaction.add(log_entry(by, "restored", backup, result));
     transaction.run(database).await.map(drop)
 }

@@ -9,6 +9,7 @@
 //! full to be migrated can still be backed up.
 
 pub mod load;
+pub mod losses;
 pub mod moves;
 pub mod read;
 mod tables;
@@ -17,7 +18,7 @@ pub use tables::{TABLES, Table};
 
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
-use crate::db::row::{FromRow, row};
+use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat, Statement, TransactionKind};
 
@@ -39,6 +40,7 @@ pub enum Job {
 
 /// The state of the database with regard to backups, restores and moves.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct State {
     /// The version of its schema.
     pub version: i64,
@@ -56,22 +58,14 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub restoring_from: Option<String>,
-    /// The ids of past events since which the database has been open for writes.
-    ///
-    /// An id stands for a backup that was taken or restored, for a deployment that awaited a backup (`AWAITED_BACKUP`),
-    /// or for one that started without a backup (see `store_marker`). They share a list because the same test applies
-    /// to each: if it is listed, the database has been in use since, so the backup is outdated or the wait is over.
+    /// The ids of the backups and deployments since which the database has been open for writes. A listed backup is
+    /// outdated, and a listed deployment no longer waits for a restore.
     pub open_since_ids: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
     /// The definitions of the triggers that a restore has dropped.
     triggers: Vec<String>,
 }
-// Reads each field from the column of the same name, or from the one that is given.
-row!(State {
-    version, created_at, holds_data, holds_files, is_closed, is_paused, closed_by,
-    restoring_from = "loading", open_since_ids = "restored", moves, triggers,
-});
 
 /// Reads the database's state.
 pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
@@ -121,7 +115,7 @@ fn while_running(job: Job, backup: &str) -> TransactionBuilder {
     } else {
         TransactionKind::Backup
     });
-    transaction.guard(REPLACED, query!("backup/is_running", backup, loads = is_restore));
+    transaction.guard(REPLACED, query!("backup/is_running", backup, is_restore));
     transaction
 }
 
@@ -154,17 +148,16 @@ fn serve_from(version: i64) -> Statement {
     query!("backup/serve_from", serves_from = version)
 }
 
-/// Records that the database was open under this deployment, by adding `marker` to `open_since_ids`. Call it before
-/// closing the database, so that the deployment may reopen it.
+/// Lets the current deployment reopen the database later, if it is open now. Call it before closing the database.
 ///
-/// The marker is a random id that a Worker gets from `deploy --leave-mails`, which switches databases without a backup.
-/// A closed database that lacks it was closed before that switch. It must stay closed, because another database may
-/// have sent its mails since.
-fn store_marker(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
+/// Only a deployment that switched databases without a backup (`deploy --leave-mails`) needs this, and has a `marker`:
+/// a random id. It reopens only a database that lists this id. Any other was closed before the switch, so another
+/// database may have sent its mails since.
+fn allow_reopening(transaction: &mut TransactionBuilder, state: &State, marker: Option<&String>) {
     if let Some(marker) = marker
         && !state.is_closed
     {
-        let outdated = Vec::from_iter(state.open_since_ids.iter().chain([marker]));
-        transaction.add(query!("backup/opened", restored = json(&outdated)));
+        let open_since_ids = Vec::from_iter(state.open_since_ids.iter().chain([marker]));
+        transaction.add(query!("backup/opened", open_since_ids = json(&open_since_ids)));
     }
 }

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::load::IN_USE;
-use super::{CLOSED, State, close_database, store_marker, while_unchanged};
+use super::{CLOSED, State, allow_reopening, close_database, while_unchanged};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::json_lists;
@@ -13,7 +13,7 @@ use crate::ports::database::{Database, DatabaseError, TransactionKind};
 
 /// A database records which backup closed it or is being restored. This value replaces the backup's id when a move has
 /// closed the database, or has aborted the restore.
-pub const NO_BACKUP: &str = "move";
+pub const CLOSED_BY_MOVE: &str = "move";
 
 /// A change of the database, as `sealpost deploy` announces it.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -34,8 +34,7 @@ json_lists!(Move);
 /// It fails if another backup, restore or move has changed `state` since the caller read it. With `needs_empty`, it
 /// also fails if the database is open and has data.
 ///
-/// A Worker that was deployed with `--leave-mails` has a `marker`, and reopens only a database that stored it while it
-/// was open. So the marker is stored before closing.
+/// `marker` identifies a deployment that may reopen the database afterwards.
 pub async fn retire(
     database: &impl Database,
     state: &State,
@@ -48,12 +47,16 @@ pub async fn retire(
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
-    store_marker(&mut transaction, state, marker);
+    allow_reopening(&mut transaction, state, marker);
     if !state.is_closed {
-        close_database(&mut transaction, NO_BACKUP, by);
+        close_database(&mut transaction, CLOSED_BY_MOVE, by);
     }
     let moves = Vec::from_iter(state.moves.iter().chain([new_move]));
-    transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
+    transaction.add(query!(
+        "backup/keep_moves",
+        moves = json(&moves),
+        closed_by_move = CLOSED_BY_MOVE
+    ));
     transaction.run(database).await.map(drop)
 }
 
@@ -64,6 +67,10 @@ pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Re
         return Ok(());
     }
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
-    transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
+    transaction.add(query!(
+        "backup/keep_moves",
+        moves = json(&moves),
+        closed_by_move = CLOSED_BY_MOVE
+    ));
     transaction.run(database).await.map(drop)
 }

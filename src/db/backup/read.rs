@@ -13,12 +13,12 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::{
-    Job, REPLACED, State, TABLES, Table, close_database, read_as_stored, store_marker, while_running, while_unchanged,
+    Job, REPLACED, State, TABLES, Table, allow_reopening, close_database, read_as_stored, while_running,
+    while_unchanged,
 };
 use crate::db::operate::operator_log::{Attribution, log_entry};
-use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::{TransactionBuilder, read_rows};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Rows, Statement, TransactionKind};
 
@@ -36,9 +36,7 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// The Worker has a `marker` if it was deployed with `--leave-mails`, which switches databases
-/// without moving the mails. Such a Worker may reopen only a database that stored the marker while it was open. So the
-/// marker is stored here, before this backup can close the database.
+/// `marker` identifies a deployment that may reopen the database if this backup closes it.
 pub async fn begin(
     database: &impl Database,
     state: &State,
@@ -47,7 +45,7 @@ pub async fn begin(
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
-    store_marker(&mut transaction, state, marker);
+    allow_reopening(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup, now = by.now));
     transaction.add(log_entry(by, "backed_up", backup, "begun"));
@@ -62,13 +60,16 @@ pub async fn begin(
 /// Builds the trigger that records the key and size of each changed row in `outbox_changes`.
 fn change_trigger(table: &Table, event: &str, row_prefixes: &[&str]) -> Statement {
     let name = table.name;
-    // `table.bytes` is an SQL expression for the size of a row `t`. In a trigger, that row is called `NEW` or `OLD`.
-    let bytes = table.bytes.replace("t.", row_prefixes.first().unwrap_or(&""));
+    // `size_sql` measures a row `t`. In a trigger, that row is called `NEW` or `OLD`.
+    let size_sql = table
+        .size_sql
+        .unwrap_or("0")
+        .replace("t.", row_prefixes.first().unwrap_or(&""));
     let select_key = |prefix: &&str| format!("SELECT json_array({}) AS key", table.prefixed_key(prefix));
     let keys = Vec::from_iter(row_prefixes.iter().map(select_key)).join(" UNION ");
     let sql = format!(
         "CREATE TRIGGER outbox_backup_{name}_{event} AFTER {event} ON {name} BEGIN \
-         INSERT INTO outbox_changes (name, key, bytes) SELECT '{name}', key, coalesce({bytes}, 0) FROM ({keys}); END"
+         INSERT INTO outbox_changes (name, key, bytes) SELECT '{name}', key, coalesce({size_sql}, 0) FROM ({keys}); END"
     );
     Statement::new(sql, Vec::new())
 }
@@ -111,7 +112,7 @@ fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
     let Table {
         name,
         key,
-        bytes,
+        size_sql,
         columns,
         ..
     } = table;
@@ -122,32 +123,17 @@ fn select_page(table: &Table, after: Vec<Value>, rows_max: usize) -> Statement {
         format!("({key}) > ({placeholders})")
     };
     let from_clause = format!("FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {rows_max}");
-    // A size of "0" marks a table without long texts. For other tables, a running sum of the sizes cuts the page off.
-    let sql = match *bytes {
-        "0" => format!("SELECT * {from_clause}"),
-        _ => format!(
+    let sql = match size_sql {
+        None => format!("SELECT * {from_clause}"),
+        // The table has long texts, so a running sum of their sizes cuts the page off.
+        Some(size_sql) => format!(
             "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
-             FROM (SELECT {key}, coalesce({bytes}, 0) AS bytes {from_clause})) AS page \
+             FROM (SELECT {key}, coalesce({size_sql}, 0) AS bytes {from_clause})) AS page \
              CROSS JOIN {name} t USING ({key}) WHERE page.bytes_before < {PAGE_BYTES_MAX} ORDER BY {}",
             table.prefixed_key("page.")
         ),
     };
     Statement::new(sql, after)
-}
-
-/// Lists the mails before this sequence number, newest first, so that a restore can count those that its backup lacks.
-pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    read_rows(database, query!("backup/newest_mails", before, rows_max)).await
-}
-
-/// Reads which of these mails have been canceled, so that a restore can warn that it would bring them back.
-pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, DatabaseError> {
-    read_rows(database, query!("backup/canceled", ids = json(&ids))).await
-}
-
-/// Reads which people's data was erased (`sealpost forget`) after this line of the operator log.
-pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
-    read_rows(database, query!("backup/erasures", after, rows_max)).await
 }
 
 /// When the last backup was written to its file (Unix ms).
@@ -239,7 +225,7 @@ pub async fn close(
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
-    transaction.guard(REPLACED, query!("backup/is_running", backup, loads = false));
+    transaction.guard(REPLACED, query!("backup/is_running", backup, is_restore = false));
     close_database(&mut transaction, backup, by);
     transaction.run(database).await.map(drop)
 }
@@ -255,10 +241,10 @@ pub async fn end(
         transaction.add(log_entry(by, "backed_up", backup, "saved"));
     }
     drop_change_triggers(&mut transaction);
-    // NULL records that no backup is running. The guard `REPLACED` fails if this one had already ended, which is fine.
     transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
     match transaction.run(database).await {
         Err(error) if error.refused_by() != Some(REPLACED) => Err(error),
+        // `REPLACED` only means that this backup had already ended.
         _ => Ok(()),
     }
 }

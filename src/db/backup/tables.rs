@@ -9,8 +9,8 @@ pub struct Table {
     pub name: &'static str,
     /// The columns of its primary key, separated by commas.
     pub key: &'static str,
-    /// An SQL expression for the size of the long texts in a row `t`, which limits the size of a page.
-    pub(super) bytes: &'static str,
+    /// An SQL expression for the size of the long texts in a row `t`, if it has any. It limits the size of a page.
+    pub(super) size_sql: Option<&'static str>,
     /// The select list for a row `t`.
     pub(super) columns: &'static str,
     /// The schema version that added the table. It need only be set if that is later than `BACKUP_SCHEMA_MIN`.
@@ -117,7 +117,7 @@ const fn table(name: &'static str, key: &'static str) -> Table {
     Table {
         name,
         key,
-        bytes: "0",
+        size_sql: None,
         columns: "t.*",
         since: 0,
     }
@@ -130,7 +130,10 @@ impl Table {
     }
 
     const fn with_bytes(self, bytes: &'static str) -> Self {
-        Self { bytes, ..self }
+        Self {
+            size_sql: Some(bytes),
+            ..self
+        }
     }
 
     /// The table of this name.
@@ -145,7 +148,7 @@ impl Table {
 
     /// Whether its column `body` can be longer than a Durable Object allows for one value.
     pub(super) fn has_long_bodies(&self) -> bool {
-        [MAIL_BYTES, REQUEST_BYTES].contains(&self.bytes)
+        matches!(self.size_sql, Some(MAIL_BYTES | REQUEST_BYTES))
     }
 
     /// The columns of the key, each after `prefix`, such as `t.day, t.family`.

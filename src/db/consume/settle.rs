@@ -8,7 +8,7 @@
 use super::change::{self, Change};
 use super::mail_states::MailState;
 use crate::db::monitoring::alarms::{ActiveAlarm, PauseAlarm};
-use crate::db::operate::pauses::{passing, wake, wake_for_provider};
+use crate::db::operate::pauses::{transient_reasons, wake, wake_for_provider};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
@@ -114,7 +114,7 @@ impl SettleStatements {
                 // From this time on, the probe is a real mail instead of a health check.
                 mail_probes_at = pause.mail_probes_at,
                 // The reasons that are transient faults.
-                passing = passing(),
+                passing = transient_reasons(),
                 // A partial pause stops only bulk mails and retries.
                 is_full = !ProviderCode::is_partial_pause(pause.reason),
                 token

@@ -14,16 +14,12 @@ r.recipient_hash, r.details, {stored_mail}, o.created_at,
 coalesce(o.first_id, o.id) AS email_id,
 -- The provider's error message may quote a one-time code from the mail, which has to be masked. So HTML and text are
 -- read only for events with such a message, and only up to 40000 bytes, which keeps a hundred events below 4 MB.
-iif(
-  json_valid(l.body),
-  iif(
-    -- {content_size} is the content's uncompressed size in bytes.
-    e.news IN ('bounced', 'failed', 'suppressed') AND {content_size} <= 40000,
-    l.body,
-    json_remove(l.body, '$.content.html', '$.content.text')
-  ),
-  NULL
-) AS content,
+CASE
+  WHEN json_valid(l.body) IS NOT true THEN NULL
+  -- {content_size} is the content's uncompressed size in bytes.
+  WHEN e.news IN ('bounced', 'failed', 'suppressed') AND {content_size} <= 40000 THEN l.body
+  ELSE json_remove(l.body, '$.content.html', '$.content.text')
+END AS content,
 -- Whether the event may be about any of several recipients. Once `r` has been deleted for its age (the ELSE), that is
 -- assumed for every mail with several recipients, since only those have rows in `outbox_recipients`.
 CASE

@@ -1,11 +1,11 @@
--- Defines the recursive table `waiting`: the families (kinds of mail) with bulk mails waiting to be queued, followed by
--- a NULL. Each step jumps to the next family in an index.
+-- Defines the recursive table `bulk_families`: the families (kinds of mail) with bulk mails waiting to be queued,
+-- followed by a NULL. Each step jumps to the next family in an index.
 --
 -- {bulk_by_domain} selects the bulk mails (mass mailings) that wait to be queued.
-waiting (family) AS (
+bulk_families (family) AS (
   SELECT (SELECT min(family) FROM {bulk_by_domain})
   UNION ALL
-  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
-  FROM waiting
-  WHERE waiting.family IS NOT NULL
+  SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > bulk_families.family)
+  FROM bulk_families
+  WHERE bulk_families.family IS NOT NULL
 )

@@ -3,5 +3,5 @@
 --
 -- - `s` expires (`until`).
 -- - `s` exempts mail that recipients request themselves, such as password resets (`spares_from` is set), and the import
---   does not (:spares is false).
-(s.until IS NOT NULL OR (s.spares_from IS NOT NULL AND NOT :spares))
+--   does not (:exempts_requested is false).
+(s.until IS NOT NULL OR (s.spares_from IS NOT NULL AND NOT :exempts_requested))

@@ -21,7 +21,7 @@ mail (id) AS (
         o.cause = 'replaced_by_copy'
         -- A still is a dead letter.
         OR o.status = 'dead_letter'
-        -- An operator has already canceled A since B was made, so this is a repetition.
+        -- An operator (whose code :cause is here) has already canceled A since B was made, so this is a repetition.
         OR (o.cause = :cause AND o.settled_at > related.created_at)
       )
     )

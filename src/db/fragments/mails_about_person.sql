@@ -3,7 +3,7 @@
 -- - the mails addressed to the person (`addressed`), which {mails_to_recipient} finds by :recipient_hash;
 -- - the originals and operators' resends of those mails (`related`), such as a copy to a corrected address, which all
 --   share a `first_id`;
--- - the mails :naming_mails, which went to others but mention the person.
+-- - the mails :mentioning_ids, which went to others but mention the person.
 (
   SELECT coalesce(related.id, addressed.id)
   FROM outbox addressed
@@ -11,5 +11,5 @@
   WHERE addressed.id IN {mails_to_recipient}
   UNION
   SELECT value
-  FROM json_each(:naming_mails)
+  FROM json_each(:mentioning_ids)
 )

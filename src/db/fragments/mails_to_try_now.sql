@@ -1,8 +1,9 @@
--- A SELECT from its FROM on: the next mails that `sealpost try-now` makes due. They wait for their next attempt, and
+-- Query: the next mails that `sealpost try-now` makes due. They wait for their next attempt, and
 -- pass the operator's filters by :family (kind of mail) and :ids.
 --
 -- Mails scheduled for later (`not_before`) are skipped. So are those whose reason for waiting is in
 -- :deliberate_wait_causes, because they would only have to wait again.
+SELECT id, request_id
 FROM outbox INDEXED BY outbox_tries
 WHERE status = 'retry'
   AND next_attempt_at > :now

@@ -4,6 +4,10 @@
 coalesce(
   -- If an operator sent the same person a replacement, its state is shown. {from_reported_mail} is the FROM and WHERE
   -- that find it.
-  (SELECT iif(relay_at IS NULL, coalesce(nullif(delivery, 'scheduled'), status), 'waiting') {from_reported_mail}),
-  iif(o.relay_at IS NULL, coalesce(nullif(o.delivery, 'scheduled'), o.status), 'waiting')
+  (
+    SELECT CASE WHEN relay_at IS NOT NULL THEN 'waiting' WHEN delivery <> 'scheduled' THEN delivery ELSE status END
+    {from_reported_mail}
+  ),
+  -- Otherwise the same rule applies to the mail itself.
+  CASE WHEN o.relay_at IS NOT NULL THEN 'waiting' WHEN o.delivery <> 'scheduled' THEN o.delivery ELSE o.status END
 )

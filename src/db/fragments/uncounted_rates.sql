@@ -3,26 +3,12 @@
 -- If an outcome changes later, the trigger `outbox_rates_taken_back` subtracts it again.
 --
 -- 86400000 is a day in ms.
-SELECT
-  iif(span.is_day, day, -1) AS day,
-  family,
-  sum(is_sent) AS sent,
-  sum(cause IN ('delivery_delivered', 'delivery_complained')) AS delivered,
-  sum(cause = 'delivery_bounced') AS bounced,
-  sum(cause = 'delivery_complained') AS complained,
-  -- `ms` is how long a mail waited from being due until the provider accepted it, or NULL if that is unknown.
-  count(ms) AS timed,
-  coalesce(sum(ms), 0) AS waited_ms,
-  -- A cumulative histogram of those waits. `IS 1` turns NULL into 0.
-  sum(ms <= 250 IS 1),
-  sum(ms <= 500 IS 1), sum(ms <= 1000 IS 1), sum(ms <= 2000 IS 1), sum(ms <= 5000 IS 1), sum(ms <= 15000 IS 1),
-  sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1)
-FROM (
+WITH change AS (
   SELECT
     -- A mail counts on the day it was sent (`settled_at`). If an operator merely declared it sent ('verdict_sent'),
     -- that column may be cleared later, so the event's time is used.
     iif(e.cause = 'verdict_sent', e.at, coalesce(o.settled_at, e.at)) / 86400000 AS day,
-    o.family, e.cause, e.from_status IS NOT 'sent' AS is_sent,
+    o.family, e.cause, e.from_status IS NOT 'sent' AS became_sent,
     -- The time of acceptance is known only from a provider's response.
     iif(e.cause = 'accepted', max(0, o.settled_at - max(o.created_at, coalesce(o.not_before, 0))), NULL) AS ms
   FROM events e
@@ -35,7 +21,23 @@ FROM (
       -- Either the mail has just become `sent`, or the provider has reported on its delivery.
       e.from_status IS NOT 'sent' OR e.cause IN ('delivery_delivered', 'delivery_bounced', 'delivery_complained')
     )
-) AS change
+),
 -- Each change counts twice: for its own day, and for the day -1, which holds the totals.
-CROSS JOIN (SELECT 1 AS is_day UNION ALL SELECT 0) AS span
+span (is_day) AS (SELECT 1 UNION ALL SELECT 0)
+SELECT
+  iif(span.is_day, day, -1) AS day,
+  family,
+  sum(became_sent) AS sent,
+  sum(cause IN ('delivery_delivered', 'delivery_complained')) AS delivered,
+  sum(cause = 'delivery_bounced') AS bounced,
+  sum(cause = 'delivery_complained') AS complained,
+  -- `ms` is how long a mail waited from being due until the provider accepted it, or NULL if that is unknown.
+  count(ms) AS timed,
+  coalesce(sum(ms), 0) AS waited_ms,
+  -- A cumulative histogram of those waits. `IS 1` turns NULL into 0.
+  sum(ms <= 250 IS 1),
+  sum(ms <= 500 IS 1), sum(ms <= 1000 IS 1), sum(ms <= 2000 IS 1), sum(ms <= 5000 IS 1), sum(ms <= 15000 IS 1),
+  sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1)
+FROM change
+CROSS JOIN span
 GROUP BY 1, 2

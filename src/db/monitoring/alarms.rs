@@ -3,7 +3,7 @@
 //! Each tick (a run of the job that starts every minute) re-evaluates all alarms in SQL. A new alarm is logged, and
 //! posted to `ALARM_URL` if that is set. The stored row records when it was reported and whether the post succeeded.
 
-use crate::db::operate::pauses::passing;
+use crate::db::operate::pauses::transient_reasons;
 use crate::db::query::json;
 use crate::db::row::{Column, derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
@@ -122,7 +122,7 @@ pub struct AlarmSettings {
     /// Whether several providers are in use. A recent response then does not prove that all of them work.
     pub several_providers: bool,
     /// The number of messages in the queue if the oldest of them is overdue, and otherwise 0.
-    pub stuck: i64,
+    pub stuck_messages: i64,
     /// The size of the Durable Object in MB, once it has reached `DATABASE_ALARM_MB`; 0 otherwise.
     pub large_mb: i64,
     /// Whether the Durable Object is so full that it refuses new mails.
@@ -134,7 +134,7 @@ pub struct AlarmSettings {
 struct EndedAlarm {
     code: Alarm,
     /// Whether it was ever reported.
-    told: bool,
+    was_reported: bool,
 }
 
 /// A tick's check of all alarms.
@@ -148,7 +148,7 @@ impl AlarmCheck {
     ///
     /// The rules, which `raise_alarms.sql` implements:
     ///
-    /// - Queue errors, and pauses for transient faults (`passing`), are reported only after ten minutes (`LATE_MAX`).
+    /// - Queue errors, and pauses for transient faults, are reported only after ten minutes (`LATE_MAX`).
     /// - A missing queue binding, and any other automatic pause, is reported at once.
     /// - A provider is failing if a mail's third attempt has failed and no mail has had a response for a minute. With
     ///   several providers the second condition is dropped, because the last response may be another provider's.
@@ -168,16 +168,16 @@ impl AlarmCheck {
             limited_since = now.get().saturating_sub(LIMITED_FOR_MS),
             failing_since = now.minus(FAILING_FOR),
             quarantined_alarm_at = alarm_settings.quarantined_alarm_at,
-            stuck = alarm_settings.stuck,
+            stuck_messages = alarm_settings.stuck_messages,
             limits = json(&limits),
             day = day_of(now),
             large_mb = alarm_settings.large_mb,
             is_full = alarm_settings.is_full,
             rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
-            passing = passing(),
+            transient_reasons = transient_reasons(),
             several_providers = alarm_settings.several_providers,
-            told_since = now.get().saturating_sub(REPORT_AGAIN_MS),
+            day_ago = now.get().saturating_sub(REPORT_AGAIN_MS),
             provider_errors = json(&OUTAGE_CODES)
         ));
         if !limits.is_empty() {
@@ -194,7 +194,7 @@ impl AlarmCheck {
     pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<ActiveAlarm>, Vec<Alarm>), DatabaseError> {
         let mut raised = results.all(&self.raised)?;
         raised.retain(ActiveAlarm::is_to_be_posted);
-        let over = results.all(&self.over)?.into_iter().filter(|alarm| alarm.told);
+        let over = results.all(&self.over)?.into_iter().filter(|alarm| alarm.was_reported);
         Ok((raised, over.map(|alarm| alarm.code).collect()))
     }
 }

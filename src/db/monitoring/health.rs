@@ -59,7 +59,7 @@ pub async fn health_data(
     let health = transaction.fetch(query!(
         "operate/health",
         causes = json(&causes),
-        urgent = json(&urgent),
+        urgent_families = json(&urgent),
         held_ms_max = URGENT_HELD_MS_MAX,
         now
     ));

@@ -17,9 +17,9 @@ const CLAIMS_MAX: i64 = 100;
 #[derive_with(row)]
 pub struct Figures {
     /// The number of mails ever recorded.
-    pub minted: i64,
+    pub recorded_mails: i64,
     /// Unresolved mails with an unknown outcome; at most [`METRIC_ROWS_MAX`].
-    pub quarantine: i64,
+    pub unknown_mails: i64,
     /// When the longest-waiting mail became due (Unix ms). A bulk mail counts only once it is admitted to the queue,
     /// because the rate limit delays it on purpose until then.
     pub waiting_since: Option<i64>,

@@ -6,7 +6,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement};
+use crate::ports::database::{Database, DatabaseError};
 
 /// The `cause` stored for a mail that its app canceled.
 pub(in crate::db) const BY_APP: &str = "canceled_by_producer";
@@ -59,8 +59,16 @@ pub async fn cancel_with_copies(
     } else {
         (BY_APP, TransactionBuilder::repeatable_write())
     };
-    // With `false`, a mail that a Worker is sending is left alone: the caller can ask again afterwards.
-    transaction.add_all(statements(id, now, cause, false));
+    transaction.add(query!("operate/cancel", id, now, cause));
+    // Mark the mails that have already ended, such as failed ones, so that no operator can retry them. A mail that a
+    // Worker is sending (has claimed) is left alone: the caller can ask again afterwards.
+    transaction.add(query!(
+        "operate/mark_held_canceled",
+        id,
+        now,
+        cause,
+        also_claimed = false
+    ));
     let canceled = transaction.fetch(query!("operate/canceled", id, now, cause));
     if let Some(by) = by {
         transaction.add(query!(
@@ -78,16 +86,12 @@ pub async fn cancel_with_copies(
 /// Adds an app's cancellation to a transaction that records a replacement mail. A mail that is being sent is marked to be
 /// canceled later, because no caller will repeat the request.
 pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
-    transaction.add_all(statements(id, now, BY_APP, true));
-}
-
-/// Returns two statements. The first cancels mails at once. The second records the cancellation on mails that have
-/// already ended, such as failed ones, so that no operator can retry them.
-///
-/// With `also_claimed`, the second also marks mails that a Worker is sending outside a batch.
-fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) -> Vec<Statement> {
-    vec![
-        query!("operate/cancel", id, now, cause),
-        query!("operate/mark_held_canceled", id, now, cause, also_claimed),
-    ]
+    transaction.add(query!("operate/cancel", id, now, cause = BY_APP));
+    transaction.add(query!(
+        "operate/mark_held_canceled",
+        id,
+        now,
+        cause = BY_APP,
+        also_claimed = true
+    ));
 }

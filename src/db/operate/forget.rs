@@ -32,7 +32,7 @@ const PAGES_MAX: usize = 20;
 
 /// The person to forget, with the options of the request.
 #[derive(Clone, Copy, Debug)]
-pub struct Person<'a> {
+pub struct ErasureRequest<'a> {
     /// The hash of their address, under which their mails are stored.
     pub recipient_hash: &'a str,
     /// The address, by which everything else is found.
@@ -51,13 +51,13 @@ pub struct Person<'a> {
     pub policy: &'a Policy,
 }
 
-impl Person<'_> {
+impl ErasureRequest<'_> {
     /// Whether a mail's content contains the person's address.
     ///
     /// In a mail with secrets, only the sender and reply addresses are checked. A secret link that ends in an address,
     /// such as `/reset/CODE/ada@example.com`, is itself a valid address. An operator could otherwise search for such
     /// addresses to test guesses of the code.
-    fn is_named_in(&self, family: &str, body: &str) -> bool {
+    fn is_address_in(&self, family: &str, body: &str) -> bool {
         match MailContent::from_json(body) {
             Ok(content) if self.policy.has_secrets(family, &content) => {
                 let mut named = content.head.from.iter().chain(&content.head.reply_to);
@@ -152,18 +152,18 @@ pub struct Erasure {
 /// The operation can be repeated after a lost response. It then removes what has arrived since.
 pub async fn forget(
     database: &impl Database,
-    person: Person<'_>,
+    request: ErasureRequest<'_>,
     by: &Attribution<'_>,
 ) -> Result<Erasure, DatabaseError> {
-    let mut found = search_inputs(database, person).await?;
-    let has_searched_all = search_other_mails(database, person, &mut found).await?;
-    let recipient_hash = person.recipient_hash;
-    let other_mail_ids = json(&found.mails_to_erase);
+    let mut found = search_inputs(database, request).await?;
+    let has_searched_all = search_other_mails(database, request, &mut found).await?;
+    let recipient_hash = request.recipient_hash;
+    let mentioning_ids = &json(&found.mails_to_erase);
     // `email` is the address in lower case. `without_tag_and_dots` also drops dots and a `+tag`; forms are stored under
     // it.
-    let (email, without_tag_and_dots) = (&person.address.lowercase(), &person.address.without_tag_and_dots());
+    let (email, without_tag_and_dots) = (&request.address.lowercase(), &request.address.without_tag_and_dots());
     let mut transaction = TransactionBuilder::write();
-    let stopped = person.cancels_waiting.then(|| {
+    let stopped = request.cancels_waiting.then(|| {
         transaction.fetch(query!(
             "operate/forget_waiting",
             recipient_hash,
@@ -173,36 +173,12 @@ pub async fn forget(
     });
 
     // Erase every stored part of the person's mails, and of the other mails that the search has selected.
-    transaction.add(query!(
-        "operate/forget_search_texts",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
-    let attachments = transaction.fetch(query!(
-        "operate/forget_attachments",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
-    transaction.add(query!(
-        "operate/forget_secrets",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
-    transaction.add(query!(
-        "operate/forget_requests",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
-    let shared_calls = transaction.fetch(query!(
-        "operate/forget_in_requests",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
-    let contents = transaction.fetch(query!(
-        "operate/forget_contents",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
+    transaction.add(query!("operate/forget_search_texts", recipient_hash, mentioning_ids));
+    let attachments = transaction.fetch(query!("operate/forget_attachments", recipient_hash, mentioning_ids));
+    transaction.add(query!("operate/forget_secrets", recipient_hash, mentioning_ids));
+    transaction.add(query!("operate/forget_requests", recipient_hash, mentioning_ids));
+    let shared_calls = transaction.fetch(query!("operate/forget_in_requests", recipient_hash, mentioning_ids));
+    let contents = transaction.fetch(query!("operate/forget_contents", recipient_hash, mentioning_ids));
 
     // Erase the input that never became a mail.
     let quarantined = transaction.fetch(query!(
@@ -225,20 +201,16 @@ pub async fn forget(
         "operate/forget_pledges",
         email,
         without_tag_and_dots,
-        keeps_pledges = person.keeps_pledges
+        keeps_pledges = request.keeps_pledges
     ));
     let form_submissions = transaction.fetch(query!(
         "operate/forget_forms",
         email,
         without_tag_and_dots,
-        keeps_pledges = person.keeps_pledges
+        keeps_pledges = request.keeps_pledges
     ));
 
-    let retained = transaction.fetch(query!(
-        "operate/count_not_erased",
-        recipient_hash,
-        naming_mails = &other_mail_ids
-    ));
+    let retained = transaction.fetch(query!("operate/count_not_erased", recipient_hash, mentioning_ids));
     // Record the operation in the operator log.
     transaction.add(log_entry(by, "person_forgotten", recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
@@ -293,7 +265,7 @@ pub async fn newest_content(
 
 /// Searches the quarantine, the letterbox and form notifications. SQL preselects by two fragments of the address, and
 /// Rust checks for the whole address.
-async fn search_inputs(database: &impl Database, person: Person<'_>) -> Result<Mentions, DatabaseError> {
+async fn search_inputs(database: &impl Database, request: ErasureRequest<'_>) -> Result<Mentions, DatabaseError> {
     #[derive_with(row)]
     struct Text {
         kind: String,
@@ -302,17 +274,16 @@ async fn search_inputs(database: &impl Database, person: Person<'_>) -> Result<M
         bytes: usize,
         text: String,
     }
-    // The fragments are a word of the local part and a label of the domain.
-    let [word, label] = person.address.literal_parts();
+    let [local_word, domain_label] = &request.address.literal_parts();
     let mut found = Mentions::default();
     let (mut after_kind, mut after_id) = (String::new(), String::new());
     loop {
         let page = query!(
             "operate/texts_to_search",
-            recipient_hash = person.recipient_hash,
-            team_hash = person.team_hash,
-            word = &word,
-            label = &label,
+            recipient_hash = request.recipient_hash,
+            team_hash = request.team_hash,
+            local_word,
+            domain_label,
             after_kind = &after_kind,
             after_id = &after_id,
             bytes_max = PAGE_BYTES_MAX
@@ -322,13 +293,14 @@ async fn search_inputs(database: &impl Database, person: Person<'_>) -> Result<M
         for candidate in texts {
             bytes = bytes.saturating_add(candidate.bytes);
             let (kind, id) = (candidate.kind, candidate.id);
-            match kind.as_str() {
-                _ if !person.address.is_in(&candidate.text) => {}
-                "parked" => found.quarantined.push(id.clone()),
-                "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
-                "waiting" => found.waiting_letterbox_rows = found.waiting_letterbox_rows.saturating_add(1),
-                // The remaining kind is a form notification.
-                _ => found.mails_to_erase.push(id.clone()),
+            if request.address.is_in(&candidate.text) {
+                match kind.as_str() {
+                    "parked" => found.quarantined.push(id.clone()),
+                    "refused" => found.invalid_letterbox_rows.push((id.clone(), candidate.edits)),
+                    "waiting" => found.waiting_letterbox_rows = found.waiting_letterbox_rows.saturating_add(1),
+                    // The remaining kind is a form notification.
+                    _ => found.mails_to_erase.push(id.clone()),
+                }
             }
             (after_kind, after_id) = (kind, id);
         }
@@ -342,7 +314,7 @@ async fn search_inputs(database: &impl Database, person: Person<'_>) -> Result<M
 /// mail was searched.
 async fn search_other_mails(
     database: &impl Database,
-    person: Person<'_>,
+    request: ErasureRequest<'_>,
     found: &mut Mentions,
 ) -> Result<bool, DatabaseError> {
     #[derive_with(row)]
@@ -354,7 +326,7 @@ async fn search_other_mails(
         family: String,
         body: String,
     }
-    let email = person.address.lowercase();
+    let email = request.address.lowercase();
     // SQL looks only for the part before a Punycode label, because the text may spell that domain in Unicode.
     let literal = email.split("xn--").next().unwrap_or_default();
     let mut page_start = i64::MAX;
@@ -365,7 +337,7 @@ async fn search_other_mails(
             first = page_start,
             rows_max = PAGE_CONTENTS_MAX,
             literal,
-            recipient_hash = person.recipient_hash,
+            recipient_hash = request.recipient_hash,
             bytes_max = PAGE_BYTES_MAX
         ));
         let after = transaction.fetch(query!(
@@ -374,24 +346,24 @@ async fn search_other_mails(
             rows_max = PAGE_CONTENTS_MAX
         ));
         let results = transaction.run(database).await?;
-        let mut next: Option<i64> = results.first(&after)?;
+        let mut next_page_start: Option<i64> = results.first(&after)?;
         let mut bytes = 0usize;
         for hit in results.all::<Hit>(&hits)? {
             bytes = bytes.saturating_add(hit.bytes);
             if bytes >= PAGE_BYTES_MAX {
                 // The size limit has cut this page short, so the next one starts just below this hit.
-                next = Some(hit.place.saturating_sub(1));
+                next_page_start = Some(hit.place.saturating_sub(1));
             }
-            if !person.is_named_in(&hit.family, &hit.body) || found.mails_to_erase.contains(&hit.id) {
+            if !request.is_address_in(&hit.family, &hit.body) || found.mails_to_erase.contains(&hit.id) {
                 continue;
             }
-            if person.erases_elsewhere {
+            if request.erases_elsewhere {
                 found.mails_to_erase.push(hit.id);
             } else {
                 found.mails_kept = found.mails_kept.saturating_add(1);
             }
         }
-        let Some(next) = next else { return Ok(true) };
+        let Some(next) = next_page_start else { return Ok(true) };
         page_start = next;
     }
     Ok(false)

@@ -73,7 +73,7 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
 }
 
 /// Lists, as an SQL argument, the reasons of pauses for transient faults, which end without an operator.
-pub(in crate::db) fn passing() -> Value {
+pub(in crate::db) fn transient_reasons() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
     // Two reasons are added to the providers' error codes. A reason that raises an alarm at once needs an operator.
     let reasons = codes.chain(["provider_rate_limited", "provider_refuses"]);
@@ -97,7 +97,6 @@ pub async fn set(
     by: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    // Statements whose names end in `_line` write the operator log.
     transaction.add(query!(
         "operate/log_pause",
         now = by.now,
@@ -108,10 +107,7 @@ pub async fn set(
         note = by.note,
         selection = by.selection
     ));
-    // First remove any pause that stops only bulk mails and retries, because it would let other mails pass. The
-    // statement's other caller passes a `token` to also end the pause that it has probed. The empty token disables that
-    // part.
-    transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
+    transaction.add(delete_partial_pause(scope));
     transaction.add(query!("operate/keep_shorter_pause", scope, reason, until, now = by.now));
     transaction.add(query!("operate/set_pause", scope, reason, until, now = by.now));
     transaction.add(delete_obsolete_behind(scope, by.now));
@@ -119,6 +115,12 @@ pub async fn set(
     let under_way = transaction.fetch(query!("operate/count_claimed", scope));
     let results = transaction.run(database).await?;
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
+}
+
+/// Deletes a pause that stops only bulk mails and retries. If it stayed active, it would let other mails pass.
+fn delete_partial_pause(scope: &str) -> Statement {
+    // The statement also deletes a full pause whose probe has this token, and no probe has an empty one.
+    query!("consume/lift_pauses", scopes = json(&[scope]), token = "")
 }
 
 /// Deletes the pauses behind the active one that have expired or have the same reason.
@@ -156,9 +158,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         "operate/log_lift",
         now,
         operator = by.operator,
-        action = "pause_lifted",
         scope,
-        result = "runs_out",
         note = by.note
     ));
     // Activate a pause that was stored behind this one, if there is any.
@@ -166,14 +166,12 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     transaction.add(delete_obsolete_behind(scope, now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
-    // If there was no pause to end, `lift_line` logged nothing. This logs the lift if it has woken mails anyway.
+    // A lift that found no pause to end is logged only if it has woken mails.
     transaction.add(query!(
         "operate/log_wake",
         now,
         operator = by.operator,
-        action = "pause_lifted",
         scope,
-        result = "runs_out",
         note = by.note
     ));
     let remaining = transaction.fetch(query!(
@@ -191,14 +189,14 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     })
 }
 
-/// Wakes mails that no pause holds back any more, the most urgent families first. With `lifted`, the scope that an
+/// Wakes mails that no pause holds back any more, the most urgent families first. With `lifted_scope`, which an
 /// operator has lifted in this transaction, only mails of that scope are woken.
 ///
 /// Safe to retry: a second run wakes the next mails.
-pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
+pub(in crate::db) fn wake(lifted_scope: Option<&str>, now: Millis) -> Statement {
     query!(
         "operate/wake",
-        lifted,
+        lifted_scope,
         now,
         rows_max = WAKE_ROWS_MAX,
         probes_max = PROBE_ROWS_MAX

@@ -5,7 +5,7 @@
 //! lists those sources, its *grounds*. If Ada is blocked until Friday and an import blocks her for good, both are
 //! recorded, and undoing the import brings back "until Friday".
 //!
-//! Queries whose names end in `_line` write to the operator log, and `by` says who acts, when and why.
+//! `by` says who acts, when and why, for the operator log.
 
 use super::mails::RecentMail;
 use super::operator_log::Attribution;
@@ -131,7 +131,7 @@ pub async fn look_up(
 /// entry that ends tomorrow.
 pub async fn suppress(
     database: &impl Database,
-    subject: SuppressionKey<'_>,
+    key: SuppressionKey<'_>,
     reason: &'static str,
     until: Option<Millis>,
     by: &Attribution<'_>,
@@ -142,25 +142,25 @@ pub async fn suppress(
         now = by.now,
         operator = by.operator,
         action = "recipient_suppressed",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family,
+        recipient_hash = key.recipient_hash,
+        family = key.family,
         note = by.note,
         until
     ));
-    let list = List {
-        hashes: &[subject.recipient_hash],
-        families: &[subject.family],
+    let list = NewSuppressions {
+        hashes: &[key.recipient_hash],
+        families: &[key.family],
         reason,
         spares_requested: false,
         overrides_lifts: true,
     };
     transaction.add_all(list.statements(until, None, by.now));
-    let entry = transaction.fetch(entry_of(subject));
+    let entry = transaction.fetch(entry_of(key));
     transaction.run(database).await?.one(&entry)
 }
 
 /// Recipients who are suppressed for one reason.
-pub struct List<'a> {
+pub struct NewSuppressions<'a> {
     /// Their hashes.
     pub hashes: &'a [&'a str],
     /// The families; `*` for all.
@@ -174,19 +174,19 @@ pub struct List<'a> {
     pub overrides_lifts: bool,
 }
 
-impl List<'_> {
-    /// Returns the statements that suppress these recipients. `ground` identifies the import, if there is one.
-    fn statements(&self, until: Option<Millis>, ground: Option<&str>, now: Millis) -> Vec<Statement> {
-        let (hashes, families) = (json(&self.hashes), json(&self.families));
+impl NewSuppressions<'_> {
+    /// Returns the statements that suppress these recipients. `import_entry` identifies the import, if there is one.
+    fn statements(&self, until: Option<Millis>, import_entry: Option<&str>, now: Millis) -> Vec<Statement> {
+        let (hashes, families) = (&json(&self.hashes), &json(&self.families));
         vec![
             query!(
                 "operate/suppress",
-                hashes = &hashes,
-                families = &families,
+                hashes,
+                families,
                 reason = self.reason,
                 until,
-                spares = self.spares_requested,
-                ground,
+                exempts_requested = self.spares_requested,
+                import_entry,
                 undoes_lift = self.overrides_lifts,
                 now
             ),
@@ -194,10 +194,10 @@ impl List<'_> {
             // through. If the new suppression blocks such mail, postpone the exemption until the new one ends.
             query!(
                 "operate/stop_requested",
-                hashes = &hashes,
-                families = &families,
+                hashes,
+                families,
                 until,
-                spares = self.spares_requested
+                exempts_requested = self.spares_requested
             ),
         ]
     }
@@ -220,43 +220,44 @@ pub struct ImportCounts {
 /// Repeating an import changes nothing.
 pub async fn import(
     database: &impl Database,
-    list: List<'_>,
+    list: NewSuppressions<'_>,
     id: Option<&str>,
     by: &Attribution<'_>,
 ) -> Result<ImportCounts, DatabaseError> {
-    let (hashes, families) = (json(&list.hashes), json(&list.families));
+    let (hashes, families) = (&json(&list.hashes), &json(&list.families));
     let mut transaction = TransactionBuilder::write();
     let counts = transaction.fetch(query!(
         "operate/import_counts",
-        hashes = &hashes,
-        families = &families,
-        spares = list.spares_requested
+        hashes,
+        families,
+        exempts_requested = list.spares_requested
     ));
     transaction.add(query!(
         "operate/log_import",
-        hashes = &hashes,
-        families = &families,
-        spares = list.spares_requested,
+        hashes,
+        families,
+        exempts_requested = list.spares_requested,
         reason = list.reason,
         now = by.now,
         operator = by.operator,
         note = by.note
     ));
-    // A ground is `{"ID REASON": [reason, until, spares_from]}`: the columns that this import alone would set. It never
-    // expires, and spares requested mail either always (from time 0) or never.
-    let columns = (list.reason, None::<i64>, list.spares_requested.then_some(0));
-    let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
-    if let Some(ground) = ground.as_deref() {
+    // The import's entry among a row's grounds has the key "ID REASON", and the columns that it alone would set.
+    let until = None::<i64>;
+    let exempt_from = list.spares_requested.then_some(0);
+    let columns = (list.reason, until, exempt_from);
+    let import_entry = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
+    if let Some(import_entry) = import_entry.as_deref() {
         transaction.add(query!(
             "operate/add_import_source",
-            hashes = &hashes,
-            families = &families,
-            spares = list.spares_requested,
-            ground,
+            hashes,
+            families,
+            exempts_requested = list.spares_requested,
+            import_entry,
             grounds_max = GROUNDS_MAX
         ));
     }
-    transaction.add_all(list.statements(None, ground.as_deref(), by.now));
+    transaction.add_all(list.statements(None, import_entry.as_deref(), by.now));
     transaction.run(database).await?.one(&counts)
 }
 
@@ -267,35 +268,30 @@ pub async fn undo_import(
     id: &str,
     by: &Attribution<'_>,
 ) -> Result<(i64, i64), DatabaseError> {
-    let hashes = json(&hashes);
+    let hashes = &json(&hashes);
     let mut transaction = TransactionBuilder::write();
     let undone = transaction.fetch(query!(
         "operate/log_undo_import",
-        hashes = &hashes,
+        hashes,
         import = id,
         now = by.now,
         operator = by.operator,
         note = by.note
     ));
-    transaction.add(query!(
-        "operate/undo_import_history",
-        hashes = &hashes,
-        import = id,
-        now = by.now
-    ));
+    transaction.add(query!("operate/undo_import_history", hashes, import = id, now = by.now));
     // Delete the suppressions that have no other ground, and recompute the others from their remaining grounds.
-    transaction.add(query!("operate/undo_import_alone", hashes = &hashes, import = id));
-    transaction.add(query!("operate/undo_import_shared", hashes = &hashes, import = id));
-    let still_suppressed = transaction.fetch(query!("operate/count_suppressed", hashes = &hashes, now = by.now));
+    transaction.add(query!("operate/undo_import_alone", hashes, import = id));
+    transaction.add(query!("operate/undo_import_shared", hashes, import = id));
+    let still_suppressed = transaction.fetch(query!("operate/count_suppressed", hashes, now = by.now));
     let results = transaction.run(database).await?;
     Ok((results.first(&undone)?.unwrap_or(0), results.one(&still_suppressed)?))
 }
 
-fn entry_of(subject: SuppressionKey<'_>) -> Statement {
+fn entry_of(key: SuppressionKey<'_>) -> Statement {
     query!(
         "operate/suppression",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family
+        recipient_hash = key.recipient_hash,
+        family = key.family
     )
 }
 
@@ -313,15 +309,15 @@ pub enum Lifted {
 /// never lifts a newer one.
 pub async fn lift(
     database: &impl Database,
-    subject: SuppressionKey<'_>,
+    key: SuppressionKey<'_>,
     created_at: Option<Millis>,
     by: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/log_lift_suppression",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family,
+        recipient_hash = key.recipient_hash,
+        family = key.family,
         now = by.now,
         created_at,
         operator = by.operator,
@@ -329,12 +325,12 @@ pub async fn lift(
     ));
     let lifted = transaction.fetch(query!(
         "operate/lift_suppression",
-        recipient_hash = subject.recipient_hash,
-        family = subject.family,
+        recipient_hash = key.recipient_hash,
+        family = key.family,
         now = by.now,
         created_at
     ));
-    let stored_entry = transaction.fetch::<Entry>(entry_of(subject));
+    let stored_entry = transaction.fetch::<Entry>(entry_of(key));
     let results = transaction.run(database).await?;
     if let Some(lifted) = results.first(&lifted)? {
         return Ok(Lifted::Done(lifted));

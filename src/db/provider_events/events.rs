@@ -130,18 +130,32 @@ pub async fn store_event(
     mut event: NewProviderEvent,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
-    // At most two rounds: the fast path, then the full one. `run_batched` batches concurrent events that have the same
-    // lane name, and `shared.first` is this event's position in its batch.
-    loop {
-        let lane = if event.is_ordinary { "ordinary events" } else { "events" };
-        let store = async |list: &[NewProviderEvent], now| store_list(world.database(), list, now).await;
-        let shared = run_batched(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
-        match shared.result.iter().find(|stored| stored.position == shared.first) {
-            Some(stored) => return Ok(stored.clone()),
-            None if event.is_ordinary => event.is_ordinary = false,
-            None => return Err(DatabaseError::Shape),
-        }
+    if event.is_ordinary
+        && let Some(stored) = store_batched(world, "ordinary events", &event, now).await?
+    {
+        return Ok(stored);
     }
+    event.is_ordinary = false;
+    store_batched(world, "events", &event, now)
+        .await?
+        .ok_or(DatabaseError::Shape)
+}
+
+/// Stores an event in one transaction with the concurrent events that name the same `lane`, and returns its own result.
+async fn store_batched(
+    world: &impl World,
+    lane: &str,
+    event: &NewProviderEvent,
+    now: Millis,
+) -> Result<Option<StoredEvent>, DatabaseError> {
+    let store = async |list: &[NewProviderEvent], now| store_list(world.database(), list, now).await;
+    let batch = run_batched(world, Some(lane.to_owned()), core::slice::from_ref(event), now, store).await?;
+    let own_position = batch.first;
+    Ok(batch
+        .result
+        .iter()
+        .find(|stored| stored.position == own_position)
+        .cloned())
 }
 
 async fn store_list(
@@ -153,7 +167,7 @@ async fn store_list(
     let mut transaction = TransactionBuilder::repeatable_write();
     let result = if events.iter().all(|event| event.is_ordinary) {
         transaction.add(query!("provider_events/record_ordinary", listed = json(&events), now));
-        transaction.add(delivery(now, Some(&ids), None));
+        transaction.add(recompute_delivery(now, Some(&ids), None));
         query!("provider_events/ordinary_result", event_ids = ids, now)
     } else {
         transaction.add(query!("provider_events/record_event", listed = json(&events), now));
@@ -169,9 +183,9 @@ async fn store_list(
     transaction.run(database).await?.all(&result)
 }
 
-/// Recomputes the delivery result of the mails with unprocessed events, of the mails of `event_ids`, and of the mail
-/// `id`.
-pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
+/// Recomputes the delivery result of the mails with unprocessed events. `event_ids` adds the mails of those events, and
+/// `id` adds one mail.
+pub(super) fn recompute_delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>) -> Statement {
     query!("provider_events/delivery", now, ranks = ranks(), event_ids, id)
 }
 
@@ -218,21 +232,22 @@ fn apply_all_effects(now: Millis) -> Vec<Statement> {
 /// Appends the statements that update delivery and suppressions for sent mails, and mark their events as processed.
 fn with_delivery_effects(mut statements: Vec<Statement>, now: Millis) -> Vec<Statement> {
     statements.extend([
-        delivery(now, None, None),
+        recompute_delivery(now, None, None),
         query!("provider_events/suppress", now),
         query!("provider_events/processed", now),
     ]);
     statements
 }
 
-/// A JSON object that lets SQL compare event types. For each type, `word` is the resulting `delivery`, `rank` its
-/// precedence, and `worse` that rank for a bad outcome or else 0.
+/// A JSON object that lets SQL compare event types. For each type, `state` is the resulting `delivery`, `rank` its
+/// precedence, and `failure_rank` that rank for a bad outcome or else 0.
 fn ranks() -> Value {
     static RANKS: OnceLock<String> = OnceLock::new();
     let text = RANKS.get_or_init(|| {
         let ranks = EventKind::ALL.iter().map(|kind| {
-            let worse = if kind.is_failure() { kind.rank() } else { 0 };
-            let rank = serde_json::json!({ "word": kind.delivery(), "rank": kind.rank(), "worse": worse });
+            let failure_rank = if kind.is_failure() { kind.rank() } else { 0 };
+            let rank =
+                serde_json::json!({ "state": kind.delivery(), "rank": kind.rank(), "failure_rank": failure_rank });
             (kind.as_str().to_owned(), rank)
         });
         serde_json::Value::Object(ranks.gather()).to_string()

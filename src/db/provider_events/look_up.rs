@@ -1,12 +1,8 @@
-//! Queries that help to find out whether a mail was sent, when the call to the provider got no clear response. After a
-//! timeout, for example, the provider may have the mail under an id that we never received. Once such a mail cannot be
-//! retried, its state is `unknown`. There are two ways to prove that it was sent:
+//! Reads and stores *look-ups*, which search the provider's list of sent mails for a mail whose outcome is `unknown`.
+//! After a timeout, for example, the provider may have the mail under an id that we never received.
 //!
-//! A delivery event may arrive with the same recipient and subject. `ambiguous_mails` reads the mails to compare it
-//! with.
-//!
-//! Or a *look-up* finds the mail in the provider's list of sent mails. `begin` reserves times (*slots*) in the rate
-//! limit for those API calls, and `finish` stores the result.
+//! `due` picks the mails, `begin` reserves times (*slots*) in the rate limit for the API calls, and `finish` stores the
+//! result.
 
 use serde::Serialize;
 
@@ -19,71 +15,7 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
-use crate::provider::Provider;
-use crate::provider::summary::SUMMARY_CHARS_MAX;
-
-/// The most mails of one recipient that are compared with an event. With more ambiguous ones, a person has to decide.
-const AMBIGUOUS_MAILS_MAX: i64 = 20;
-
-/// A mail that the provider may have accepted under a message id that we never learned.
-#[derive(Clone)]
-pub struct AmbiguousMail {
-    /// The mail's id.
-    pub id: String,
-    /// Its state.
-    pub status: Status,
-    /// When the provider may first have seen it.
-    pub first_call_at: Option<Millis>,
-    /// The subject that was sent to the provider; `None` if it cannot be read.
-    pub subject: Option<String>,
-    /// For a mail that was sent twice on purpose: whether one of the copies is known to have the event's message id.
-    pub has_the_id: bool,
-}
-
-/// Returns this recipient's ambiguous mails, or nothing if a mail to them already has the event's message id.
-///
-/// `subject_of` supplies the subject of a mail that has no stored request for this provider.
-pub async fn ambiguous_mails(
-    database: &impl Database,
-    provider: &dyn Provider,
-    recipient_hash: &str,
-    message_id: &str,
-    subject_of: impl Fn(&StoredMail) -> Option<String>,
-) -> Result<Vec<AmbiguousMail>, DatabaseError> {
-    #[derive_with(row)]
-    struct Stored {
-        stored: StoredMail,
-        has_the_id: bool,
-        status: Status,
-        first_call_at: Option<Millis>,
-        body_start: Option<String>,
-    }
-    let statement = query!(
-        "provider_events/ambiguous_mails",
-        provider = provider.name(),
-        recipient_hash,
-        message_id,
-        body_chars_max = SUMMARY_CHARS_MAX,
-        rows_max = AMBIGUOUS_MAILS_MAX
-    );
-    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
-    let stored = transaction.fetch::<Stored>(statement);
-    let results = transaction.run(database).await?;
-
-    let mails = results.all(&stored)?.into_iter().map(|mail| AmbiguousMail {
-        id: mail.stored.id.clone(),
-        has_the_id: mail.has_the_id,
-        status: mail.status,
-        first_call_at: mail.first_call_at,
-        // `summarize` parses the start of the stored request into a list of mails; the last one is used.
-        subject: mail
-            .body_start
-            .and_then(|body| provider.summarize(&body).pop()?.subject)
-            .or_else(|| subject_of(&mail.stored)),
-    });
-    Ok(mails.collect())
-}
+use crate::ports::database::{Database, DatabaseError};
 
 /// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
 /// and those that were looked up `look_ups_max` times are left out.
@@ -209,7 +141,7 @@ pub async fn begin(
         now,
         interval_ms,
         calls_max,
-        latest_ms = wait_ms_max
+        wait_ms_max
     ));
     transaction.add(query!(
         "provider_events/postpone_look_up",

@@ -4,7 +4,7 @@
 //! Each verdict is one transaction, which checks that the mail is still unresolved and writes the operator log. It is
 //! not retried if the database's response is lost. The operator repeats the request, and sees whether it was applied.
 
-use super::events::{delivery, match_early_events};
+use super::events::{match_early_events, recompute_delivery};
 use crate::db::operate::operator_log::{Attribution, log_entry};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -112,7 +112,7 @@ pub async fn record_sent(
     let sent_mails = serde_json::json!([{ "id": id, "message_id": message_id }]);
     transaction.add_all(match_early_events(&json(&sent_mails), by.now));
     // Recompute the mail's delivery result, because a mail server may have refused some of its recipients.
-    transaction.add(delivery(by.now, None, Some(id)));
+    transaction.add(recompute_delivery(by.now, None, Some(id)));
     transaction
         .run(database)
         .await

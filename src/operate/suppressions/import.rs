@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use super::{ALL_FAMILIES, Reason, known_family};
 use crate::config::Config;
-use crate::db::operate::suppressions::{self, List};
+use crate::db::operate::suppressions::{self, NewSuppressions};
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
@@ -65,7 +65,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         });
     }
     let families = families(config, &arguments)?;
-    let list = List {
+    let list = NewSuppressions {
         hashes: &valid,
         families: &families,
         reason: arguments.reason.as_str(),

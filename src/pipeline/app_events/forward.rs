@@ -9,7 +9,7 @@ use core::time::Duration;
 
 use super::webhook::post_once;
 use crate::config::Config;
-use crate::db::provider_events::look_up::{AmbiguousMail, ambiguous_mails};
+use crate::db::provider_events::ambiguous::{AmbiguousMail, ambiguous_mails};
 use crate::mail::codes::LogCode;
 use crate::mail::proof::keys::recipient_hash;
 use crate::pipeline::view::MailView;

@@ -7,7 +7,7 @@
 
 use core::time::Duration;
 
-use crate::db::provider_events::look_up::AmbiguousMail;
+use crate::db::provider_events::ambiguous::AmbiguousMail;
 use crate::mail::status::Phase;
 use crate::mail::time::Millis;
 
@@ -32,7 +32,7 @@ pub(super) enum MailMatch {
 /// prevents a match until `LATE_MAX` after its first call.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
     // A mail that was sent twice on purpose may already have the event's message id stored for one copy.
-    if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
+    if let Some(known) = candidates.iter().find(|candidate| candidate.has_message_id) {
         return MailMatch::Found(known.id.clone());
     }
     let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at) {
@@ -61,7 +61,7 @@ mod tests {
             id: id.to_owned(),
             status,
             first_call_at: Some(Millis::new(1_000)),
-            has_the_id: false,
+            has_message_id: false,
             subject: Some(subject.to_owned()),
         }
     }

@@ -22,8 +22,8 @@ pub use queue::consume_events;
 
 use self::match_mail::{MailMatch, match_mail};
 use crate::config::Config;
+use crate::db::provider_events::ambiguous::ambiguous_mails;
 use crate::db::provider_events::events::{NewProviderEvent, StoredEvent, store_event};
-use crate::db::provider_events::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, EventRecipients, ParsedEvent};
 use crate::mail::proof::keys::recipient_hash;

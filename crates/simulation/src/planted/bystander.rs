@@ -71,8 +71,8 @@ pub static ALL: [Planted; 11] = [
         "bystander: a limit in unknown words raises no alarm",
         QuotaLosesNothing,
         &[(
-            "AND iif(scope LIKE 'provider:%', created_at <= :down_since",
-            "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND iif(scope LIKE 'provider:%', created_at <= :down_since",
+            "AND CASE WHEN scope LIKE 'provider:%' THEN created_at <= :down_since",
+            "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND CASE WHEN scope LIKE 'provider:%' THEN created_at <= :down_since",
         )],
     ),
     // Consumers overlook such a pause, and keep calling the provider.

@@ -50,8 +50,8 @@ pub static ALL: [Planted; 13] = [
         "apps: the common endpoint hears of an app kept apart",
         EventsAuthentic,
         &[(
-            "OR o.app IN (SELECT value FROM json_each(:isolated_apps))",
-            "OR :isolated_apps IS NULL",
+            "WHEN o.app IN (SELECT value FROM json_each(:isolated_apps))",
+            "WHEN :isolated_apps IS NULL",
         )],
     ),
     // An operator's resend must be reported under the id of the original mail (`first_id`), which is the only id that

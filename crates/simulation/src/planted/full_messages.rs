@@ -14,7 +14,7 @@ use crate::store::Rewrite;
 /// The sweep's condition that no attachment refers to a stored file.
 const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
 /// From when requested mail is exempt from a suppression: at once (0) if only complaints caused it, else never (NULL).
-const REQUESTED_EXEMPT_FROM: &str = "iif(min(report.complained), 0, NULL)";
+const REQUESTED_EXEMPT_FROM: &str = "iif(has_only_complaints, 0, NULL)";
 
 /// `is_exact` means that a bounce or complaint identifies one recipient.
 const EVERY_EVENT_IS_EXACT: Rewrite = ("(r.is_exact OR ", "(true OR ");
@@ -76,8 +76,8 @@ pub static ALL: [Planted; 13] = [
         &[
             (REQUESTED_EXEMPT_FROM, "0"),
             (
-                "group_concat(DISTINCT report.family), NULL)",
-                "group_concat(DISTINCT report.family), '')",
+                "has_only_complaints, families, NULL)",
+                "has_only_complaints, families, '')",
             ),
         ],
     ),

@@ -19,7 +19,7 @@ const COUNT_COUNTED_MAILS_AGAIN: Rewrite = ("IS NULL GROUP BY rule.key", "IS NUL
 
 const NO_APP_HAS_TOKEN: Rewrite = ("reserved, has_token)", "reserved, false)");
 
-const FIND_NO_LIFT: Rewrite = ("l.subject = f.value AND l.action = 'pause_lifted'", "false");
+const FIND_NO_LIFT: Rewrite = ("lift.subject = watched.value AND lift.action = 'pause_lifted'", "false");
 
 pub static MAX_PER_RECIPIENT: [Planted; 6] = [
     // `mails` is the number of mails that `max_per_recipient` allows in one window.
@@ -115,7 +115,7 @@ pub static PAUSE_ON_BOUNCES: [Planted; 3] = [
     in_sql(
         "limits: another family's mails count for a pause",
         BouncesPauseOnce,
-        &[("AND o.family = p.family", "")],
+        &[("AND o.family = period.family", "")],
     ),
     // No mail counts as reported for spam, so only bounces can pause a family.
     in_sql(

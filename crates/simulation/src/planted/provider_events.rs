@@ -94,7 +94,7 @@ static LATEST_EVENT_WINS: Planted = Planted {
     name: "delivered undoes bounced",
     breaks: Invariant::EventLogReplays,
     sql: &[(
-        "ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC",
+        "ORDER BY failure_rank DESC, detail IS 'permanent' DESC, at DESC",
         "ORDER BY at DESC",
     )],
     ..BASE
@@ -194,7 +194,7 @@ static OF_ANOTHER_MAIL: Planted = Planted {
 static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
     name: "a transient bounce undoes delivered",
     breaks: Invariant::NothingLost,
-    sql: &[("FROM ranked WHERE NOT is_disproved", "FROM ranked")],
+    sql: &[("FROM judged WHERE NOT is_disproved", "FROM judged")],
     ..BASE
 };
 
@@ -218,7 +218,10 @@ static ONLY_THIS_ACCOUNT: Planted = Planted {
 };
 
 /// An event counts as merely early if the running call is the mail's only possibly accepted one. This drops that test.
-const IGNORE_EARLIER_ATTEMPTS: Rewrite = (" AND o.doubts = 1) AS is_early", ") AS is_early");
+const IGNORE_EARLIER_ATTEMPTS: Rewrite = (
+    " AND o.doubts = 1) AS is_of_running_attempt",
+    ") AS is_of_running_attempt",
+);
 
 /// An event that arrives during a retry is logged as an ordinary acceptance, which hides that an earlier response was
 /// lost.

@@ -14,8 +14,8 @@ use crate::store::Rewrite;
 /// Joins the slots to reserve (`t`) with their attempts (`a`). The bugs filter some of them out.
 const SLOTS_TO_RESERVE: &str = "ON a.id = t.value ->> 'attempt' GROUP BY";
 
-/// Selects the mails to wake. `:lifted` is the scope that an operator lifted, or NULL after a probe.
-const MAILS_TO_WAKE: &str = "AND coalesce(:lifted, '*') IN ('*', family)";
+/// Selects the mails to wake. `:lifted_scope` is the scope that an operator lifted, or NULL after a probe.
+const MAILS_TO_WAKE: &str = "AND coalesce(:lifted_scope, '*') IN ('*', family)";
 
 pub const ALL: [&Planted; 14] = [
     &PROVIDER_SLOTS_NOT_RESERVED,
@@ -147,7 +147,7 @@ static NO_PROBE: Planted = Planted {
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
     breaks: Invariant::PausesRespected,
-    sql: &[(MAILS_TO_WAKE, "AND :lifted IS NULL")],
+    sql: &[(MAILS_TO_WAKE, "AND :lifted_scope IS NULL")],
     ..BASE
 };
 
@@ -155,7 +155,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
 static PROBE_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::PausesRespected,
-    sql: &[(MAILS_TO_WAKE, "AND :lifted IN ('*', family)")],
+    sql: &[(MAILS_TO_WAKE, "AND :lifted_scope IN ('*', family)")],
     ..BASE
 };
 

@@ -13,10 +13,11 @@ SELECT seq, endpoint, :now, 0
 FROM (
   SELECT
     e.seq,
-    iif(
-      o.app IN (SELECT value FROM json_each(:endpoints)) OR o.app IN (SELECT value FROM json_each(:isolated_apps)),
-      o.app, ''
-    ) AS endpoint
+    CASE
+      WHEN o.app IN (SELECT value FROM json_each(:endpoints)) THEN o.app
+      WHEN o.app IN (SELECT value FROM json_each(:isolated_apps)) THEN NULL
+      ELSE ''
+    END AS endpoint
   FROM outbox_feed feed
   CROSS JOIN events e
   CROSS JOIN outbox o ON o.id = e.outbox_id

@@ -12,8 +12,8 @@ SELECT
     FROM outbox_deliveries other
     WHERE other.endpoint = :endpoint
       AND other.next_try_at > :now
-      -- A time in this range is the end of a lease that has only just begun, which is no sign of trouble.
-      AND other.next_try_at NOT BETWEEN :fresh_from AND :until
+      -- `next_try_at` is a retry's time or a lease's end. A lease that has only just begun is no sign of trouble.
+      AND other.next_try_at NOT BETWEEN :recent_lease_ends_from AND :until
   ) AS is_behind
 FROM outbox_deliveries d
 CROSS JOIN events e ON e.seq = d.event_seq

@@ -1,11 +1,12 @@
--- Runs when an operator resumes all mail (`lift-pause '*'`) after a restore. The restore paused each family (kind of
--- mail) separately, but the command ends and logs a pause with the scope '*'. This statement gives it one, by copying
--- any of the restore's pauses, unless a '*' pause exists that has not been lifted (`strikes > 0`).
---
--- {restore_pauses} lists the families that a restore paused. It is empty if all mail ('*') was paused later, because
--- the operator then means that pause.
+-- A restore pauses each family (kind of mail) separately, but an operator resumes them all with `lift-pause '*'`. This
+-- statement first creates one pause of all mail ('*') to stand for them, which is then lifted and logged as usual.
 INSERT OR REPLACE INTO pauses (scope, reason, until, strikes, set_by, created_at)
-SELECT '*', reason, until, 1, set_by, created_at
+-- `strikes` is positive until a pause is lifted.
+SELECT '*' AS scope, reason, until, 1 AS strikes, set_by, created_at
 FROM pauses
-WHERE scope IN {restore_pauses} AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*' AND strikes > 0)
+-- {restore_pauses} lists the families that a restore paused and that are now to resume.
+WHERE scope IN {restore_pauses}
+  -- An existing pause of all mail serves the same purpose.
+  AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*' AND strikes > 0)
+-- The restore's pauses are alike, so any one serves as the model.
 LIMIT 1

@@ -1,8 +1,12 @@
 -- Reads the database's state, which is checked before the steps of a backup, a restore, or a move to another database.
 SELECT
-  -- In order: the backup that made the database refuse new mail; the backup being restored; the backups that are
-  -- outdated; the triggers that were dropped for the restore; and the moves away from this database.
-  closed_by, loading, restored, triggers, moves,
+  -- The backup that made the database refuse new mail.
+  closed_by,
+  loading AS restoring_from,
+  -- The ids of the backups and deployments since which the database has accepted writes.
+  restored AS open_since_ids,
+  -- The triggers that were dropped for a restore, and the moves away from this database.
+  triggers, moves,
   (SELECT max(version) FROM schema_migrations) AS version,
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
   -- `serves_from` has the special value :closed while the database refuses new mail.

@@ -1,11 +1,11 @@
 -- Lists the active alarms, with the details that their messages need. For example, the alarm 'sending_paused' comes
 -- with the reason for the pause, and the mail whose failure began it.
 WITH paused AS (
-  -- The system's pauses, each with the code of its alarm. `is_for_rate` marks a pause for bounces or complaints.
+  -- The system's pauses, each with the code of its alarm.
   SELECT
     iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code,
     -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
-    reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_rate
+    reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_reputation
   FROM pauses
   -- `strikes` is 0 once an operator has lifted the pause.
   WHERE set_by = 'system' AND strikes > 0
@@ -23,23 +23,23 @@ SELECT
     -- For an alarm about pauses: the reason of the oldest pause that is not about bounces or complaints.
     SELECT reason
     FROM paused
-    WHERE paused.code = alarms.code AND NOT is_for_rate
+    WHERE paused.code = alarms.code AND NOT is_for_reputation
     ORDER BY created_at
     LIMIT 1
   ) AS reason,
   (
-    -- The mail whose failure began that pause.
+    -- The mail whose failure began the oldest pause, again preferring one that is not about bounces or complaints.
     SELECT outbox_id
     FROM paused
     WHERE paused.code = alarms.code
-    ORDER BY is_for_rate, created_at
+    ORDER BY is_for_reputation, created_at
     LIMIT 1
   ) AS outbox_id,
   (
     -- For example "newsletter (bounces_high), digest (complaints_high)".
     SELECT group_concat(scope || ' (' || reason || ')', ', ')
     FROM paused
-    WHERE paused.code = alarms.code AND is_for_rate
+    WHERE paused.code = alarms.code AND is_for_reputation
   ) AS paused_families
 FROM alarms
 -- An alarm about pauses is hidden as soon as the pauses that existed at its last check (`seen_at`) have ended.

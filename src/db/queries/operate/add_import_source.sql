@@ -2,7 +2,7 @@
 -- just before suppress.sql applies the import to the recipients :hashes and the kinds of mail :families.
 --
 -- Example: an address is blocked until Friday, and an import blocks it for good. The JSON object `grounds` then gets
--- two entries: 'before' with the old block, and :ground for the import. Undoing the import brings back "until Friday".
+-- two entries: 'before' with the old block, and :import_entry. Undoing the import brings back "until Friday".
 --
 -- {import_stops_more} is true if the import is stricter than `s`: it lasts longer, or it ends an exemption
 -- (`spares_from`) for mail such as password resets.
@@ -10,13 +10,17 @@ UPDATE suppressions AS s
 SET grounds = CASE
   -- Earlier imports have left entries, and one more fits.
   WHEN grounds IS NOT NULL AND (SELECT count(*) FROM json_each(grounds)) < :grounds_max
-    THEN json_patch(grounds, :ground)
+    THEN json_patch(grounds, :import_entry)
   -- There are no entries, or too many. Start afresh from the current block, which makes earlier imports final.
-  WHEN {import_stops_more} THEN json_patch(json_object('before', json_array(reason, until, spares_from)), :ground)
-  -- Otherwise there are too many entries, and the import is no stricter. `grounds` becomes NULL: the block is final.
+  WHEN {import_stops_more} THEN json_patch(json_object('before', json_array(reason, until, spares_from)), :import_entry)
+  -- Otherwise there are too many entries, and the import is no stricter. The block becomes final.
+  ELSE NULL
 END
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND family IN (SELECT value FROM json_each(:families))
   AND lifted_at IS NULL
-  -- If there are entries, this import must be new among them. If `grounds` is NULL, the import must be stricter.
-  AND coalesce(json_patch(grounds, :ground) <> grounds, {import_stops_more})
+  AND CASE
+    WHEN grounds IS NULL THEN {import_stops_more}
+    -- The import is not among the entries yet.
+    ELSE json_patch(grounds, :import_entry) <> grounds
+  END

@@ -1,8 +1,8 @@
 -- Reads the figures for the endpoint `/health`, as one row. To stay cheap, it uses only indexes and single rows, and
 -- its counts of mails and input stop at 1000.
 --
--- {bulk_families} is a recursive query for `bulk_due_at` below. It defines the table `waiting`: the families (kinds of
--- mail) with bulk mails, such as newsletters, waiting to be queued.
+-- {bulk_families} defines the table of that name: the families (kinds of mail) with bulk mails, such as newsletters,
+-- waiting to be queued. Taking a minimum for each family, and then over those, needs one index lookup per family.
 WITH RECURSIVE {bulk_families}
 SELECT
   (SELECT max(version) FROM schema_migrations) AS schema_version,
@@ -23,8 +23,8 @@ SELECT
   {earliest_due_except_expiring} AS oldest_due_at,
   (
     -- When the longest-waiting bulk mail became due for queueing (`relay_at`).
-    SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
-    FROM waiting
+    SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = bulk_families.family AND relay_at <= :now))
+    FROM bulk_families
   ) AS bulk_due_at,
   -- {bulk_by_domain} selects the bulk mails that wait to be queued.
   -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
@@ -32,13 +32,13 @@ SELECT
   -- The pause of all mail ('*'), if one is in force. `strikes` is 0 once an operator has lifted it.
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
-  -- Whether one of :causes delays a mail of an :urgent family by more than :held_ms_max.
+  -- Whether one of these causes delays a mail of an urgent family by more than :held_ms_max.
   EXISTS (
     SELECT 1
     FROM outbox
     WHERE status = 'retry'
       AND cause IN (SELECT value FROM json_each(:causes))
-      AND family IN (SELECT value FROM json_each(:urgent))
+      AND family IN (SELECT value FROM json_each(:urgent_families))
       AND next_attempt_at > max(created_at, coalesce(not_before, 0)) + :held_ms_max
   ) AS holds_urgent_mail,
   -- The alarms whose last post to ALARM_URL failed.

@@ -2,41 +2,36 @@
 -- mail.)
 SELECT
   id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
+  replay_batch, resolved_at, attempt_count, publish_count, claim_count, pruned_at, app_tokens,
+  not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
+  -- `doubts` counts the attempts that the provider may have accepted. `first_copy_provider` is set if the mail is sent
+  -- a second time on purpose after such an attempt (`at_least_once`).
+  doubts, first_copy_provider,
   -- The original, if an operator created this mail by sending another one again.
   coalesce(resend_of, copy_of) AS resend_of,
-  replay_batch, resolved_at, attempt_count, publish_count,
   -- The provider request, if the mail shares it with others. A request for one mail has that mail's idempotency key as
   -- its id.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
-  claim_count,
   -- A mail that waits for its app's daily quota has only a placeholder here.
   iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at,
-  not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
-  app_tokens,
   -- A mail with a single recipient has no row in `outbox_recipients`.
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
   -- `left_out` lists the recipients who are excluded from the mail.
   coalesce(json_array_length(left_out), 0) AS recipients_left_out,
-  pruned_at,
   -- {limited_people} lists the recipients whom the limit `max_per_recipient` excluded.
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
   -- `state_of` is NULL unless the reported state is that of another mail.
   -- {reported_mail_seq} picks the mail whose state is reported for `o`: itself, or one that an operator
   -- sent in its place.
   (SELECT reported.id FROM outbox reported WHERE reported.seq = nullif({reported_mail_seq}, o.seq)) AS state_of,
-  -- `doubts` counts the attempts that the provider may have accepted. `first_copy_provider` is set if the mail is sent
-  -- a second time on purpose after such an attempt (`at_least_once`).
   -- {state} is the state that operators see, such as 'waiting' or 'delivered'.
-  {state} AS state, doubts, first_copy_provider,
+  {state} AS state,
   -- The provider that has, or may have, accepted the second copy. The view `possible_attempts` lists the attempts that
   -- were, or may have been, accepted.
-  iif(
-    first_copy_provider IS NULL, NULL,
-    coalesce(
-      (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),
-      iif(status = 'sent', nullif(provider, first_copy_provider), NULL)
-    )
-  ) AS second_copy_provider,
+  CASE WHEN first_copy_provider IS NOT NULL THEN coalesce(
+    (SELECT a.provider FROM possible_attempts a WHERE a.outbox_id = o.id AND a.request_id = o.request_id),
+    CASE WHEN status = 'sent' AND provider <> first_copy_provider THEN provider END
+  ) END AS second_copy_provider,
   (
     -- When the recipient first unsubscribed through this mail.
     SELECT min(h.at)

@@ -6,8 +6,12 @@
 --
 -- A family is a kind of mail, such as a password reset.
 INSERT INTO pauses_behind (scope, reason, until, created_at)
--- The columns describe the existing pause, and the parameters the new one.
-SELECT scope, iif(until < :until, reason, :reason), min(until, :until), iif(until < :until, created_at, :now)
+-- Each value is that of the existing pause (a column) if it ends sooner, and otherwise that of the new one.
+SELECT
+  scope,
+  iif(until < :until, reason, :reason),
+  min(until, :until),
+  iif(until < :until, created_at, :now)
 FROM pauses
 WHERE scope = :scope
   AND reason <> :reason

@@ -3,5 +3,5 @@
 --
 -- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
-SELECT :now, :operator, :action, :scope, (SELECT reason FROM pauses WHERE scope = :scope), :result, :note
+SELECT :now, :operator, 'pause_lifted', :scope, (SELECT reason FROM pauses WHERE scope = :scope), 'runs_out', :note
 WHERE changes() > 0 AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = :scope AND until = :now)

@@ -9,16 +9,16 @@ SELECT {stored_mail}, l.body AS content
 FROM outbox o
 LEFT JOIN letters l ON l.outbox_id = o.id
 WHERE o.seq IN (
-  -- By our id. Each of these two searches has its own `o`, and returns only row numbers (`seq`) to the outer query.
-  SELECT o.seq
-  FROM json_each(:texts) j
-  CROSS JOIN outbox o ON o.id = j.value
+  -- By our id.
+  SELECT outbox.seq
+  FROM json_each(:texts) given
+  CROSS JOIN outbox ON outbox.id = given.value
   UNION ALL
   -- By the provider's id, under each account.
   SELECT o.seq
-  FROM json_each(:texts) j
+  FROM json_each(:texts) given
   CROSS JOIN account
   CROSS JOIN outbox o ON o.provider = account.provider AND o.provider_scope = account.scope
-    AND o.provider_message_id = j.value
+    AND o.provider_message_id = given.value
 )
 LIMIT 1

@@ -17,26 +17,27 @@ WITH RECURSIVE unsent (id, copy_of) AS (
   FROM unsent
   CROSS JOIN outbox original ON original.id = unsent.copy_of
   WHERE original.status NOT IN ('sent', 'external')
+),
+-- The mails of that chain that are dead letters, or were until they were copied.
+dead_originals AS (
+  SELECT outbox.id
+  FROM unsent
+  CROSS JOIN outbox USING (id)
+  WHERE cause = 'replaced_by_copy' OR status = 'dead_letter'
+),
+new_recipients AS (
+  SELECT recipient_hash FROM outbox WHERE id = :new_id
+  UNION ALL
+  SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = :new_id
 )
 SELECT 'copied'
-FROM unsent
-CROSS JOIN outbox o ON o.id = unsent.id
--- `o` is a dead letter, or was one until it was copied.
-WHERE (o.cause = 'replaced_by_copy' OR o.status = 'dead_letter')
-  AND EXISTS (
-    SELECT 1
-    -- {live_copies} lists the copies of `o` that were sent or still may be, with a row for each recipient.
-    FROM ({live_copies}) AS live
-    -- Look for a copy outside the chain that shares a recipient with the new one.
-    WHERE live.id NOT IN (SELECT id FROM unsent)
-      AND live.recipient_hash IN (
-        SELECT recipient_hash
-        FROM outbox
-        WHERE id = :new_id
-        UNION ALL
-        SELECT recipient_hash
-        FROM outbox_recipients
-        WHERE outbox_id = :new_id
-      )
-  )
+FROM dead_originals o
+WHERE EXISTS (
+  SELECT 1
+  -- {live_copies} lists the copies of `o` that were sent or still may be, with a row for each recipient.
+  FROM ({live_copies}) AS live
+  -- Look for a copy outside the chain that shares a recipient with the new one.
+  WHERE live.id NOT IN (SELECT id FROM unsent)
+    AND live.recipient_hash IN new_recipients
+)
 LIMIT 1

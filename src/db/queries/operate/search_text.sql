@@ -18,7 +18,7 @@ WHERE o.seq >= :lowest_seq
   AND CASE
     WHEN NOT {has_search_text} THEN 1
     -- :longest and :respelled are the two spellings of the longest word. Testing them first saves the subquery for most
-    -- rows. If neither occurs, the CASE is NULL and the mail is left out.
+    -- rows.
     WHEN instr(o.search_text, :longest) OR (:respelled <> :longest AND instr(o.search_text, :respelled))
       THEN NOT EXISTS (
         -- Look for a word that is missing in both spellings. :words maps each word to its alternative spelling.
@@ -26,6 +26,7 @@ WHERE o.seq >= :lowest_seq
         FROM json_each(:words) word
         WHERE instr(o.search_text, word.key) = 0 AND instr(o.search_text, word.value) = 0
       )
+    ELSE 0
   END
   AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id)
 ORDER BY o.seq DESC

@@ -1,9 +1,6 @@
 -- Counts the mails that `sealpost try-now` has yet to make due, after try_now.sql has handled one page. Mails that are
 -- scheduled for later, or would only have to wait again, are skipped.
 --
--- {mails_to_try_now} is the rest of the SELECT: the next :rows_max such mails that pass the operator's filters.
+-- {mails_to_try_now} selects the next :rows_max such mails that pass the operator's filters.
 SELECT count(*) AS remaining
-FROM (
-  SELECT 1
-  {mails_to_try_now}
-)
+FROM ({mails_to_try_now})

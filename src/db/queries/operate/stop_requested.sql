@@ -4,11 +4,11 @@
 -- Example: a complaint blocks an address for good, with that exemption. An operator blocks all mail to it until Friday
 -- (:until). suppress.sql keeps the longer suppression, and this statement postpones its exemption until Friday.
 UPDATE suppressions
--- If :until is NULL (no end), max() is NULL, which removes the exemption.
+-- A block without an end removes the exemption: max() with a NULL :until is NULL.
 SET spares_from = max(spares_from, :until)
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND family IN (SELECT value FROM json_each(:families))
   AND spares_from IS NOT NULL
   AND lifted_at IS NULL
-  -- :spares means that the new suppression has the same exemption, so there is nothing to tighten.
-  AND NOT :spares
+  -- If the new suppression has the same exemption, there is nothing to tighten.
+  AND NOT :exempts_requested

@@ -22,37 +22,32 @@ WITH texts (kind, id, edits, body) AS (
   SELECT 'team', o.id, 0, body
   FROM outbox o
   CROSS JOIN letters ON letters.outbox_id = o.id
-  WHERE o.recipient_hash IN (
-    -- The team's current address, and its former ones: the notification about a demo request is recorded right after
-    -- (`seq + 1`) the mail to the person, so it has the team's address at that time.
-    SELECT :team_hash
-    UNION
-    SELECT team.recipient_hash
-    FROM outbox confirmation
-    CROSS JOIN outbox team ON team.seq = confirmation.seq + 1
-    WHERE confirmation.recipient_hash = :recipient_hash AND team.family = 'demo_request_team'
-  )
-)
-SELECT kind, id, edits, bytes, text
-FROM (
+  -- {team_hashes} selects the hashes of the team's current and former addresses.
+  WHERE o.recipient_hash IN ({team_hashes})
+),
+sized AS (
+  -- {content_size} is the uncompressed size of `l.body` in bytes. Only a mail's content can be compressed.
+  SELECT kind, id, edits, body AS text, iif(kind = 'team', {content_size}, length(CAST(body AS BLOB))) AS bytes
+  FROM texts l
+),
+candidates AS (
   SELECT *, sum(bytes) OVER (ORDER BY kind, id) - bytes AS bytes_before
-  FROM (
-    -- {content_size} is the uncompressed size of the content `l` in bytes.
-    SELECT kind, id, edits, body AS text, iif(kind = 'team', {content_size}, length(CAST(body AS BLOB))) AS bytes
-    FROM texts l
-  )
+  FROM sized
   WHERE (kind, id) > (:after_kind, :after_id)
     AND (
-      -- :word comes from before the address's @, and :label from its domain.
-      (instr(lower(text), :word) AND instr(lower(text), :label))
-      -- Letters and digits may also be spelled as JSON escapes or full-width characters.
+      -- The text has a piece from each side of the address's @.
+      (instr(lower(text), :local_word) AND instr(lower(text), :domain_label))
+      -- It has a letter or digit written as a JSON escape, such as \u0061 for "a", which may hide those pieces.
       OR lower(text) GLOB '*\u00[3-7][0-9a]*'
       OR lower(text) GLOB '*\u00[46][b-f]*'
+      -- It has a full-width letter or digit, escaped or not.
       OR lower(text) GLOB '*\uff[1-5]*'
       OR text GLOB '*[０-９Ａ-Ｚａ-ｚ]*'
       -- Compressed content, which is shorter than its size, may have the address in any spelling.
       OR length(CAST(text AS BLOB)) < bytes
     )
 )
+SELECT kind, id, edits, bytes, text
+FROM candidates
 WHERE bytes_before < :bytes_max
 ORDER BY kind, id

@@ -4,8 +4,7 @@
 --
 -- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH chosen AS MATERIALIZED (
-  SELECT id, request_id
-  -- {mails_to_try_now} is the rest of the SELECT: the next :rows_max such mails that pass the operator's filters.
+  -- {mails_to_try_now} selects the next :rows_max such mails that pass the operator's filters.
   {mails_to_try_now}
 )
 UPDATE outbox

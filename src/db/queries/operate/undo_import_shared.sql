@@ -13,15 +13,24 @@ SET
   reason = (SELECT reason FROM {other_suppression_sources} ORDER BY ends_at DESC, id LIMIT 1),
   (until, spares_from, complained_about, grounds) = (
     SELECT
-      -- `until`: the latest end, or NULL for never.
-      nullif(max(ends_at), 9223372036854775807),
-      -- `spares_from`: when mail that the person asks for becomes exempt, or NULL if it is blocked to the end.
-      nullif(max(spares_at), max(ends_at)),
-      -- `complained_about`: the kinds of mail that the exemption leaves blocked. With an exemption, it must be set.
-      iif(max(spares_at) < max(ends_at), coalesce(s.complained_about, ''), s.complained_about),
-      -- `grounds`: the remaining entries, or NULL if only the block from 'before' all imports is left.
-      iif(max(key <> 'before'), json_group_object(key, json(value)), NULL)
-    FROM {other_suppression_sources}
+      nullif(blocked_until, 9223372036854775807) AS until,
+      -- Mail that the person asks for is exempt from this time on. There is no exemption if it is blocked to the end.
+      nullif(requested_blocked_until, blocked_until) AS spares_from,
+      -- An exemption needs a list of the kinds of mail that stay blocked, even if that is empty.
+      CASE
+        WHEN requested_blocked_until < blocked_until AND s.complained_about IS NULL THEN ''
+        ELSE s.complained_about
+      END,
+      iif(has_imports, entries, NULL) AS grounds
+    FROM (
+      SELECT
+        max(ends_at) AS blocked_until,
+        max(spares_at) AS requested_blocked_until,
+        -- Every entry is an import, except the block from 'before' them.
+        max(key <> 'before') AS has_imports,
+        json_group_object(key, json(value)) AS entries
+      FROM {other_suppression_sources}
+    )
   )
 -- {is_based_on_import} is true if the import being undone is a source of the suppression `s`, and `s` is not lifted.
 WHERE {is_based_on_import}

@@ -26,34 +26,18 @@ SELECT
   AND (
     EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = :message_id)
     OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND message_id = :message_id)
-  ) AS has_the_id
+  ) AS has_message_id
 FROM outbox o
 -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
 WHERE o.id IN {mails_to_recipient}
-  AND iif(
-    o.first_copy_provider IS NULL,
+  AND CASE
     -- Sent once: the mail has no message id, but an attempt may have been accepted. `doubts` counts such attempts,
     -- unless an operator has declared the mail not sent.
-    o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
-    -- Sent twice: an attempt must be left that could have produced this id. With one timeout, that holds (1 > 0) until
-    -- an event supplies a different id for it (1 > 1).
-    (
-      -- The attempts at this provider that have no clear result, or that returned this very id.
-      SELECT count(*)
-      FROM attempts a
-      WHERE a.outbox_id = o.id
-        AND coalesce(a.provider, o.first_copy_provider) = :provider
-        AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)
-    ) > (
-      -- The other message ids that are known only from events. Each explains one such attempt.
-      SELECT count(DISTINCT r.message_id)
-      FROM receipts r
-      WHERE r.outbox_id = o.id
-        AND r.provider = :provider
-        AND r.message_id <> :message_id
-        AND NOT EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = r.message_id)
-    )
-  )
+    WHEN o.first_copy_provider IS NULL
+      THEN o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL
+    -- Sent twice: one of its attempts could have produced this id.
+    ELSE {has_unexplained_attempt}
+  END
   -- There are no candidates if a mail to this recipient already has the id.
   AND NOT EXISTS (
     SELECT 1

@@ -39,61 +39,68 @@ report (id, person, news, at, detail, is_refusal) AS (
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
-  -- Old events are deleted. If the one behind the mail's current state is gone, rebuild it from that state. The 1
-  -- (`is_refusal`) keeps such a bounce from being taken for an out-of-office reply below.
-  SELECT id, NULL, delivery, delivery_at, delivery_detail, 1
+  -- Old events are deleted. If the one behind the mail's current state is gone, rebuild it from that state.
+  -- `is_refusal` keeps such a bounce from being taken for an out-of-office reply below.
+  SELECT id, NULL AS person, delivery AS news, delivery_at, delivery_detail, 1 AS is_refusal
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
       SELECT 1
       FROM receipts stored
-      -- :ranks maps each event type to the delivery state (`word`) that it stands for.
-      WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'word' = delivery
+      -- :ranks maps each event type to the delivery state that it stands for.
+      WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'state' = delivery
     )
     AND delivery IS NOT NULL
 ),
 ranked AS (
-  -- Step 3: mark the bounces that other events disprove (`is_disproved`). An event without a person counts for
-  -- everybody.
   SELECT
-    -- `rank` orders the types from 'scheduled' up to 'complained'. `worse` is the rank of a failure, and otherwise 0.
-    report.id, report.at, report.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
-    k.value ->> 'worse' AS worse,
+    report.*,
+    kind.value ->> 'state' AS state,
+    -- `rank` orders the types from 'scheduled' up to 'complained'. `failure_rank` is 0 unless the type is a failure.
+    kind.value ->> 'rank' AS rank,
+    kind.value ->> 'failure_rank' AS failure_rank,
+    kind.value ->> 'state' = 'delivered' AS is_delivery,
+    news IN ('opened', 'clicked') AS is_read
+  FROM report
+  CROSS JOIN json_each(:ranks) kind ON kind.key = news
+),
+judged AS (
+  -- Step 3: mark the bounces that other events disprove. An event without a person counts for everybody.
+  SELECT
+    *,
     CASE
       -- A transient bounce that is not a refusal may be an out-of-office reply, so a delivery disproves it.
-      WHEN report.detail = 'transient' AND NOT report.is_refusal
+      WHEN detail = 'transient' AND NOT report.is_refusal
         -- `max(condition) OVER` means "for any event": of this recipient, or of the whole mail.
-        THEN max(k.value ->> 'word' = 'delivered') OVER same_recipient
-          OR max(k.value ->> 'word' = 'delivered' AND report.person IS NULL) OVER same_mail
+        THEN max(is_delivery) OVER same_recipient OR max(is_delivery AND person IS NULL) OVER same_mail
       -- An open or a click disproves any bounce but a permanent one.
-      WHEN report.detail <> 'permanent'
-        THEN max(report.news IN ('opened', 'clicked')) OVER same_recipient
-          OR max(report.news IN ('opened', 'clicked') AND report.person IS NULL) OVER same_mail
+      WHEN detail <> 'permanent'
+        THEN max(is_read) OVER same_recipient OR max(is_read AND person IS NULL) OVER same_mail
       ELSE 0
     END AS is_disproved
-  FROM report
-  CROSS JOIN json_each(:ranks) k ON k.key = report.news
-  WINDOW same_recipient AS (PARTITION BY report.id, report.person), same_mail AS (PARTITION BY report.id)
-)
-UPDATE outbox
-SET
-  delivery = worst.word, delivery_at = worst.at, delivery_rank = worst.rank, delivery_detail = worst.detail,
-  updated_at = :now
--- Step 4: choose each mail's worst event. Among equally bad ones, prefer a permanent bounce, then the latest, then the
--- highest rank.
-FROM (
+  FROM ranked report
+  WINDOW same_recipient AS (PARTITION BY id, person), same_mail AS (PARTITION BY id)
+),
+worst AS (
+  -- Step 4: order each mail's events, the worst first. Among equally bad ones, prefer a permanent bounce, then the
+  -- latest, then the highest rank.
   SELECT
     *,
     row_number() OVER (
-      PARTITION BY id ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC, rank DESC, detail DESC
+      PARTITION BY id ORDER BY failure_rank DESC, detail IS 'permanent' DESC, at DESC, rank DESC, detail DESC
     ) AS place
-  FROM ranked
+  FROM judged
   WHERE NOT is_disproved
-) AS worst
+)
+UPDATE outbox
+SET
+  delivery = worst.state, delivery_at = worst.at, delivery_rank = worst.rank, delivery_detail = worst.detail,
+  updated_at = :now
+FROM worst
 WHERE outbox.id = worst.id
   AND worst.place = 1
   AND outbox.status = 'sent'
   -- This condition is redundant, but without it the planner scans the whole outbox.
   AND outbox.id IN (SELECT id FROM touched)
   -- Write only if something has changed.
-  AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (worst.word, worst.at, worst.detail)
+  AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (worst.state, worst.at, worst.detail)

@@ -4,6 +4,6 @@ UPDATE outbox
 SET look_up_at = :look_up_at
 WHERE id IN (
   SELECT o.id
-  -- {mails_to_look_up} is the FROM and WHERE that find those of :ids (`j`) whose mail `o` still needs a look-up.
-  {mails_to_look_up}
+  -- {mails_to_look_up} joins :ids (`listed`) to their mails `o`, and keeps those that still need a look-up.
+  FROM {mails_to_look_up}
 )

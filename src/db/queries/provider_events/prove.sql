@@ -1,21 +1,6 @@
 -- Marks a mail as `sent` when a new provider event proves that it was accepted. For example, the call timed out and the
 -- mail waits for a retry, but then 'delivered' arrives. This applies in any state, even while a Worker is sending it.
---
--- OR IGNORE skips a mail whose message id belongs to another mail; prove_conflict.sql handles that case.
-UPDATE OR IGNORE outbox
-SET
-  status = 'sent',
-  cause = iif(proof.is_early, 'accepted', 'proved_by_receipt'),
-  -- `is_early` (see below) is 1 if an attempt is still running, and so has not been counted yet.
-  attempt_count = attempt_count + proof.is_early, provider_message_id = proof.message_id,
-  -- Keep the stored provider. But a mail that was sent twice on purpose (`first_copy_provider` is set) may have used
-  -- two, so the event's provider wins.
-  provider = coalesce(iif(first_copy_provider IS NULL, outbox.provider, NULL), proof.provider),
-  provider_scope = coalesce(outbox.provider_scope, proof.provider_scope),
-  settled_at = coalesce(settled_at, :now),
-  -- Clear the mail's errors, its lock and schedule ({stop_sending}), and its count of Worker crashes (`lone_deaths`).
-  dead_class = NULL, last_error = NULL, {stop_sending}, lone_deaths = 0, updated_at = :now
-FROM (
+WITH proof AS (
   SELECT
     r.outbox_id AS id,
     -- min() picks one value if a mail has several new events. `provider_scope` is the provider account.
@@ -35,12 +20,27 @@ FROM (
         AND o.claim_expires_at > :now
         -- Exactly one attempt has an unknown outcome.
         AND o.doubts = 1
-    ) AS is_early
+    ) AS is_of_running_attempt
   -- The new provider events, which this transaction is processing.
   FROM receipts r
   WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL AND r.message_id IS NOT NULL
   GROUP BY r.outbox_id
-) AS proof
+)
+-- OR IGNORE skips a mail whose message id belongs to another mail; prove_conflict.sql handles that case.
+UPDATE OR IGNORE outbox
+SET
+  status = 'sent',
+  cause = iif(proof.is_of_running_attempt, 'accepted', 'proved_by_receipt'),
+  -- A running attempt has not been counted yet.
+  attempt_count = attempt_count + proof.is_of_running_attempt, provider_message_id = proof.message_id,
+  -- Keep the stored provider. But a mail that was sent twice on purpose (`first_copy_provider` is set) may have used
+  -- two, so the event's provider wins.
+  provider = iif(first_copy_provider IS NULL, coalesce(outbox.provider, proof.provider), proof.provider),
+  provider_scope = coalesce(outbox.provider_scope, proof.provider_scope),
+  settled_at = coalesce(settled_at, :now),
+  -- Clear the mail's errors, its lock and schedule ({stop_sending}), and its count of Worker crashes (`lone_deaths`).
+  dead_class = NULL, last_error = NULL, {stop_sending}, lone_deaths = 0, updated_at = :now
+FROM proof
 WHERE outbox.id = proof.id
   AND (
     outbox.provider_message_id IS NULL

@@ -10,14 +10,14 @@ FROM (
   -- {look_up_provider} is the name of the provider to query about the mail `o`. Only Resend offers look-ups, so min()
   -- merely reduces the rows to one name.
   SELECT min({look_up_provider}) AS provider, count(*) * :calls_max AS calls
-  -- {mails_to_look_up} is the FROM and WHERE that find those of :ids (`j`) whose mail `o` still needs a look-up.
-  {mails_to_look_up}
+  -- {mails_to_look_up} joins :ids (`listed`) to their mails `o`, and keeps those that still need a look-up.
+  FROM {mails_to_look_up}
 ) AS needed
 LEFT JOIN pace p ON p.name = needed.provider
 WHERE needed.calls > 0
   AND needed.provider IS NOT NULL
-  -- Nothing is reserved if there is no rate limit, or if the first call would have to wait more than :latest_ms.
+  -- Nothing is reserved if there is no rate limit, or if the first call would have to wait too long.
   AND :interval_ms > 0
-  AND coalesce(p.next_free_at, 0) <= :now + :latest_ms
+  AND coalesce(p.next_free_at, 0) <= :now + :wait_ms_max
 ON CONFLICT (name) DO UPDATE
 SET next_free_at = excluded.next_free_at

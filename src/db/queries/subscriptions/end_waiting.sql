@@ -27,9 +27,8 @@ WHERE id IN (
     -- The mail is unfinished, and no Worker has it locked for sending.
     AND o.relay_at IS NOT NULL
     AND coalesce(o.claim_expires_at, 0) <= :now
-    -- Skip a non-bulk mail in a batch request (its `request_id` is not its own key) that may have been accepted. The
-    -- request must be repeated unchanged for its other mails (`must_be_repeated_for_others` in Rust).
-    AND NOT (o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)
+    -- Skip a mail whose batch request must be repeated unchanged for the sake of its other mails.
+    AND NOT {must_be_repeated_for_others}
     -- Skip a mail with several recipients. The Worker that sends it checks each of them.
     AND NOT EXISTS (SELECT 1 FROM outbox_recipients r WHERE r.outbox_id = o.id)
 )

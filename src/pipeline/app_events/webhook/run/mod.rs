@@ -267,7 +267,7 @@ impl<'a, W: World> Run<'a, W> {
                 token: &token,
                 until,
                 // A lease that ends earlier has been held for longer than a quick endpoint needs.
-                fresh_from: until.minus(connections::QUICK_TIME_MAX),
+                recent_lease_ends_from: until.minus(connections::QUICK_TIME_MAX),
             };
             lease(world.database(), config, &request, world.now())
                 .await

@@ -1,0 +1,32 @@
+-- Query: five independent checks for problems that only an operator can resolve.
+-- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+
+-- {unresolved_mails} selects the mails that may or may not have been sent, and wait for an operator's decision.
+SELECT 'outcomes_unknown', count(*)
+FROM ({unresolved_mails} LIMIT 1000)
+
+UNION ALL
+-- Unreadable input that waits in the quarantine (`parking`).
+SELECT 'input_parked', count(*)
+FROM (
+  SELECT 1
+  FROM parking
+  -- Entries from 'outbox' stand for unsent mails, not for input. :quarantined_alarm_at is the alarm's
+  -- threshold, or 0 for no alarm.
+  WHERE state = 'parked' AND source <> 'outbox' AND :quarantined_alarm_at > 0
+  LIMIT 1000
+)
+
+UNION ALL
+-- Unsent mails that cannot go on without an operator. `seq > 0` is always true, and makes SQLite search an index.
+SELECT 'dead_letters', count(*)
+FROM (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000)
+
+UNION ALL
+-- Mails that a provider accepted and then reported as failed.
+SELECT 'mails_dropped', count(*)
+FROM (SELECT 1 FROM unreached_mails WHERE delivery = 'failed' AND settled_at > :day_ago LIMIT 1000)
+
+UNION ALL
+-- :is_full is 1 if the database is so full that it refuses new mails.
+SELECT 'database_full', :is_full

@@ -1,0 +1,62 @@
+-- Query: five independent checks for trouble with the services that sending needs: provider, database and queue.
+-- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+--
+-- Anything that has lasted since :late_since is late.
+
+-- High bounce and complaint rates. A rule applies if, from `since` on, at least `sent_min` mails were sent, and at
+-- least `mails_min` of them, and `per_10000` in 10000, were affected. `outbox_rates` has the daily counts.
+SELECT code, max(mails)
+FROM (
+  SELECT
+    rule.value ->> 'code' AS code, rule.value AS rule,
+    sum(r.sent) AS sent,
+    sum(iif(rule.value ->> 'code' = 'bounces_high', r.bounced, r.complained)) AS mails
+  FROM json_each(:rate_rules) rule
+  -- 86400000 is a day in ms.
+  CROSS JOIN outbox_rates r ON r.day >= (rule.value ->> 'since') / 86400000
+  GROUP BY rule.key
+) AS period
+WHERE sent >= rule ->> 'sent_min'
+  AND mails >= rule ->> 'mails_min'
+  AND mails * 10000 >= sent * (rule ->> 'per_10000')
+GROUP BY code
+
+UNION ALL
+-- :large_mb is the database's size once it has reached DATABASE_ALARM_MB, and otherwise 0.
+SELECT 'database_large', :large_mb
+
+UNION ALL
+-- The queue's last response was an error, and a due mail is waiting for the queue.
+-- {mail_waits_for_queue} is true if a due mail has yet to be put into the queue.
+SELECT 'queue_refuses', (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND {mail_waits_for_queue})
+
+UNION ALL
+-- Unfinished mails (`relay_at` is set) that have had three attempts, and last failed with a provider error.
+SELECT 'provider_fails', count(*)
+FROM (
+  SELECT 1
+  FROM outbox INDEXED BY outbox_failing
+  WHERE relay_at IS NOT NULL
+    AND attempt_count >= 3
+    AND last_error IN (SELECT value FROM json_each(:provider_errors))
+  LIMIT 1000
+)
+-- A sole provider is not failing if it has accepted or refused another mail in the last minute.
+WHERE :several_providers
+  -- {last_settled_at} is when an attempt last ended a mail as sent or failed.
+  OR coalesce({last_settled_at}, 0) < :now - 60000
+
+UNION ALL
+-- Automatic pauses of sending that no operator has lifted (which sets `strikes` to 0).
+SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused'), count(*)
+FROM pauses
+WHERE set_by = 'system'
+  AND strikes > 0
+  AND CASE
+    -- A provider's pause must have lasted for 30 seconds.
+    WHEN scope LIKE 'provider:%' THEN created_at <= :down_since
+    -- Any other must not be long expired. For a transient fault, it must also have lasted a while.
+    ELSE until > :late_since
+      AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:transient_reasons)))
+  END
+GROUP BY 1

@@ -1,0 +1,95 @@
+-- Query: five independent checks for mails and events that did not get through.
+-- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+--
+-- Anything that has lasted since :late_since is late.
+
+-- The families (kinds of mail) in which `max_per_recipient` has stopped a mail since :limited_since, an hour
+-- ago. Counting families, not mails, keeps a looping app from triggering report after report.
+SELECT
+  'recipient_limit',
+  (
+    -- List the distinct families by jumping from one to the next in an index.
+    WITH RECURSIVE stopped (name) AS (
+      SELECT min(family)
+      FROM outbox_recipient_counts
+      WHERE stopped_at IS NOT NULL
+      UNION ALL
+      SELECT (
+        SELECT min(family)
+        FROM outbox_recipient_counts
+        WHERE stopped_at IS NOT NULL AND family > name
+      )
+      FROM stopped
+      WHERE name IS NOT NULL
+    )
+    SELECT count(*)
+    FROM stopped
+    WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE family = name AND stopped_at > :limited_since)
+  )
+WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE stopped_at IS NOT NULL AND family > '')
+
+UNION ALL
+-- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
+SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
+
+UNION ALL
+-- Mails that reached their deadline after a failed attempt.
+SELECT 'mails_expired', count(*)
+FROM (
+  SELECT 1
+  FROM unreached_mails
+  WHERE status = 'expired'
+    AND settled_at > :day_ago
+    AND EXISTS (
+      SELECT 1
+      FROM attempts a
+      -- 'window_missed' only means that the deadline had passed, which is no failure of the provider.
+      WHERE a.outbox_id = unreached_mails.id AND a.error <> 'window_missed'
+    )
+  LIMIT 1000
+)
+
+UNION ALL
+-- Families in which most mails fail: over their last ten failures, fewer than five mails were sent.
+SELECT 'mails_failing', count(*)
+FROM (
+  SELECT family, settled_at, row_number() OVER (PARTITION BY family ORDER BY settled_at DESC) AS place
+  FROM (
+    SELECT family, status, settled_at
+    FROM unreached_mails
+    WHERE settled_at > :day_ago
+    ORDER BY settled_at DESC
+    LIMIT 200
+  )
+  WHERE status = 'failed'
+) AS failure
+-- Take each family's tenth-latest failure, and check that no fifth mail (OFFSET 4) was sent after it.
+WHERE place = 10
+  AND NOT EXISTS (
+    SELECT 1
+    FROM (
+      SELECT family
+      FROM outbox INDEXED BY outbox_sent
+      WHERE status = 'sent' AND settled_at > failure.settled_at
+      LIMIT 1000
+    ) AS later
+    WHERE later.family = failure.family
+    LIMIT 1 OFFSET 4
+  )
+
+UNION ALL
+-- Mails that the last daily count found missing, minus those that an operator has accounted for (`accepted`).
+SELECT
+  'rows_missing',
+  (
+    SELECT max(
+      0,
+      -- `recorded` is all mails ever stored, and `counted` those that exist or were deleted on purpose.
+      recorded - counted - coalesce(
+        (SELECT accepted FROM reconciliations WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0
+      )
+    )
+    FROM reconciliations
+    ORDER BY day DESC
+    LIMIT 1
+  )

@@ -1,0 +1,29 @@
+-- Query: five independent checks for mails that are kept waiting, by a backlog or a daily quota.
+-- Each gives an alarm's code and a figure, which is 0 or NULL if all is well.
+
+-- How long the oldest due mail has waited.
+-- {earliest_due_except_expiring} is when the longest-waiting unsent mail became due, or NULL.
+SELECT 'rows_late', :now - {earliest_due_except_expiring}
+
+UNION ALL
+-- How long the oldest mail request that an app inserted into `letterbox` has waited.
+SELECT
+  'letters_late',
+  -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+  (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1)
+
+UNION ALL
+-- :stuck_messages is the number of messages in the queue if the oldest is overdue, and otherwise 0.
+SELECT 'queue_stuck', :stuck_messages
+
+UNION ALL
+-- The two alarms about daily quotas count apps, not mails, so that a flood does not report them repeatedly.
+-- {near_limits} selects the quotas in :limits that are at least 80% used.
+SELECT 'app_limit_near', (SELECT count(*) FROM {near_limits})
+WHERE :limits <> '[]'
+
+UNION ALL
+-- {apps_over_quota} lists the apps that have mails waiting for their daily quota.
+SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {apps_over_quota})
+-- `> ''` matches every value, and makes SQLite search an index instead of scanning.
+WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
