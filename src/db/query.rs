@@ -23,6 +23,13 @@ macro_rules! query {
     }};
 }
 
+/// Like `query!`, for a statement that writes the operator log. `by` supplies `:now`, `:operator` and `:note`.
+macro_rules! log_query {
+    ($file:literal, $by:ident, $($arguments:tt)*) => {
+        query!($file, now = $by.now, operator = $by.operator, note = $by.note, $($arguments)*)
+    };
+}
+
 /// The value of one argument of `query!`.
 macro_rules! argument {
     ($name:ident) => {

@@ -216,12 +216,10 @@ pub async fn retry(
         rows_max = RETRY_ROWS_MAX
     ));
     // Record the operation in the operator log.
-    transaction.add(query!(
+    transaction.add(log_query!(
         "app_events/log_retry",
-        now = by.now,
-        operator = by.operator,
-        subject = outbox_id.unwrap_or("*"),
-        note = by.note
+        by,
+        subject = outbox_id.unwrap_or("*")
     ));
     transaction.run(database).await?.affected(&retried)
 }

@@ -196,12 +196,10 @@ pub async fn retry_dead(
 ) -> Result<Vec<String>, DatabaseError> {
     let list = json(&decisions);
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_retry_dead",
+        by,
         decisions = &list,
-        now = by.now,
-        operator = by.operator,
-        note = by.note,
         selection = by.selection
     ));
     let changed_ids = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));

@@ -25,14 +25,12 @@ pub async fn discard(
 ) -> Result<Option<Closed>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     // Write the operator log first, while the entry is still open. `parking` is the stored name of the quarantine.
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_discard",
+        by,
         hash,
-        now = by.now,
-        operator = by.operator,
         action = "parking_discarded",
-        result = State::Discarded.as_str(),
-        note = by.note
+        result = State::Discarded.as_str()
     ));
     let closed = transaction.fetch(query!("operate/discard", hash, now = by.now));
     let stored_entry = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
@@ -75,14 +73,12 @@ pub async fn discard_many(
     by: &Attribution<'_>,
 ) -> Result<Discarded, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_discard_many",
+        by,
         source = filter.source,
         reason = filter.reason,
         rows_max,
-        now = by.now,
-        operator = by.operator,
-        note = by.note,
         selection = by.selection
     ));
     let hashes = transaction.fetch(query!(

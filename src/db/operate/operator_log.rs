@@ -55,15 +55,7 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 /// The statement that logs an operation. It must run after the operation's change. `subject` is an id or a hash, never
 /// personal data, and `result` is a code.
 pub(in crate::db) fn log_entry(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
-    query!(
-        "operate/log_entry",
-        now = by.now,
-        operator = by.operator,
-        action,
-        subject,
-        result,
-        note = by.note
-    )
+    log_query!("operate/log_entry", by, action, subject, result)
 }
 
 /// The most lines that one tick adds to the hash chain: ten operations of a hundred rows.

@@ -97,14 +97,12 @@ pub async fn set(
     by: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_pause",
-        now = by.now,
-        operator = by.operator,
+        by,
         action = "pause_set",
         scope,
         result = reason,
-        note = by.note,
         selection = by.selection
     ));
     transaction.add(delete_partial_pause(scope));
@@ -154,26 +152,14 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         transaction.add_all(merge_restore_pauses(now));
     }
     transaction.add(query!("operate/end_pause", scope, now));
-    transaction.add(query!(
-        "operate/log_lift",
-        now,
-        operator = by.operator,
-        scope,
-        note = by.note
-    ));
+    transaction.add(log_query!("operate/log_lift", by, scope));
     // Activate a pause that was stored behind this one, if there is any.
     transaction.add(query!("operate/next_pause", scope, now));
     transaction.add(delete_obsolete_behind(scope, now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     // A lift that found no pause to end is logged only if it has woken mails.
-    transaction.add(query!(
-        "operate/log_wake",
-        now,
-        operator = by.operator,
-        scope,
-        note = by.note
-    ));
+    transaction.add(log_query!("operate/log_wake", by, scope));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",
         scope,

@@ -119,14 +119,12 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let mut transaction = TransactionBuilder::write();
     // Count the mails and write the operator log first, while the mails still have their previous states.
     let kinds = transaction.fetch(query!("operate/purge_kinds", ids = &ids, waiting, dead));
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_purge",
+        by,
         ids = &ids,
         waiting,
         dead,
-        now = by.now,
-        operator = by.operator,
-        note = by.note,
         selection = by.selection
     ));
     let canceled_ids = transaction.fetch::<String>(query!("operate/purge", ids = &ids, waiting, dead, now = by.now));

@@ -152,15 +152,7 @@ pub async fn show(
 
 /// The statement that records an action on an entry in the operator log.
 fn entry_line(hash: &str, action: &str, result: &str, by: &Attribution<'_>) -> Statement {
-    query!(
-        "operate/log_quarantine",
-        hash,
-        now = by.now,
-        operator = by.operator,
-        action,
-        result,
-        note = by.note
-    )
+    log_query!("operate/log_quarantine", by, hash, action, result)
 }
 
 /// Reads an entry with its body, in order to replay it.
@@ -190,14 +182,12 @@ pub async fn replay_envelope(
     by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_replayed",
+        by,
         hash,
-        now = by.now,
-        operator = by.operator,
         action = "parking_replayed",
         result = State::Replayed.as_str(),
-        note = by.note,
         id = outbox_id
     ));
     transaction.add(query!("operate/requeue_replayed", id = outbox_id, now = by.now, hash));
@@ -212,14 +202,12 @@ pub async fn mark_event_replayed(
     by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_close_replayed_event",
+        by,
         hash,
-        now = by.now,
-        operator = by.operator,
         action = "parking_replayed",
-        result = State::Replayed.as_str(),
-        note = by.note
+        result = State::Replayed.as_str()
     ));
     let entry = transaction.fetch(query!("operate/close_replayed_event", hash, now = by.now));
     transaction.run(database).await?.first(&entry)

@@ -26,14 +26,7 @@ pub async fn reveal(
 
 /// The statement that logs this action, if the mail's content is still stored.
 pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statement {
-    query!(
-        "operate/log_reveal",
-        action,
-        id,
-        now = by.now,
-        operator = by.operator,
-        note = by.note
-    )
+    log_query!("operate/log_reveal", by, action, id)
 }
 
 /// A mail with as much of its content as a list needs. It has no `Debug`, because it is personal data.
@@ -52,13 +45,7 @@ pub async fn reveal_mails(
     by: &Attribution<'_>,
 ) -> Result<Vec<ListedContent>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
-        "operate/log_reveal_mails",
-        ids = json(&ids),
-        now = by.now,
-        operator = by.operator,
-        note = by.note
-    ));
+    transaction.add(log_query!("operate/log_reveal_mails", by, ids = json(&ids)));
     let contents = transaction.fetch(query!(
         "operate/reveal_mails",
         ids = json(&ids),

@@ -137,14 +137,12 @@ pub async fn suppress(
     by: &Attribution<'_>,
 ) -> Result<Entry, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_suppress",
-        now = by.now,
-        operator = by.operator,
+        by,
         action = "recipient_suppressed",
         recipient_hash = key.recipient_hash,
         family = key.family,
-        note = by.note,
         until
     ));
     let list = NewSuppressions {
@@ -232,15 +230,13 @@ pub async fn import(
         families,
         exempts_requested = list.spares_requested
     ));
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_import",
+        by,
         hashes,
         families,
         exempts_requested = list.spares_requested,
-        reason = list.reason,
-        now = by.now,
-        operator = by.operator,
-        note = by.note
+        reason = list.reason
     ));
     // The import's entry among a row's grounds has the key "ID REASON", and the columns that it alone would set.
     let until = None::<i64>;
@@ -270,14 +266,7 @@ pub async fn undo_import(
 ) -> Result<(i64, i64), DatabaseError> {
     let hashes = &json(&hashes);
     let mut transaction = TransactionBuilder::write();
-    let undone = transaction.fetch(query!(
-        "operate/log_undo_import",
-        hashes,
-        import = id,
-        now = by.now,
-        operator = by.operator,
-        note = by.note
-    ));
+    let undone = transaction.fetch(log_query!("operate/log_undo_import", by, hashes, import = id));
     transaction.add(query!("operate/undo_import_history", hashes, import = id, now = by.now));
     // Delete the suppressions that have no other ground, and recompute the others from their remaining grounds.
     transaction.add(query!("operate/undo_import_alone", hashes, import = id));
@@ -314,14 +303,12 @@ pub async fn lift(
     by: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_lift_suppression",
+        by,
         recipient_hash = key.recipient_hash,
         family = key.family,
-        now = by.now,
-        created_at,
-        operator = by.operator,
-        note = by.note
+        created_at
     ));
     let lifted = transaction.fetch(query!(
         "operate/lift_suppression",

@@ -40,12 +40,10 @@ pub async fn try_now(
         deliberate_wait_causes = &skipped_causes
     ));
     // Record the operation in the operator log.
-    transaction.add(query!(
+    transaction.add(log_query!(
         "operate/log_try_now",
-        now = by.now,
-        operator = by.operator,
+        by,
         subject = family.unwrap_or("*"),
-        note = by.note,
         selection = by.selection
     ));
     let remaining = transaction.fetch(query!(

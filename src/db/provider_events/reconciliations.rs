@@ -103,14 +103,12 @@ pub async fn accept(
     by: &Attribution<'_>,
 ) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(log_query!(
         "provider_events/log_accept_missing",
-        now = by.now,
-        operator = by.operator,
+        by,
         action = "missing_accepted",
         subject = name,
         result = "accepted",
-        note = by.note,
         day
     ));
     let accepted = transaction.fetch(query!("provider_events/accept_missing", day));
