@@ -235,9 +235,9 @@ pub async fn pause(
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_running(Job::Restore, backup);
     // The cause of an automatic pause in the backup is probably over.
-    transaction.add(query!("backup/forget_fault"));
+    transaction.add(query!("backup/delete_automatic_pause"));
     // Operators' pauses may be overwritten next. Their saved copies apply again once the restore's are lifted.
-    transaction.add(query!("backup/keep_pauses", now));
+    transaction.add(query!("backup/save_operator_pauses", now));
     transaction.add(query!(
         "backup/pause",
         families = json(&families),
@@ -252,9 +252,9 @@ pub async fn pause(
 /// The statements that merge a restore's pauses of families into one global pause, so that `lift-pause '*'` ends all.
 pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     vec![
-        query!("backup/pause_as_one"),
-        query!("backup/next_pauses", now),
-        query!("backup/end_pauses"),
+        query!("backup/merge_restore_pauses"),
+        query!("backup/reinstate_saved_pauses", now),
+        query!("backup/delete_restore_pauses"),
         query!("monitoring/drop_pause_copies"),
     ]
 }

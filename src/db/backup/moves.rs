@@ -53,7 +53,7 @@ pub async fn retire(
     }
     let moves = Vec::from_iter(state.moves.iter().chain([new_move]));
     transaction.add(query!(
-        "backup/keep_moves",
+        "backup/store_moves_and_abort_restore",
         moves = json(&moves),
         closed_by_move = CLOSED_BY_MOVE
     ));
@@ -68,7 +68,7 @@ pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Re
     }
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
     transaction.add(query!(
-        "backup/keep_moves",
+        "backup/store_moves_and_abort_restore",
         moves = json(&moves),
         closed_by_move = CLOSED_BY_MOVE
     ));

@@ -47,7 +47,7 @@ pub async fn begin(
     let mut transaction = while_unchanged(state, TransactionKind::Backup);
     allow_reopening(&mut transaction, state, marker);
     drop_change_triggers(&mut transaction);
-    transaction.add(query!("backup/begin_reading", backup, now = by.now));
+    transaction.add(query!("backup/set_running_backup", backup, now = by.now));
     transaction.add(log_entry(by, "backed_up", backup, "begun"));
     for table in Table::of_schema(state.version) {
         for (event, row_prefixes) in EVENTS {
@@ -241,7 +241,11 @@ pub async fn end(
         transaction.add(log_entry(by, "backed_up", backup, "saved"));
     }
     drop_change_triggers(&mut transaction);
-    transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
+    transaction.add(query!(
+        "backup/set_running_backup",
+        backup = Value::Null,
+        now = Value::Null
+    ));
     match transaction.run(database).await {
         Err(error) if error.refused_by() != Some(REPLACED) => Err(error),
         // `REPLACED` only means that this backup had already ended.

@@ -63,7 +63,7 @@ pub async fn cancel_with_copies(
     // Mark the mails that have already ended, such as failed ones, so that no operator can retry them. A mail that a
     // Worker is sending (has claimed) is left alone: the caller can ask again afterwards.
     transaction.add(query!(
-        "operate/mark_held_canceled",
+        "operate/forbid_later_send",
         id,
         now,
         cause,
@@ -88,7 +88,7 @@ pub async fn cancel_with_copies(
 pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add(query!("operate/cancel", id, now, cause = BY_APP));
     transaction.add(query!(
-        "operate/mark_held_canceled",
+        "operate/forbid_later_send",
         id,
         now,
         cause = BY_APP,

@@ -34,7 +34,7 @@ pub async fn run_once(
         after_schema_guard,
         query!("operate/operation_once", id, now).named(OPERATION_ID),
     );
-    statements.push(query!("operate/forget_operation", id));
+    statements.push(query!("operate/release_unused_operation_id", id));
     // An automatic retry would be refused because of the id that its own first attempt wrote.
     transaction.repeat = Repeat::Never;
     let mut results = database.run(transaction).await?;

@@ -159,7 +159,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     // A lift that found no pause to end is logged only if it has woken mails.
-    transaction.add(log_query!("operate/log_wake", by, scope));
+    transaction.add(log_query!("operate/log_lift_if_only_woken", by, scope));
     let remaining = transaction.fetch(query!(
         "operate/count_still_paused",
         scope,

@@ -71,7 +71,7 @@ pub async fn record_copy(
     }
     // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
     // codes.
-    transaction.add(query!("provider_events/copy_secrets", id, new_id = &new.id));
+    transaction.add(query!("operate/link_copy_to_secrets", id, new_id = &new.id));
     transaction.guard(ONE_COPY_EACH, query!("operate/one_copy_each", id, new_id = &new.id));
     transaction.add(query!("provider_events/copy_attachments", id, new_id = &new.id));
     transaction.add(log_entry(by, "mail_sent_again", id, result));

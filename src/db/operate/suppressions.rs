@@ -191,7 +191,7 @@ impl NewSuppressions<'_> {
             // The statement above keeps an existing suppression that lasts longer, but that one may let requested mail
             // through. If the new suppression blocks such mail, postpone the exemption until the new one ends.
             query!(
-                "operate/stop_requested",
+                "operate/postpone_exemption",
                 hashes,
                 families,
                 until,

@@ -192,7 +192,10 @@ pub(super) fn recompute_delivery(now: Millis, event_ids: Option<&Value>, id: Opt
 /// The statements that match and process events which arrived before their mail's message id was stored. `settlements`
 /// lists the mails that have just got one.
 pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec<Statement> {
-    with_delivery_effects(vec![query!("provider_events/join_settled", changes = settlements)], now)
+    with_delivery_effects(
+        vec![query!("provider_events/match_early_events", changes = settlements)],
+        now,
+    )
 }
 
 /// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
@@ -204,7 +207,7 @@ pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<St
 /// The statements with which the relay matches and processes events whose mail got its message id in any other way.
 pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
-        "provider_events/join_late",
+        "provider_events/match_late_events",
         since = now.get().saturating_sub(MATCHING_PERIOD_MS),
         rows_max = UNMATCHED_ROWS_MAX
     )];
@@ -222,7 +225,7 @@ fn apply_all_effects(now: Millis) -> Vec<Statement> {
         query!("provider_events/prove_conflict", now),
         query!("provider_events/second_mail", now),
         // Match earlier events to the message ids that have just been learned.
-        query!("provider_events/join_proved"),
+        query!("provider_events/match_to_proved_mails"),
         // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
     ];

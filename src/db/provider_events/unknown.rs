@@ -169,7 +169,7 @@ pub async fn record_send_again(
     transaction.add(query!("provider_events/send_again", id, new_id, now = by.now, relay_at));
     transaction.add(query!("provider_events/copy_content", id, new_id));
     transaction.add(query!("provider_events/copy_recipients", id, new_id));
-    transaction.add(query!("provider_events/copy_secrets", id, new_id));
+    transaction.add(query!("operate/link_copy_to_secrets", id, new_id));
     transaction.add(query!("provider_events/copy_attachments", id, new_id));
     transaction.add(query!("provider_events/resolve", id, now = by.now));
     transaction.add(log_entry(by, "unknown_resolve", id, "send_again"));
