@@ -99,7 +99,7 @@ fn text(metrics: &Metrics, now: Millis) -> String {
         "sealpost_claims_minted_total",
         "counter",
         "Mails recorded in total, including corrected and resent ones.",
-        &figures.minted,
+        &figures.recorded_mails,
     );
     text.declare(
         "sealpost_duplicates_suppressed_total",
@@ -123,7 +123,7 @@ fn text(metrics: &Metrics, now: Millis) -> String {
         "sealpost_quarantine",
         "gauge",
         "Unresolved mails with an unknown outcome, counted up to 1000.",
-        &figures.quarantine,
+        &figures.unknown_mails,
     );
     text.declare(
         "sealpost_claim_to_settle_p99_seconds",
@@ -265,8 +265,8 @@ mod tests {
     #[test]
     fn the_text_has_help_type_and_escaped_labels() {
         let figures = Figures {
-            minted: 7,
-            quarantine: 1,
+            recorded_mails: 7,
+            unknown_mails: 1,
             waiting_since: Some(100_000 - 61_002),
             bulk_waiting_since: Some(100_000 - 9),
         };
