@@ -50,7 +50,7 @@ pub fn is_uuid(id: &str) -> bool {
 }
 
 /// Whether [`outbox_id`] could have generated this id: a prefix with 24 base-32 digits, or a UUID of version 7.
-pub fn has_our_shape(id: &str) -> bool {
+pub fn could_be_generated_here(id: &str) -> bool {
     let is_ours =
         |(_, rest): (&str, &str)| rest.len() == OUTBOX_BYTES * 8 / 5 && rest.bytes().all(|byte| DIGITS.contains(&byte));
     let has_version = id.split('-').nth(2).is_some_and(|group| group.starts_with('7'));

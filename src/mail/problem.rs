@@ -129,11 +129,11 @@ impl Problems {
     /// Adds an error whose message was built at run time, which a `Fault` cannot hold.
     pub(crate) fn add(&mut self, error: FieldError) {
         self.found = self.found.saturating_add(1);
-        self.mention(error);
+        self.list_without_failing(error);
     }
 
     /// Adds an error that is listed if there is another one, but does not refuse the request by itself.
-    pub(crate) fn mention(&mut self, error: FieldError) {
+    pub(crate) fn list_without_failing(&mut self, error: FieldError) {
         if self.errors.len() < FIELD_ERRORS_MAX {
             self.errors.push(error);
         }
@@ -142,7 +142,10 @@ impl Problems {
     /// Merges the errors of another collector.
     pub(crate) fn append(&mut self, other: Self) {
         self.found = self.found.saturating_add(other.found);
-        other.errors.into_iter().for_each(|error| self.mention(error));
+        other
+            .errors
+            .into_iter()
+            .for_each(|error| self.list_without_failing(error));
     }
 
     /// Returns the value, or adds its error and returns `None`.

@@ -89,7 +89,7 @@ impl<'a> Checks<'a> {
         {
             // `mention` lists these errors if the request fails for another reason, but does not fail it.
             for error in &refusal.errors {
-                problems.mention(error.clone());
+                problems.list_without_failing(error.clone());
             }
             intent.refusal = Some(refusal);
             return Some(intent);
@@ -101,13 +101,13 @@ impl<'a> Checks<'a> {
     }
 
     /// Validates an intent under the most permissive configuration, and discards the errors.
-    fn check_permissively(self, request: &IntentRequest<'_>, place: &Pointer) -> Option<Intent> {
+    fn check_permissively(self, request: &IntentRequest<'_>, path: &Pointer) -> Option<Intent> {
         let families = &PermissiveSettings::for_intent(request, self.families)?;
-        Checks { families, ..self }.check_fields(request, place, &mut Problems::default())
+        Checks { families, ..self }.check_fields(request, path, &mut Problems::default())
     }
 
     /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
-    fn check_fields(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
+    fn check_fields(self, request: &IntentRequest<'_>, path: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let families = self.families;
         let is_resend_api = self.emails_request_hash.is_some();
 
@@ -194,7 +194,7 @@ impl<'a> Checks<'a> {
             return None;
         }
         if let Err(fault) = check_size(&content, &attachments, file_rules) {
-            problems.refuse(&place.field(content.body.kind()), fault);
+            problems.refuse(&path.field(content.body.kind()), fault);
             return None;
         }
 
@@ -204,7 +204,7 @@ impl<'a> Checks<'a> {
             // Errors about one-time codes (`secret`) count only for revision 0. A later revision sends the mail again,
             // and may omit the codes to reuse the earlier ones.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
-            .map(|error| refusal_for(error, request, place));
+            .map(|error| refusal_for(error, request, path));
         let optional_members = content.optional_members();
         Some(Intent {
             family: family.name.clone(),
@@ -246,12 +246,12 @@ fn check_size(content: &MailContent, attachments: &[Attachment], file_rules: Rul
 
 /// Converts an error whose path starts at the intent into a refusal with the full path. `from`, `replyTo` and `headers`
 /// may be at the top level or in `content`, so the path names the one that the app used.
-fn refusal_for(mut error: FieldError, request: &IntentRequest<'_>, place: &Pointer) -> Problem {
+fn refusal_for(mut error: FieldError, request: &IntentRequest<'_>, path: &Pointer) -> Problem {
     let field = error.path.split('/').nth(1).unwrap_or_default();
     let parent = match request.content.get().and_then(|content| content.get(field)) {
         None | Some(Value::Null) => "",
         Some(_) => "/content",
     };
-    error.path = format!("{}{parent}{}", place.as_str(), error.path);
+    error.path = format!("{}{parent}{}", path.as_str(), error.path);
     invalid(vec![error])
 }

@@ -116,9 +116,9 @@ pub(super) fn check_body(
 ) -> Option<Body> {
     let data = intent.data.optional(problems, |value| fields::object(value).cloned());
     let content = content.and_then(|content| content.check(&intent.content.path, problems));
-    let mut refuse_if = |is_wrong, place, fault| {
+    let mut refuse_if = |is_wrong, path, fault| {
         if is_wrong {
-            problems.refuse(place, fault);
+            problems.refuse(path, fault);
         }
     };
     if family?.has_template {

@@ -72,12 +72,12 @@ pub(super) fn check_secret(
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> BTreeMap<String, String> {
-    let (mut secrets, place) = (BTreeMap::new(), &intent.send.secret.path);
+    let (mut secrets, path) = (BTreeMap::new(), &intent.send.secret.path);
     let Some(members) = intent.send.secret.optional(problems, fields::object) else {
         return secrets;
     };
     if !(1..=SECRETS_MAX).contains(&members.len()) {
-        problems.refuse(place, SECRETS_COUNT);
+        problems.refuse(path, SECRETS_COUNT);
         return secrets;
     }
     if intent.data.get().is_some_and(|data| data.get(SECRET).is_some()) {
@@ -97,7 +97,7 @@ pub(super) fn check_secret(
             is_used.then_some(text).ok_or(SECRET_NOT_PRINTED)
         });
         // An invalid secret is reported at its path, and skipped.
-        if let Some(text) = problems.ok_or_record(&place.field(name), checked) {
+        if let Some(text) = problems.ok_or_record(&path.field(name), checked) {
             secrets.insert(name.clone(), text.to_owned());
         }
     }

@@ -5,7 +5,7 @@
 //! on the message. Messages are compared in lower case.
 
 use self::Classification::{
-    Ambiguous, Decline, InProgress, Misconfigured, NotAccepted, PayloadConflict, Refuse, Throttle,
+    Ambiguous, FaultUnclear, InProgress, MailAtFault, Misconfigured, PayloadConflict, RefusedForNow, Throttle,
 };
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::provider::response::ThrottleKind;
@@ -14,11 +14,11 @@ use crate::provider::response::ThrottleKind;
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Classification {
     /// The status or error name blames this mail. It is refused permanently, unless the message mentions our account.
-    Refuse(Code),
+    MailAtFault(Code),
     /// The mail was not accepted. It is refused permanently only if the message blames it.
-    NotAccepted(Code),
+    FaultUnclear(Code),
     /// This mail is refused, but a retry may succeed.
-    Decline(Code),
+    RefusedForNow(Code),
     /// Our set-up is wrong, and a person must act.
     Misconfigured(Code),
     /// A rate limit or quota was exceeded.
@@ -125,9 +125,9 @@ pub(crate) static RULES: &[Rule] = &[
     ),
     by_error_name(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     by_error_name(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
-    by_error_name(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
-    by_error_name(400, "validation_error", NotAccepted(Code::ValidationError)),
-    needs_json_body(400, 400, NotAccepted(Code::BadRequest)),
+    by_error_name(400, "invalid_idempotency_key", MailAtFault(Code::InvalidIdempotencyKey)),
+    by_error_name(400, "validation_error", FaultUnclear(Code::ValidationError)),
+    needs_json_body(400, 400, FaultUnclear(Code::BadRequest)),
     by_status(400, Ambiguous(Code::ResponseUnreadable)),
     // 401: the key.
     by_error_name(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
@@ -161,18 +161,22 @@ pub(crate) static RULES: &[Rule] = &[
     by_error_name(409, "resource_locked", Throttle(ThrottleKind::Rate)),
     by_status(409, Ambiguous(Code::ConflictUnknown)),
     by_status(410, Misconfigured(Code::EndpointWrong)),
-    by_status(413, Refuse(Code::RequestTooLarge)),
+    by_status(413, MailAtFault(Code::RequestTooLarge)),
     by_status(421, Ambiguous(Code::RequestInterrupted)),
     // 422: only Resend itself validates the body, so the mail was not accepted even if the response is unreadable.
-    by_error_name(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
-    by_error_name(422, "invalid_from_address", NotAccepted(Code::InvalidFromAddress)),
-    by_error_name(422, "invalid_access", NotAccepted(Code::InvalidAccess)),
-    by_error_name(422, "invalid_parameter", Refuse(Code::InvalidParameter)),
-    by_error_name(422, "invalid_region", NotAccepted(Code::InvalidRegion)),
-    by_error_name(422, "missing_required_field", Refuse(Code::MissingRequiredField)),
-    by_error_name(422, "missing_required_parameter", Refuse(Code::MissingRequiredField)),
-    by_error_name(422, "validation_error", NotAccepted(Code::ValidationError)),
-    by_status(422, NotAccepted(Code::Unprocessable)),
+    by_error_name(422, "invalid_attachment", MailAtFault(Code::InvalidAttachment)),
+    by_error_name(422, "invalid_from_address", FaultUnclear(Code::InvalidFromAddress)),
+    by_error_name(422, "invalid_access", FaultUnclear(Code::InvalidAccess)),
+    by_error_name(422, "invalid_parameter", MailAtFault(Code::InvalidParameter)),
+    by_error_name(422, "invalid_region", FaultUnclear(Code::InvalidRegion)),
+    by_error_name(422, "missing_required_field", MailAtFault(Code::MissingRequiredField)),
+    by_error_name(
+        422,
+        "missing_required_parameter",
+        MailAtFault(Code::MissingRequiredField),
+    ),
+    by_error_name(422, "validation_error", FaultUnclear(Code::ValidationError)),
+    by_status(422, FaultUnclear(Code::Unprocessable)),
     by_error_name(423, "resource_locked", Throttle(ThrottleKind::Rate)),
     by_status(425, Ambiguous(Code::RequestInterrupted)),
     // 429: the two quotas have their own names; anything else is the rate limit.
@@ -180,11 +184,11 @@ pub(crate) static RULES: &[Rule] = &[
     by_error_name(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
     by_status(429, Throttle(ThrottleKind::Rate)),
     // Resend found this mail suspicious. Other mails are unaffected.
-    by_error_name(451, "security_error", Decline(Code::SecurityError)),
-    by_status(451, NotAccepted(Code::RequestRefused)),
+    by_error_name(451, "security_error", RefusedForNow(Code::SecurityError)),
+    by_status(451, FaultUnclear(Code::RequestRefused)),
     by_status(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
-    needs_json_body(400, 499, NotAccepted(Code::RequestRefused)),
+    needs_json_body(400, 499, FaultUnclear(Code::RequestRefused)),
     by_status_range(400, 499, Ambiguous(Code::ResponseUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
     by_error_name(500, "application_error", Ambiguous(Code::ApplicationError)),

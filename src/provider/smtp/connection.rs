@@ -155,7 +155,7 @@ impl<S: Socket> Connection<S> {
         for recipient in &mut envelope {
             match self.command(&rcpt(recipient.email), SUCCESS).await {
                 // Note whether anybody in `to` was accepted, as opposed to `cc` and `bcc`.
-                Ok(_) => report.reaches_to |= !recipient.is_copy,
+                Ok(_) => report.reaches_to |= !recipient.is_cc_or_bcc,
                 Err(Stop::Reply(reply)) => {
                     report.refused.push((recipient.email.to_owned(), reply.clone()));
                     if recipients::stops_whole_mail(&reply) {

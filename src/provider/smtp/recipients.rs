@@ -22,7 +22,7 @@ use crate::provider::mime::Frozen;
 pub(super) struct Recipient<'a> {
     pub(super) email: &'a str,
     /// Whether the address is in `cc` or `bcc` rather than `to`.
-    pub(super) is_copy: bool,
+    pub(super) is_cc_or_bcc: bool,
     /// The server's reply to `RCPT TO`, if it refused this address.
     pub(super) refusal: Option<Reply>,
 }
@@ -40,7 +40,7 @@ pub(super) fn envelope(mail: &Frozen) -> Vec<Recipient<'_>> {
         if !recipients.iter().any(|other| other.email.eq_ignore_ascii_case(email)) {
             recipients.push(Recipient {
                 email,
-                is_copy: index >= mail.to.len(),
+                is_cc_or_bcc: index >= mail.to.len(),
                 refusal: None,
             });
         }
@@ -62,7 +62,7 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Retr
     let is_any_accepted = recipients.iter().any(Recipient::is_accepted);
     let is_any_to_accepted = recipients
         .iter()
-        .any(|recipient| !recipient.is_copy && recipient.is_accepted());
+        .any(|recipient| !recipient.is_cc_or_bcc && recipient.is_accepted());
     for (index, recipient) in recipients.iter().enumerate() {
         let Some(reply) = &recipient.refusal else { continue };
         // A recipient who can never get the mail, such as an unknown user, is not worth waiting for.
@@ -70,7 +70,7 @@ pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Retr
             continue;
         }
         // A copy may be left out for the sake of anybody else, but an address in `to` only for another in `to`.
-        let may_be_left_out = if recipient.is_copy {
+        let may_be_left_out = if recipient.is_cc_or_bcc {
             is_any_accepted
         } else {
             is_any_to_accepted
@@ -92,7 +92,7 @@ fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted
     if may_be_account_or_server_fault(reply) {
         // Accepted recipients do not rule out our account as the cause: a sending limit may exempt local addresses, or
         // be reached between two recipients.
-        if recipient.is_copy {
+        if recipient.is_cc_or_bcc {
             RetryStage::PastGreylisting
         } else {
             RetryStage::LastChance
@@ -100,7 +100,7 @@ fn required_wait(recipient: &Recipient<'_>, reply: &Reply, is_later_one_accepted
     } else if reply.is_permanent() && is_later_one_accepted {
         // The refusal is specific to this address, so do not wait.
         RetryStage::JustStarted
-    } else if recipient.is_copy {
+    } else if recipient.is_cc_or_bcc {
         RetryStage::SeveralAttempts
     } else {
         RetryStage::PastGreylisting

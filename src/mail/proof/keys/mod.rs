@@ -6,10 +6,10 @@
 //!
 //! Each is an HMAC-SHA256 over a label and a sequence of values, which `Parts` encodes.
 
-mod names;
+mod lookup_hashes;
 mod secrets;
 
-pub use names::{invitation_id, revisionless_keys, send_id_hash};
+pub use lookup_hashes::{invitation_id, revisionless_keys, send_id_hash};
 pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_MAX, SECRETS_MAX, Secret, SecretError};
 
 use super::canonical::canonical;

@@ -47,7 +47,7 @@ pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
         return ambiguous(ProviderCode::StatusUnexpected);
     };
     // `Malformed` is stronger than a refusal: no earlier call with the same bytes can have been accepted either.
-    if let Classification::Refuse(code) | Classification::NotAccepted(code) = rule.classification
+    if let Classification::MailAtFault(code) | Classification::FaultUnclear(code) = rule.classification
         && is_malformed(status, &error)
     {
         return ProviderResponse::Malformed { code };
@@ -98,12 +98,12 @@ fn apply(classification: Classification, words: &Words, requested_wait: Option<D
     match classification {
         // The error's name blames the mail, which is final unless the message points to our account. Words that begin
         // with "limit" or "exceed" are ignored, because here they refer to a limit on the mail.
-        Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => refused(code),
+        Classification::MailAtFault(code) if !words.without("limit|exceed").may_blame_our_account() => refused(code),
         // Only the message can blame the mail here. An invalid `from` does not count, because our account's
         // configuration may be the cause.
-        Classification::NotAccepted(code) if words.blames_mail() && !words.contains_any("from field") => refused(code),
-        Classification::Refuse(_) | Classification::NotAccepted(_) => UNEXPLAINED,
-        Classification::Decline(code) => ProviderResponse::Declined { code },
+        Classification::FaultUnclear(code) if words.blames_mail() && !words.contains_any("from field") => refused(code),
+        Classification::MailAtFault(_) | Classification::FaultUnclear(_) => UNEXPLAINED,
+        Classification::RefusedForNow(code) => ProviderResponse::Declined { code },
         Classification::Misconfigured(code) => misconfigured(code),
         Classification::Throttle(kind) => ProviderResponse::Throttled {
             kind,

@@ -11,7 +11,7 @@ use serde_json::Value as Json;
 
 use super::event_recipient::recipients;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, ParsedEvent};
-use crate::mail::id::{has_our_shape, is_outbox_id, is_provider_message_id, parse_message_id_header};
+use crate::mail::id::{could_be_generated_here, is_outbox_id, is_provider_message_id, parse_message_id_header};
 use crate::mail::message::address;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
@@ -133,7 +133,8 @@ fn unlabelled_mail(data: &Json) -> Option<UnlabelledMail> {
 /// id's format is checked too.
 fn has_label(data: &Json) -> bool {
     let names = message_id_header(data).and_then(parse_message_id_header);
-    tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
+    tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()
+        || names.is_some_and(|(id, _)| could_be_generated_here(id))
 }
 
 /// Returns (detail name, JSON pointer) pairs for an event type.

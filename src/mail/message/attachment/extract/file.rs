@@ -16,7 +16,7 @@ const UNDECIDED_BYTES_MAX: usize = 64 * 1024;
 
 /// The decoder for one `content` value.
 #[derive(Debug)]
-pub(super) struct File {
+pub(super) struct ContentDecoder {
     /// The result so far. It starts as `Read` with the decoded bytes, and may become `Invalid`, `TooLarge` or `Text`.
     pub(super) upload: Upload,
     encoding: Encoding,
@@ -24,7 +24,7 @@ pub(super) struct File {
     /// Whether the next byte is inside a JSON string.
     string: JsonString,
     /// The raw JSON string, as long as it may turn out to be plain text.
-    raw_copy: Option<Vec<u8>>,
+    possible_text: Option<Vec<u8>>,
 }
 
 #[derive(Debug)]
@@ -33,7 +33,7 @@ enum Encoding {
     List(ByteList),
 }
 
-impl File {
+impl ContentDecoder {
     /// Creates the decoder for a value whose first byte is `byte`: a quotation mark, `[` or `{`.
     pub(super) fn beginning_with(byte: u8, forms: FileForms) -> Self {
         let is_string = byte == b'"';
@@ -47,14 +47,14 @@ impl File {
             },
             is_lenient,
             string: JsonString::Outside,
-            raw_copy: (is_string && is_lenient).then(Vec::new),
+            possible_text: (is_string && is_lenient).then(Vec::new),
         }
     }
 
     /// The number of bytes held in memory.
     pub(super) fn held_bytes(&self) -> usize {
         let decoded = self.upload.bytes().map_or(0, Bytes::len);
-        decoded.saturating_add(self.raw_copy.as_ref().map_or(0, Vec::len))
+        decoded.saturating_add(self.possible_text.as_ref().map_or(0, Vec::len))
     }
 
     /// Consumes the next chunk. Returns the rest of the chunk if the value ends in it, and otherwise `None`. A file
@@ -70,7 +70,7 @@ impl File {
                 return chunk.get(at + 1..);
             }
             // Decide between text and base64 at exactly this length, however the body is divided into chunks.
-            if self.raw_copy.as_ref().map(Vec::len) == Some(UNDECIDED_BYTES_MAX) {
+            if self.possible_text.as_ref().map(Vec::len) == Some(UNDECIDED_BYTES_MAX) {
                 self.flush(&mut pending, bytes_max);
             }
         }
@@ -88,10 +88,10 @@ impl File {
             self.upload = Upload::Invalid;
         }
         self.string = self.string.after(byte);
-        if let Some(raw_copy) = &mut self.raw_copy {
-            raw_copy.push(byte);
-            if raw_copy.len() > TEXT_BYTES_MAX {
-                self.raw_copy = None;
+        if let Some(possible_text) = &mut self.possible_text {
+            possible_text.push(byte);
+            if possible_text.len() > TEXT_BYTES_MAX {
+                self.possible_text = None;
             }
         }
     }
@@ -125,7 +125,8 @@ impl File {
         }
         pending.clear();
         if self.upload != Upload::Invalid {
-            self.raw_copy.take_if(|raw_copy| raw_copy.len() >= UNDECIDED_BYTES_MAX);
+            self.possible_text
+                .take_if(|possible_text| possible_text.len() >= UNDECIDED_BYTES_MAX);
         }
     }
 
@@ -133,7 +134,7 @@ impl File {
     fn fall_back_to_text(&mut self, bytes_max: usize) {
         if self.upload == Upload::Invalid
             && let Some(text) = self
-                .raw_copy
+                .possible_text
                 .take()
                 .and_then(|json| serde_json::from_slice::<String>(&json).ok())
         {

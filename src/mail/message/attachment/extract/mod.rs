@@ -8,7 +8,7 @@ mod byte_list;
 mod file;
 mod unescaper;
 
-use self::file::File;
+use self::file::ContentDecoder;
 use super::ATTACHMENT_BYTES_MAX;
 use super::bytes::Bytes;
 
@@ -77,7 +77,7 @@ pub struct Extractor {
     is_in_attachments: bool,
     /// Whether the next value is the content of an attachment.
     expects_file: bool,
-    file: Option<File>,
+    file: Option<ContentDecoder>,
     /// Bytes of the files that were read.
     total: usize,
     uploads: Vec<Upload>,
@@ -137,7 +137,7 @@ impl Extractor {
     /// The bytes of the files so far, with those of the one that is being read.
     pub fn file_bytes(&self) -> usize {
         self.total
-            .saturating_add(self.file.as_ref().map_or(0, File::held_bytes))
+            .saturating_add(self.file.as_ref().map_or(0, ContentDecoder::held_bytes))
     }
 
     /// The files, in the order of their placeholders.
@@ -152,7 +152,7 @@ impl Extractor {
             if before == JsonString::Outside && !byte.is_ascii_whitespace() {
                 let is_file = byte == b'"' || (self.forms == FileForms::Lenient && matches!(byte, b'{' | b'['));
                 if core::mem::take(&mut self.expects_file) && is_file && self.uploads.len() < UPLOADS_MAX {
-                    self.file = Some(File::beginning_with(byte, self.forms));
+                    self.file = Some(ContentDecoder::beginning_with(byte, self.forms));
                     return at;
                 }
                 self.track_structure(byte);
